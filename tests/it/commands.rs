@@ -5,11 +5,13 @@ mod coverage;
 mod explain;
 mod import;
 mod init;
+mod install;
 mod likely_secrets;
 mod mismatches;
 mod preview;
 mod speakeasy;
 mod speakeasy_shapes;
+mod stainless;
 mod test;
 mod watch;
 

@@ -13,6 +13,10 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::maybe_returned", "see `awkward::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     ("Extensions::unused_updates", "see `convergence::replacing`"),
+    (
+        "Extensions::refreshed_from_list",
+        "see `convergence::shared_lists`",
+    ),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (

@@ -143,6 +143,7 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
 
 /// The provider's optional features.
 pub static EXTENSIONS: Extensions = Extensions::new()
+    .controls()
     .layouts(&[&crate::resources::fridge::LAYOUT])
     .digest(&["terminal_username"])
     .discovery(&[(

@@ -19,6 +19,9 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
     .resources(crate::resources::RESOURCES)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
+/// The provider's optional features.
+pub static EXTENSIONS: Extensions = Extensions::new().controls();
+
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",
     environment: "POWERDNS_ENDPOINT",

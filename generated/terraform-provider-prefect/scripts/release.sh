@@ -10,10 +10,78 @@ usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
   package VERSION           write zips, manifest and SHA256SUMS into dist/VERSION/release
   sign VERSION              sign SHA256SUMS with scripts/sign.sh if it exists, else with gpg
-  mirror VERSION            copy the zips into dist/mirror, from which terraform and tofu can install'
+  mirror VERSION            copy the zips into dist/mirror, from which terraform and tofu can install
+  notices FOLDER TARGET     print the licences of what the crate in FOLDER links for a Rust target, or for "host"'
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
 need() { command -v "$1" >/dev/null || fail "$1 is not on the PATH: install it and try again"; }
+
+# Prints "NAME VERSION|SPDX EXPRESSION|FOLDER|DECLARED LICENCE FILE" for each crate that is linked for TARGET.
+linked_crates() {
+  local tree
+  tree=$(cargo tree --target "$@" --edges normal,no-proc-macro --prefix none --color never) || return
+  cargo metadata --format-version 1 --filter-platform "$@" | jq -r --arg tree "$tree" '
+    ($tree | split("\n")[1:] | map(rtrimstr("\r") | split(" ")[:2] | join(" "))) as $linked
+    | .packages | sort_by(.name, .version)[] | select("\(.name) v\(.version)" | IN($linked[]))
+    | ["\(.name) \(.version)", .license // "not declared", (.manifest_path | rtrimstr("Cargo.toml")), .license_file // ""]
+    | join("|") | gsub("\\\\"; "/")' | tr -d '\r'
+}
+
+# licence_files FOLDER DECLARED_FILE. Nested files count, because crates such as ring bundle the code of others.
+licence_files() (
+  cd "$1"
+  {
+    if [[ -f $2 ]]; then echo "${2#./}"; fi
+    find . -type d \( -name target -o -name tests -o -name .git \) -prune -o ! -type d ! -name '*.rs' -print |
+      cut -c 3- | grep -iE '(^|/)((un)?licen[cs]e|copying|copyright|notice)' || true
+    if [[ $1 == */vendored-sdk/*/ ]]; then printf '%s\n' ../LICENSE-*; fi
+  } | LC_ALL=C sort -u
+)
+
+# notices FOLDER TARGET [CARGO_OPTION...]. The output has no dates and no paths of this machine.
+notices() (
+  local target=$2 crates package licence folder declared
+  need cargo
+  need jq
+  cd "$1"
+  [[ $target != host ]] || target=$(cargo -vV | tr -d '\r' | sed -n 's/^host: //p')
+  crates=$(linked_crates "$target" "${@:3}")
+  printf 'Third-party software in this program, as built for %s\n\n' "$target"
+  echo 'The Rust standard library: MIT OR Apache-2.0. Copyright (c) The Rust Project Contributors.'
+  if [[ $target == *-musl* ]]; then
+    echo 'The musl C library, linked statically: MIT. Copyright (c) 2005-2020 Rich Felker, et al.'
+  fi
+  echo 'The Rust crates follow, each with its licence as an SPDX expression and the texts that it ships.'
+  while IFS='|' read -r package licence folder declared; do
+    [[ -n $package ]] || continue
+    printf 'crate|%s|%s|%s\n' "$package" "$licence" "$folder"
+    licence_files "$folder" "$declared" | sed 's/^/file|/'
+  done <<<"$crates" | LC_ALL=C awk -F '|' '
+    function content(path, line, all, status) {
+      while ((status = (getline line <path)) > 0) { sub(/\r$/, "", line); all = all line "\n" }
+      if (status < 0) { print "cannot read " path >"/dev/stderr"; exit 1 }
+      close(path)
+      return all
+    }
+    function finish() { if (package != "" && !files) print "\nThis crate ships no licence text." }
+    $1 == "crate" { finish(); package = $2; folder = $4; files = 0; printf "\n======== %s: %s\n", $2, $3; next }
+    {
+      files++
+      text = content(folder $2)
+      # Git on Windows checks out a symbolic link as a file that holds its target.
+      if (text ~ /^\.\.\/[^ \n]*\n$/) text = content(folder substr(text, 1, length(text) - 1))
+      sub(/^\.\.\//, "", $2)
+      if (text in seen) printf "\n-------- %s: the same text as %s above\n", $2, seen[text]
+      else { seen[text] = $2 " of " package; printf "\n-------- %s\n\n%s", $2, text }
+    }
+    END { finish() }'
+)
+
+if [[ ${1:-} == notices ]]; then
+  [[ $# -ge 3 ]] || fail "$usage"
+  notices "${@:2}"
+  exit
+fi
 
 crate=$(cd "$(dirname "$0")/.." && pwd)
 if [[ $* == install ]]; then
@@ -63,9 +131,17 @@ compile() (
     jq -j '.executable // empty'
 )
 
-# stage BINARY OS_ARCH
+# stage BINARY OS_ARCH TARGET. The licences are collected here, so that packaging needs no cargo.
 stage() {
-  local suffix=
+  local file suffix='' licences=$dist/licences/$2
+  rm -rf "$licences"
+  mkdir -p "$licences"
+  # Renamed when complete, so that a failure leaves nothing to package.
+  notices "$crate" "$3" >"$licences/partial"
+  mv "$licences/partial" "$licences/THIRD-PARTY-NOTICES.txt"
+  for file in "$crate"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
+    if [[ -f $file ]]; then cp "$file" "$licences"; fi
+  done
   [[ $2 != windows_* ]] || suffix=.exe
   mkdir -p "$dist/bin/$2"
   cp "$1" "$dist/bin/$2/${project}_v$version$suffix"
@@ -80,7 +156,7 @@ build() {
   # Users need neither a C library nor the Visual C++ runtime.
   [[ $1 == darwin_* ]] || export RUSTFLAGS="${RUSTFLAGS:-} -C target-feature=+crt-static"
   binary=$(compile --locked --target "$target")
-  stage "$binary" "$1"
+  stage "$binary" "$1" "$target"
 }
 
 sbom() {
@@ -105,16 +181,20 @@ sha256() {
 }
 
 package() {
-  local folder
+  # The locale decides the order of the files in a zip.
+  local folder licences LC_ALL=C
   need zip
   [[ -d $dist/bin ]] || fail "version $version has not been built"
   rm -rf "$dist/release"
   mkdir "$dist/release"
   for folder in "$dist"/bin/*; do
+    licences=$dist/licences/${folder##*/}
+    [[ -f $licences/THIRD-PARTY-NOTICES.txt ]] || fail "the licences of ${folder##*/} are missing: build it again"
     # Workflow artifacts lose their mode. With a fixed time, equal binaries give equal zips.
     chmod 755 "$folder"/*
-    touch -t 198001020000 "$folder"/*
-    zip -qjX "$dist/release/${project}_${version}_${folder##*/}.zip" "$folder"/*
+    chmod 644 "$licences"/*
+    touch -t 198001020000 "$folder"/* "$licences"/*
+    zip -qjX "$dist/release/${project}_${version}_${folder##*/}.zip" "$folder"/* "$licences"/*
   done
   cp "$crate/terraform-registry-manifest.json" "$dist/release/${project}_${version}_manifest.json"
   (cd "$dist/release" && sha256 "$project"_*.zip "$project"_*_manifest.json >"$sums")
@@ -138,7 +218,7 @@ dry_run() {
   local binary=$1
   need zip
   [[ -n $binary ]] || binary=$(compile)
-  stage "$binary" "$(host_platform)"
+  stage "$binary" "$(host_platform)" host
   package
   mirror
 }

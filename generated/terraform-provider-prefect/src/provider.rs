@@ -20,6 +20,9 @@ pub static PROVIDER: Provider = Provider::new("prefect", VERSION, ENDPOINT)
     .resources(crate::resources::RESOURCES)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
+/// The provider's optional features.
+pub static EXTENSIONS: Extensions = Extensions::new().controls();
+
 static ENDPOINT: Endpoint = Endpoint {
     default: "http://127.0.0.1:4200/api",
     environment: "PREFECT_ENDPOINT",

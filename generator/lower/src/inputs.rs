@@ -38,6 +38,7 @@ pub fn load(
     if inputs.name.is_some() {
         mapping.provider.name.clone_from(&inputs.name);
     }
+    (inputs.lock).note_address(mapping.provider.registry.as_deref());
     let mut documents = vec![inputs.document];
     documents.extend(&inputs.more_documents);
     let prefixes = mapping::add_specs(&sources, &mapping, &mut documents, sink);

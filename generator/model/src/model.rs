@@ -29,6 +29,7 @@ mod parameter;
 mod path_parameter;
 mod precondition;
 mod reasons;
+mod refresh;
 mod refused;
 mod reset;
 mod search;

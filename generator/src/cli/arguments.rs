@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 const TOUR: &str = "\
 Examples:
+  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
   gen init --spec openapi.yaml           # draft mapping.yaml
   gen coverage --spec openapi.yaml       # see what is used and what is not
   gen explain pet --spec openapi.yaml    # see why, and what to write to change it
@@ -29,7 +30,7 @@ pub enum Command {
     Import(super::import::Arguments),
     /// Draft a mapping, or convert another generator's configuration
     Init(super::init::Arguments),
-    /// Show why a resource or an attribute is as it is, and how to change it
+    /// Show why a resource or an attribute is as it is and how to change it, or what a diagnostic code means
     Explain(super::explain::Arguments),
     /// Serve a stateful mock of the API, from the document alone
     Mock(super::mock::Arguments),

@@ -3,7 +3,6 @@
 use super::arguments::Format;
 use super::{DONE, report};
 use crate::files::Problem;
-use clap::CommandFactory as _;
 use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
@@ -15,7 +14,7 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
-    let command = super::Arguments::command();
+    let command = super::command();
     let Some(folder) = &arguments.out else {
         // A closed pipe is no error.
         let _ = clap_mangen::Man::new(command).render(&mut std::io::stdout().lock());

@@ -1,12 +1,14 @@
 //! The command line.
 
 mod arguments;
+mod codes;
 mod coverage;
 mod diff;
 mod explain;
 mod import;
 mod init;
 mod input;
+mod install;
 mod manual;
 mod mock;
 mod preview;
@@ -22,7 +24,7 @@ mod watch;
 
 pub use arguments::{Arguments, Command};
 
-use clap::{CommandFactory as _, FromArgMatches as _};
+use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
 use std::process::ExitCode;
 
 /// Everything was done.
@@ -32,6 +34,8 @@ const WRONG: u8 = 1;
 /// `--check` found differences.
 const DIFFERS: u8 = 3;
 
+const INSTALL: &str = "install";
+
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
     main_built_from(None)
@@ -39,20 +43,31 @@ pub fn main() -> ExitCode {
 
 /// The same, for a binary that knows its commit.
 pub fn main_built_from(commit: Option<&str>) -> ExitCode {
-    let arguments = match parse(commit) {
-        Ok(arguments) => arguments,
-        Err(error) => {
-            // A closed pipe is no reason to panic.
-            let _ = error.print();
-            return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2));
-        }
-    };
-    let code = match arguments.command {
+    if let Some(code) = install::serve_if_installed() {
+        return code;
+    }
+    ExitCode::from(run(commit).unwrap_or_else(|error| {
+        // A closed pipe is no reason to panic.
+        let _ = error.print();
+        u8::try_from(error.exit_code()).unwrap_or(2)
+    }))
+}
+
+fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
+    let mut command = command();
+    if let Some(commit) = commit {
+        command = command.version(&*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak());
+    }
+    let matches = command.try_get_matches()?;
+    if let Some(own) = matches.subcommand_matches(INSTALL) {
+        return Ok(install::run(&install::Arguments::from_arg_matches(own)?));
+    }
+    Ok(match Arguments::from_arg_matches(&matches)?.command {
         Command::Provider(arguments) => provider::run(&arguments, commit),
         Command::Preview(arguments) => preview::run(arguments),
         Command::Import(arguments) => import::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
-        Command::Explain(arguments) => explain::run(&arguments),
+        Command::Explain(arguments) => explain::run(&arguments)?,
         Command::Coverage(arguments) => coverage::run(&arguments),
         Command::Mock(arguments) => mock::run(&arguments),
         Command::Man(arguments) => manual::run(&arguments),
@@ -61,14 +76,12 @@ pub fn main_built_from(commit: Option<&str>) -> ExitCode {
         Command::Test(arguments) => test::run(&arguments),
         Command::Schema => print::schema(),
         Command::Completions(arguments) => print::completions(&arguments),
-    };
-    ExitCode::from(code)
+    })
 }
 
-fn parse(commit: Option<&str>) -> Result<Arguments, clap::Error> {
-    let mut command = Arguments::command();
-    if let Some(commit) = commit {
-        command = command.version(&*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak());
-    }
-    Arguments::from_arg_matches(&command.try_get_matches()?)
+/// All commands. [`Command`] is released and cannot get a variant, so later ones are added here.
+fn command() -> clap::Command {
+    let install = install::Arguments::augment_args(clap::Command::new(INSTALL));
+    let install = install.about("Install the provider for `terraform init`, without Rust");
+    Arguments::command().subcommand(install.display_order(0))
 }

@@ -1,6 +1,7 @@
 //! `gen preview`: serves the provider from the document and the mapping, without compiling it.
 
 use super::arguments::{Format, InputArguments};
+use super::install::HOSTS;
 use super::{DONE, WRONG, input, report, watch};
 use crate::declared;
 use crate::files::Problem;
@@ -24,9 +25,6 @@ Examples:
   gen preview --spec openapi.yaml
   ACME_TOKEN=... gen preview --spec openapi.yaml --watch
   gen preview --spec openapi.yaml --lock generated/terraform-provider-acme";
-
-/// What Terraform and OpenTofu put before a `source` that has no host.
-const HOSTS: [&str; 2] = ["registry.terraform.io", "registry.opentofu.org"];
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]

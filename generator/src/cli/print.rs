@@ -1,10 +1,9 @@
 //! The commands that print one thing: `gen model`, `gen schema`, `gen completions`.
 
-use super::arguments::{Arguments, CompletionArguments, Format, ModelArguments};
+use super::arguments::{CompletionArguments, Format, ModelArguments};
 use super::input::{self, Understood};
 use super::{DONE, WRONG, report};
 use crate::{mapping, source};
-use clap::CommandFactory as _;
 
 /// `gen model`
 pub fn model(arguments: &ModelArguments) -> u8 {
@@ -43,7 +42,7 @@ pub fn schema() -> u8 {
 /// `gen completions`
 pub fn completions(arguments: &CompletionArguments) -> u8 {
     let mut script = Vec::new();
-    let mut command = Arguments::command();
+    let mut command = super::command();
     clap_complete::generate(arguments.shell, &mut command, "gen", &mut script);
     report::out(&String::from_utf8_lossy(&script));
     DONE

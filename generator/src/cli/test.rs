@@ -5,13 +5,15 @@ mod live;
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, report};
-use crate::diagnostic::nearest;
+use crate::diagnostic::{nearest, to_json};
 use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::report::{Analysis, one_line};
+use crate::source::Sources;
 use crate::{openapi, view};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
+use serde_json::Value as Json;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -202,14 +204,35 @@ fn overridden<T>(
     let Some(path) = overrides_path(arguments) else {
         return Ok(generated);
     };
-    let text = std::fs::read_to_string(&path).map_err(|error| error.to_string());
-    text.and_then(|text| merge(&generated, &text))
-        .map_err(|error| Problem {
-            sentence: format!("`{}`: {error}", path.display()),
-            help: "correct this overrides file; it has the same structure as `tests/cases.yaml` \
+    merge(&generated, &read_overrides(&path)?).map_err(|error| Problem {
+        sentence: format!("`{}`: {error}", path.display()),
+        help: "correct this overrides file; it has the same structure as `tests/cases.yaml` \
                 in a generated crate"
-                .to_owned(),
-        })
+            .to_owned(),
+    })
+}
+
+/// The text of an overrides file, within the limits of every other input.
+fn read_overrides(path: &Path) -> Result<String, Problem> {
+    let sources = Sources::default();
+    let number = match sources.read(path) {
+        Err(fault) if Sources::is_about_nothing(&fault) => return Ok(String::new()),
+        read => read,
+    };
+    let text = number.map(|number| sources.file(number).text.clone());
+    text.map_err(|fault| {
+        let located = &to_json(&fault, &sources)["places"][0];
+        let place = match (&located["line"], &located["column"]) {
+            (Json::Null, _) => String::new(),
+            (line, column) => format!("`{}`, line {line}, column {column}: ", path.display()),
+        };
+        Problem {
+            sentence: format!("{place}{}", fault.message),
+            help: fault
+                .help
+                .unwrap_or_else(|| "correct this overrides file".to_owned()),
+        }
+    })
 }
 
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {

@@ -19,6 +19,8 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .filter_map(|(name, one)| Some((text(name), source(one.private_key_jwt.as_ref()?))));
     let unused = model.unused_updates();
     declared::Extensions::new()
+        .controls()
+        .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
         .layouts(slice(layouts))
         .unused_updates(slice(
             unused

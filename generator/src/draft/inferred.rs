@@ -55,6 +55,7 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
             }
         }
     }
+    refresh(root, analysis);
     let rules = root.entry("rules");
     rules.introduce(
         "These may be secrets, and plans show them. Set `sensitive: false` for any that is not.",
@@ -66,6 +67,18 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
         ));
     }
     unused(root, analysis, coverage);
+}
+
+/// A suggestion only: the document may be wrong about the list.
+fn refresh(root: &mut Node, analysis: &Analysis) {
+    for (name, resource) in &analysis.model.resources {
+        if resource.why_read_singly().is_none() && analysis.lists_what_it_reads(resource) {
+            let entry = root.entry("resources").entry(analysis.short(name));
+            entry.suggest(
+                "refresh: list  # the list has the read's schema, so large plans can share it",
+            );
+        }
+    }
 }
 
 fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {

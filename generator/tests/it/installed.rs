@@ -189,3 +189,39 @@ fn a_hyphen_stays_in_type_names_and_not_in_variables() {
         assert!(text.contains(expected), "{file}:\n{text}");
     }
 }
+
+#[test]
+fn a_new_crate_is_locked_exactly() {
+    for mapping in [
+        "{}",
+        "generate: {tests: none}",
+        "provider: {auth: {account: {digest: true}}}",
+    ] {
+        let project = Project::new();
+        project.write("mapping.yaml", mapping);
+        project.generate("", 0);
+        let resolved = tfsdk_testing::cargo::command()
+            .args(["tree", "--offline", "--locked"])
+            .current_dir(project.path("out"))
+            .output()
+            .expect("cargo runs");
+        let errors = String::from_utf8_lossy(&resolved.stderr);
+        assert!(
+            resolved.status.success(),
+            "{mapping}: correct the tables in src/vendor/lock.rs\n{errors}"
+        );
+    }
+}
+
+#[test]
+fn the_vendored_sdk_of_another_crate_is_accepted() {
+    let project = Project::new();
+    project.generate("", 0);
+    fs::rename(project.path("out"), project.path("other")).expect("moved");
+    project.generate("--sdk other/vendored-sdk", 0);
+    assert!(
+        project
+            .read("out/Cargo.toml")
+            .contains("../other/vendored-sdk/tfsdk-rest")
+    );
+}

@@ -47,9 +47,11 @@ impl<'a> Suite<'a> {
     }
 
     fn read<T>(&self, file: &str, parse: impl FnOnce(&str) -> Result<T, Box<dyn Error>>) -> T {
-        let text = std::fs::read_to_string(Path::new(self.folder).join(file));
-        let text =
-            text.unwrap_or_else(|error| panic!("{file}: {error}; run `gen provider --spec`"));
+        let bytes = std::fs::read(Path::new(self.folder).join(file));
+        let bytes =
+            bytes.unwrap_or_else(|error| panic!("{file}: {error}; run `gen provider --spec`"));
+        let text = tfsdk_conventions::text::of_yaml(bytes);
+        let text = text.unwrap_or_else(|error| panic!("{file}: {error}"));
         parse(&text).unwrap_or_else(|error| panic!("{file}: {error}"))
     }
 

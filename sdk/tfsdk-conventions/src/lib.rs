@@ -1,13 +1,16 @@
-//! Naming conventions of HTTP APIs, shared by the generator, the runtime, `gen import` and the live test.
+//! What the generator, the runtime and the tests must agree on: naming conventions of HTTP APIs, the arguments that
+//! every provider has, and the encodings of users' files.
 //!
 //! Similar lists have separate names where the schemas of released providers depend on their differences. Before
 //! changing an entry that the generator uses, put the change behind a mapping version.
 
+pub mod control;
 pub mod envelope;
 pub mod id;
 pub mod secret;
 pub mod stamp;
 pub mod status;
+pub mod text;
 
 /// Whether `word` is in a space-separated list.
 fn is_listed(word: &str, list: &str) -> bool {

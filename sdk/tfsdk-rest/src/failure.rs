@@ -35,6 +35,8 @@ pub(crate) struct Failure {
     is_unanswered: bool,
     /// Whether the API says that another object has the name.
     is_conflict: bool,
+    /// Whether the API says that the object that was looked up does not exist.
+    is_missing: bool,
     /// The headline, where the kind of failure has one of its own.
     summary: Option<&'static str>,
 }
@@ -51,6 +53,7 @@ impl Failure {
             passing: false,
             is_unanswered: false,
             is_conflict: false,
+            is_missing: false,
             summary: None,
         }
     }
@@ -138,6 +141,16 @@ impl Failure {
 
     pub(crate) fn is_conflict(&self) -> bool {
         self.is_conflict
+    }
+
+    #[must_use]
+    pub(crate) fn missing(mut self, is_missing: bool) -> Self {
+        self.is_missing = is_missing;
+        self
+    }
+
+    pub(crate) fn is_missing(&self) -> bool {
+        self.is_missing
     }
 
     /// Whether asking again later may help.

@@ -1,5 +1,6 @@
 //! The main function of a provider program.
 
+use crate::Diagnostics;
 use crate::proto6;
 use crate::provider::Provider;
 use std::io::Write;
@@ -22,12 +23,23 @@ pub fn serve<P: Provider>(provider: P, address: &str) -> ExitCode {
 /// Like [`serve`], but also constructs the provider, so that a panic in `build` becomes an error
 /// diagnostic.
 pub fn serve_with<P: Provider>(build: impl FnOnce() -> P, address: &str) -> ExitCode {
+    try_serve_with(|| Ok(build()), address)
+}
+
+/// Like [`serve_with`], for a provider that may fail to load. Terraform then gets the diagnostics.
+pub fn try_serve_with<P: Provider>(
+    build: impl FnOnce() -> Result<P, Diagnostics>,
+    address: &str,
+) -> ExitCode {
     let mut mode = proto6::Mode::Plugin;
     for argument in std::env::args().skip(1) {
         match argument.as_str() {
             "--debug" | "-debug" => mode = proto6::Mode::Debug,
             "--version" | "-version" => {
-                let provider = build();
+                let Ok(provider) = build() else {
+                    eprintln!("the provider cannot be loaded; `terraform validate` shows why");
+                    return ExitCode::FAILURE;
+                };
                 let (name, version) = (provider.type_name(), provider.version());
                 return print(&format!("terraform-provider-{name} {version}\n"));
             }

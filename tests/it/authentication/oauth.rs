@@ -118,3 +118,49 @@ async fn pyjwt_verifies_the_assertion_of_each_key_type() {
     let result = create(&mut core, block("ES256", "RS256")).await;
     assert_fails(result, &["401", "`private_key` in the provider block"]);
 }
+
+#[tokio::test]
+async fn an_assertion_names_the_issuer_before_the_token_url() {
+    use base64::Engine as _;
+    fn audience(request: &Received) -> Option<String> {
+        let claims = request
+            .body
+            .split_once("client_assertion=")?
+            .1
+            .split('.')
+            .nth(1)?;
+        let claims = base64::engine::general_purpose::URL_SAFE_NO_PAD
+            .decode(claims)
+            .ok()?;
+        Some(
+            serde_json::from_slice::<Json>(&claims).ok()?["aud"]
+                .as_str()?
+                .to_owned(),
+        )
+    }
+    fn wants_its_url(request: &Received, earlier: usize) -> Response {
+        match audience(request).is_some_and(|one| !one.ends_with("/token")) {
+            true => response(401, &[], r#"{"error": "invalid_client"}"#),
+            false => issuer(request, earlier),
+        }
+    }
+    // An Ed25519 key in PKCS #8 whose seed is all zeros.
+    let key = format!(
+        "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEI{}\n-----END PRIVATE KEY-----\n",
+        "A".repeat(43)
+    );
+    for (script, paths) in [
+        (issuer as Script, &["/realm"][..]),
+        (wants_its_url, &["/realm", "/realm/token"]),
+    ] {
+        let (server, url) = Recorder::start(script).await;
+        let mut core = core(&open_id("/realm"), KEY_MAPPING, None).await;
+        let block = json!({"endpoint": url, "client_id": "me", "private_key": key});
+        create(&mut core, block).await.unwrap();
+        let audiences = Vec::from_iter(server.take().iter().filter_map(audience));
+        assert_eq!(
+            audiences,
+            Vec::from_iter(paths.iter().map(|path| format!("{url}{path}")))
+        );
+    }
+}

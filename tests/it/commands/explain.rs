@@ -135,3 +135,18 @@ fn a_secret_with_a_reserved_name_is_hidden_in_lists_too() {
         &["computed, sensitive"],
     );
 }
+
+#[test]
+fn a_code_needs_no_document() {
+    let explain = |subject| {
+        let mut command = std::process::Command::new(tests::build::program("gen"));
+        command.args(["explain", subject]).output().unwrap()
+    };
+    let text = String::from_utf8(explain("G403").stdout).unwrap();
+    assert!(
+        text.starts_with("G403: ") && text.contains("upgrades"),
+        "{text}"
+    );
+    assert_eq!(explain("G999").status.code(), Some(1));
+    assert_eq!(explain("widget").status.code(), Some(2));
+}

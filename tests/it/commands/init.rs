@@ -138,3 +138,17 @@ fn a_draft_keeps_the_version_of_an_existing_crate() {
     project.text("provider --out out --sdk 1");
     assert_has(&project.text("init --print --lock out"), &["version: 1"]);
 }
+
+#[test]
+fn a_list_with_the_schema_of_the_read_is_suggested_for_refreshes() {
+    let club = include_str!("club.yaml");
+    let count = |document: &str| {
+        Project::new(document)
+            .text("init --print")
+            .matches("# refresh: list")
+            .count()
+    };
+    let summary = "items: {type: object, properties: {id: {type: string}}}";
+    let summarised = club.replace(r##"items: {$ref: "#/components/schemas/Team"}"##, summary);
+    assert_eq!(count(club), count(&summarised) + 1);
+}

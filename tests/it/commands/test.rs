@@ -213,3 +213,18 @@ fn only_a_failure_that_a_statement_about_the_server_explains_needs_a_live_test()
     project.write("own.yaml", "resources: {farm_barn: {update: {from: b}}}");
     project.output(command, 1);
 }
+
+#[test]
+fn overrides_have_the_encodings_and_limits_of_a_mapping() {
+    let project = Project::new(include_str!("club.yaml"));
+    let text = "\u{feff}resources:\r\n  club_team:\r\n    create: {name: wide}\r\n";
+    let bytes = Vec::from_iter(text.encode_utf16().flat_map(u16::to_be_bytes));
+    std::fs::write(project.0.path().join("own.yaml"), bytes).unwrap();
+    super::assert_has(
+        &project.text("test team --overrides own.yaml"),
+        &["1 passed"],
+    );
+    project.write("own.yaml", &format!("resources: {}", "[".repeat(100_000)));
+    let error = project.error("test --overrides own.yaml");
+    super::assert_has(&error, &["`own.yaml`, line 1", "too deep"]);
+}

@@ -2,7 +2,8 @@
 
 mod absence;
 mod addressing;
-mod api;
+pub(crate) mod api;
+mod controls;
 mod denials;
 mod identity;
 mod imports;
@@ -14,6 +15,7 @@ mod origins;
 mod refusals;
 mod replacing;
 pub(crate) mod sequences;
+mod shared_lists;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

@@ -349,3 +349,23 @@ fn an_existing_singleton_in_an_envelope() {
     assert!(fixes.contains("unwrap: result"), "{fixes}");
     shop.assert_untouched();
 }
+
+#[test]
+fn a_mapping_keeps_its_encoding() {
+    let text = "\u{feff}resources:\r\n  shelf: /shelves\r\n";
+    let shop = Shop::start(enveloped);
+    let path = shop.project.folder.path().join("mapping.yaml");
+    std::fs::write(
+        &path,
+        Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)),
+    )
+    .unwrap();
+    shop.project.json("shelf --fix", 0);
+    let bytes = std::fs::read(path).unwrap();
+    let units = bytes.as_chunks().0.iter().copied().map(u16::from_le_bytes);
+    let fixed = String::from_utf16(&Vec::from_iter(units)).unwrap();
+    assert!(
+        fixed.starts_with("\u{feff}") && fixed.contains("/shelves\r\n    unwrap: result"),
+        "{fixed}"
+    );
+}

@@ -73,7 +73,7 @@ impl Project {
 }
 
 /// Starts a server on a thread of its own, because the test blocks while `gen` runs.
-fn serve(respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'static) -> Scripted {
+pub(crate) fn serve(respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'static) -> Scripted {
     let (sender, started) = mpsc::channel();
     std::thread::spawn(move || {
         let runtime = tokio::runtime::Builder::new_current_thread()

@@ -1,10 +1,10 @@
-//! A new user's path: `gen` from the archive, PowerDNS' own document, no mapping and no checkout.
+//! A new user's path: `gen` from the archive or the wheel, PowerDNS' own document, no mapping and no checkout.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tests::build;
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::Workspace;
+use tfsdk_testing::terraform::{Workspace, platform};
 
 const KEY: &[&str] = &["X-API-Key: sesame"];
 
@@ -65,6 +65,87 @@ fn gen_from_the_archive_writes_a_provider_that_applies_after_it_is_moved() {
     workspace.expect_empty_plan();
     workspace.destroy().success();
     assert_eq!(zone_status(), 404);
+}
+
+#[test]
+#[ignore = "needs Terraform, PowerDNS, Python and maturin"]
+fn gen_from_the_wheel_installs_a_provider_whose_state_moves_to_the_crate() {
+    let home = tempfile::tempdir().expect("a folder");
+    let home = home.path();
+    let environment = install_wheel(home);
+    // Neither cargo nor anything else of this machine is on the PATH.
+    let generate = |arguments: &str| {
+        let mut command = Command::new(environment.join("bin/gen"));
+        command
+            .env_clear()
+            .env("PATH", environment.join("bin"))
+            .env("HOME", home);
+        run(command.args(arguments.split(' ')).current_dir(home))
+    };
+    let server = RealServer::start("powerdns", &[("API_KEY", "sesame")]);
+    let (_, document) = server.call("GET", "/api/docs", KEY, "");
+    std::fs::write(home.join("api.yaml"), document).expect("a file");
+    let block = generate("install --spec api.yaml --name power-dns");
+    let package = format!(
+        ".terraform.d/plugins/registry.terraform.io/acme/power-dns/0.0.1/{}",
+        platform()
+    );
+    generate(&format!(
+        "provider --spec api.yaml --name power-dns --lock {package} --out crate"
+    ));
+    std::fs::remove_dir_all(&environment).expect("gen is removed");
+    std::fs::remove_file(home.join("api.yaml")).expect("the document is removed");
+
+    let mut workspace = Workspace::new();
+    workspace
+        .env("HOME", &home.to_string_lossy())
+        .env("PATH", "/nonexistent");
+    let provider = format!(
+        "provider \"power-dns\" {{\n  endpoint = \"{}/api/v1\"\n  api_key = \"sesame\"\n}}\n",
+        server.url()
+    );
+    workspace.write("main.tf", &[&block, &provider, ZONE].concat());
+    let zone_status = || {
+        server
+            .call(
+                "GET",
+                "/api/v1/servers/localhost/zones/example.org.",
+                KEY,
+                "",
+            )
+            .0
+    };
+    workspace.init().success();
+    workspace.apply().success();
+    assert_eq!(zone_status(), 200);
+    workspace.expect_empty_plan();
+
+    run(build::standalone_cargo(&home.join("crate")).args(["build", "--locked"]));
+    install_provider(&home.join("crate"), home);
+    let switch_to = |version: &str| {
+        let pinned = block.replace(">= 0.0.1", version);
+        workspace.write("main.tf", &[&pinned, &provider, ZONE].concat());
+        let output = workspace.run(&["init", "-upgrade"]).success().text();
+        assert!(output.contains(&format!("v{version}")), "{output}");
+        workspace.expect_empty_plan();
+        workspace.apply().success();
+    };
+    switch_to("0.1.0");
+    switch_to("0.0.1");
+    workspace.destroy().success();
+    assert_eq!(zone_status(), 404);
+}
+
+/// A clean virtual environment with the wheel.
+fn install_wheel(home: &Path) -> PathBuf {
+    let mut script = Command::new(build::root().join("scripts/wheel"));
+    let wheel = run(script.args(["--profile", "dev", "--out"]).arg(home));
+    let environment = home.join("venv");
+    run(Command::new("python3")
+        .args(["-m", "venv"])
+        .arg(&environment));
+    run(Command::new(environment.join("bin/pip")).args(["install", "--no-index", wheel.trim()]));
+    environment
 }
 
 fn unpack_gen(prefix: &Path) -> PathBuf {

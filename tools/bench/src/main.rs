@@ -11,6 +11,7 @@ mod corpus;
 mod crate_of;
 mod generation;
 mod growth;
+mod install;
 mod large;
 mod lifecycle;
 mod live;
@@ -80,9 +81,10 @@ fn bench() -> Result<()> {
                     "corpus" => corpus::measure(&root)?,
                     "faults" => faults()?,
                     "takeover" => takeover::measure(&root)?,
+                    "install" => install::measure(&root)?,
                     "live" => live::measure(&root)?,
                     other => anyhow::bail!(
-                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, live",
+                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, install, live",
                         ALL.join(", ")
                     ),
                 }

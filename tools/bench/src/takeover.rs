@@ -1,6 +1,6 @@
 //! A plan without changes, by an official provider and by the one drafted from its schema, on the same server.
 
-mod server;
+pub mod server;
 
 use self::server::{Server, output};
 use crate::process::measure as run;

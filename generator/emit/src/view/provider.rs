@@ -89,11 +89,8 @@ impl<'a> Crate<'a> {
             hook_modules.sort();
         }
         ProviderView {
-            serve: match extensions {
-                Some(_) => "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)".to_owned(),
-                None => "serve(&provider::PROVIDER)".to_owned(),
-            },
-            extensions: Vec::from_iter(extensions),
+            serve: "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)".to_owned(),
+            extensions: vec![extensions],
             package: name::package(&model.name),
             name: model.name.clone(),
             title: prose::line(manifest::title(model)),

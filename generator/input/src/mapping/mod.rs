@@ -36,6 +36,7 @@ pub use resource::docs::PageMapping;
 pub use resource::element::ElementMapping;
 pub use resource::identity::{Id, IdentityMapping};
 pub use resource::layout::LayoutMapping;
+pub use resource::refresh::Refresh;
 pub use resource::state::StateMapping;
 pub use schema::{reference, schema};
 

@@ -139,6 +139,7 @@ impl Reader<'_> {
                 "create" => resource.create = Some(self.operation(value, &place)),
                 "read" => self.reads(value, &place, &mut resource),
                 "members" => resource.parts.members = self.member_sets(value, &place),
+                "refresh" => resource.parts.refresh = self.refresh(value, &place),
                 "update" => resource.update = Some(self.operation(value, &place)),
                 "delete" => resource.delete = Some(self.operation(value, &place)),
                 "list" => resource.list = Some(self.operation(value, &place)),

@@ -8,4 +8,5 @@ pub(super) mod element;
 pub(super) mod identity;
 pub(super) mod layout;
 mod lock;
+pub(super) mod refresh;
 pub(super) mod state;

@@ -23,9 +23,9 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     collect("", &resource.attributes, &mut all);
     for (address, nesting) in &resource.state.blocks {
         let outcome = match all.get(address) {
-            Some(attribute) => {
-                fits(attribute, *nesting).and_then(|()| is_reachable(resource, &all, address))
-            }
+            Some(attribute) => fits(attribute, *nesting)
+                .and_then(|()| has_allowed_members(&all, address, *nesting))
+                .and_then(|()| is_reachable(resource, &all, address)),
             None if address == TIMEOUTS
                 && !resource.waiting.timeouts.is_empty()
                 && *nesting == Nesting::Single =>
@@ -84,6 +84,38 @@ fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
         _ => return Err(fault("it is not an object, or a list or set of objects")),
     };
     Err((why.to_owned(), Some(fix.to_owned())))
+}
+
+/// Whether Terraform allows everything below `address` in such a block.
+fn has_allowed_members(
+    all: &BTreeMap<String, &Attribute>,
+    address: &str,
+    nesting: Nesting,
+) -> Result<(), Fault> {
+    let is_computed = matches!(
+        all[address].presence,
+        Presence::Computed | Presence::OptionalComputed
+    );
+    let prefix = format!("{address}.");
+    for (name, member) in all.iter().filter(|(name, _)| name.starts_with(&prefix)) {
+        let (why, fix) = match nesting {
+            Nesting::List | Nesting::Set if member.kind == Kind::Dynamic => (
+                "is dynamic, and the elements of a list or set must have one type",
+                format!("give `{name}` the type `json`, or write `block: single`"),
+            ),
+            Nesting::Set if member.write_only => (
+                "is write-only, which Terraform forbids in a set",
+                "write `block: list` or `block: single`".to_owned(),
+            ),
+            _ if member.write_only && is_computed => (
+                "is write-only, which Terraform forbids in a computed block",
+                format!("make `{address}` optional or required, or `{name}` sensitive instead"),
+            ),
+            _ => continue,
+        };
+        return Err((format!("`{name}` {why}"), Some(fix)));
+    }
+    Ok(())
 }
 
 /// Whether Terraform accepts block syntax at `address`.

@@ -39,6 +39,23 @@ enum Place {
     Crate(PathBuf),
     /// The crate is in this folder, under a name that follows from the provider's.
     Below(PathBuf),
+    /// The file follows from the provider's source address.
+    ByAddress(Finder),
+}
+
+#[derive(Clone)]
+struct Finder {
+    find: Arc<Find>,
+    /// The mapping's `provider.registry`.
+    stated: Arc<OnceLock<String>>,
+}
+
+type Find = dyn Fn(&str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe;
+
+impl std::fmt::Debug for Finder {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Finder")
+    }
 }
 
 impl Lock {
@@ -71,6 +88,26 @@ impl Lock {
         Self {
             place: Some(Place::Below(folder.to_owned())),
             ..Self::default()
+        }
+    }
+
+    /// The model file that `find` gives for the provider's source address, if there is one.
+    pub fn by_address(
+        find: impl Fn(&str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe + 'static,
+    ) -> Self {
+        let finder = Finder {
+            find: Arc::new(find),
+            stated: Arc::default(),
+        };
+        Self {
+            place: Some(Place::ByAddress(finder)),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn note_address(&self, stated: Option<&str>) {
+        if let (Some(Place::ByAddress(finder)), Some(stated)) = (&self.place, stated) {
+            finder.stated.get_or_init(|| stated.to_owned());
         }
     }
 
@@ -144,6 +181,9 @@ impl Lock {
         let path = match self.place.as_ref()? {
             Place::Crate(folder) => folder.join("model.yaml"),
             Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
+            Place::ByAddress(Finder { find, stated }) => {
+                find(stated.get().unwrap_or(&naming::default_address(name)))?
+            }
         };
         // Writing refuses links and folders, and says so.
         path.symlink_metadata().ok()?.is_file().then_some(path)

@@ -54,6 +54,26 @@ impl Analysis {
             .map(|index| &self.api.operations[*index])
     }
 
+    /// Whether the document gives the elements of the list the schema of the read.
+    pub fn lists_what_it_reads(&self, resource: &model::Resource) -> bool {
+        use crate::infer::json_pointer::{normalize, schema_at};
+        let schema = |call: &Option<model::Operation>, below: &str| {
+            let call = call.as_ref()?;
+            let pointer = match call.unwraps.as_str() {
+                "" => String::new(),
+                unwraps => normalize(unwraps),
+            };
+            let found = schema_at(
+                &self.api,
+                self.documented(call)?.success()?,
+                &(pointer + below),
+            )?;
+            Some(self.api.schema(&found).position.clone())
+        };
+        let read = schema(&resource.operations.read, "");
+        read.is_some() && read == schema(&resource.operations.list, "/0")
+    }
+
     /// A type name without the provider's prefix, as the mapping has it.
     pub fn short<'a>(&self, type_name: &'a str) -> &'a str {
         let rest = type_name.strip_prefix(&self.model.name);

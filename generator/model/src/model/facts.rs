@@ -82,6 +82,8 @@ facts! {
     WaitUndecided = "wait.undecided",
     WaitsForReceipt = "wait.receipt",
     ListResource = "list.resource",
+    /// Reads share the list.
+    RefreshesFromList = "refresh.mapping",
     MappedEphemeral = "ephemeral.mapping",
     /// The resource is one variant of a mapping entry that is split.
     SplitVariant = "variants.mapping",

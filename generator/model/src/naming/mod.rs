@@ -112,6 +112,11 @@ pub fn environment_variable(name: &str) -> String {
     name.to_ascii_uppercase().replace('-', "_")
 }
 
+/// The source address of a provider whose mapping states none.
+pub fn default_address(provider: &str) -> String {
+    format!("acme/{provider}")
+}
+
 /// The longest name that is made of a title.
 const LONGEST: usize = 40;
 

@@ -1,11 +1,11 @@
 //! Limits of one input file, chosen so that parsing fits into 2 GB of memory.
 
-pub const BYTES: u64 = 256 << 20;
+pub use tfsdk_conventions::text::{BYTES, excess_yaml_bracket};
+
 /// Scalars, lists and objects, with aliases expanded.
 pub const VALUES: usize = 5_000_000;
 /// `serde_yaml` buffers up to four events of about 130 bytes for each entry before it yields any.
 const YAML_ENTRIES: usize = 2_000_000;
-const YAML_BRACKETS: usize = 5_000;
 
 /// A limit that a file exceeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,18 +82,4 @@ pub fn excess_yaml_entry(text: &str) -> Option<usize> {
         )
     });
     entries.nth(YAML_ENTRIES).map(|(offset, _)| offset)
-}
-
-/// The offset of the first bracket beyond the limit. The YAML parser's time is quadratic in their
-/// nesting; no document nests so deep, even when brackets in prose are counted.
-pub fn excess_yaml_bracket(text: &str) -> Option<usize> {
-    let mut depth = 0_usize;
-    text.bytes().position(|byte| {
-        match byte {
-            b'[' | b'{' => depth += 1,
-            b']' | b'}' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        depth > YAML_BRACKETS
-    })
 }

@@ -24,7 +24,7 @@ pub use peek::top_level_value;
 pub use pointer::{Pointer, percent_decoded};
 pub use read::bytes::{STDIN, stream_name};
 pub use read::within::normal;
-pub use read::{SourceFile, Sources};
+pub use read::{SourceFile, Sources, read_text};
 pub use remote::{Destination, destination};
 pub use tree::{Text, Tree};
 pub use visible::{is_invisible, visible_json};

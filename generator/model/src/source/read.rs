@@ -380,6 +380,15 @@ impl Sources {
     }
 }
 
+/// The text of a file that is to be edited, without its byte order mark.
+///
+/// # Errors
+/// A file that is missing, too large or not Unicode.
+pub fn read_text(path: &Path) -> Result<String, Box<Diagnostic>> {
+    let text = decode(bytes::of_file(path)?, &path.to_string_lossy())?;
+    Ok(text.trim_start_matches('\u{feff}').to_owned())
+}
+
 fn unreadable(message: String, help: &str) -> Box<Diagnostic> {
     Box::new(Diagnostic::error(Code::UnreadableFile, message).help(help))
 }

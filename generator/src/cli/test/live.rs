@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use tfsdk_conventions::text::Encoding;
 
 /// The default time limit for one Terraform command, in seconds.
 const TIMEOUT: u32 = 120;
@@ -128,7 +129,7 @@ pub fn run(
         };
         environment.rebuild = text.map(|text| Rebuild {
             mapping: text,
-            overlay: std::fs::read_to_string(mapping.with_file_name(live::OVERLAY)).ok(),
+            overlay: source::read_text(&mapping.with_file_name(live::OVERLAY)).ok(),
             analyse: &analyse,
             save: own.fix.then_some(&save),
         });
@@ -170,7 +171,8 @@ fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Opti
     }
     // This also rejects unknown names and keys.
     let cases = super::cases(arguments, analysis)?;
-    let text = super::overrides_path(arguments).and_then(|path| std::fs::read_to_string(path).ok());
+    let text = super::overrides_path(arguments).map(|path| super::read_overrides(&path));
+    let text = text.transpose()?;
     Ok(Options {
         url: url.to_owned(),
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
@@ -245,13 +247,20 @@ fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
 
 fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> {
     if let Some(overlay) = overlay {
-        write(&path.with_file_name(live::OVERLAY), overlay)?;
+        rewrite(&path.with_file_name(live::OVERLAY), overlay)?;
     }
-    write(path, text)
+    rewrite(path, text)
+}
+
+/// Replaces a user's file, in the encoding that it has.
+fn rewrite(path: &Path, text: &str) -> Result<(), String> {
+    let encoding = Encoding::of(&std::fs::read(path).unwrap_or_default());
+    write(path, encoding.encode(text))
 }
 
 /// Replaces the file in one step, so that a kill leaves the old text or the new one.
-fn write(path: &Path, text: &str) -> Result<(), String> {
+fn write(path: &Path, text: impl AsRef<[u8]>) -> Result<(), String> {
+    let text = text.as_ref();
     let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
     let replace = || {
         let existing = std::fs::metadata(&target).ok();
@@ -266,7 +275,7 @@ fn write(path: &Path, text: &str) -> Result<(), String> {
         let mut file = builder
             .permissions(existing.map_or(usual, |one| one.permissions()))
             .tempfile_in(folder.unwrap_or(Path::new(".")))?;
-        file.write_all(text.as_bytes())?;
+        file.write_all(text)?;
         file.as_file().sync_data()?;
         file.persist(&target).map(drop).map_err(|error| error.error)
     };
@@ -334,12 +343,8 @@ fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> 
         ));
     }
     match path.exists() {
-        true => std::fs::read_to_string(path).map_err(|error| {
-            problem(
-                format!("`{}`: {error}", path.display()),
-                "check its permissions",
-            )
-        }),
+        true => source::read_text(path)
+            .map_err(|fault| problem(fault.message, &fault.help.unwrap_or_default())),
         false => Ok(String::new()),
     }
 }

@@ -2,8 +2,9 @@
 //! process together, because an API counts calls by who makes them.
 
 use crate::declaration::Connection;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
+use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 use tfsdk::Context;
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
@@ -13,8 +14,10 @@ use tokio::time::Instant;
 #[derive(Debug, Default)]
 pub(crate) struct Limit {
     /// How many calls at once, and who may make one.
-    slots: Option<(u32, Semaphore)>,
+    slots: Option<(u32, Arc<Semaphore>)>,
     pace: Option<Pace>,
+    /// The limits that users' rates have made of this one, by the bits of the rate.
+    paced: std::sync::Mutex<BTreeMap<u64, Arc<Self>>>,
 }
 
 /// So many calls in any stretch of this time.
@@ -37,14 +40,38 @@ impl Limit {
         let slots = connection.concurrency.map(|most| {
             let most = most.max(1);
             let slots = usize::try_from(most).unwrap_or(Semaphore::MAX_PERMITS);
-            (most, Semaphore::new(slots.min(Semaphore::MAX_PERMITS)))
+            (
+                most,
+                Semaphore::new(slots.min(Semaphore::MAX_PERMITS)).into(),
+            )
         });
         let pace = connection.rate_limit.map(|(calls, seconds)| Pace {
             calls: calls.max(1),
             time: Duration::from_secs(seconds.into()),
             begun: Mutex::default(),
         });
-        Self { slots, pace }
+        Self {
+            slots,
+            pace,
+            ..Self::default()
+        }
+    }
+
+    /// The same concurrency, with `rate` requests a second instead of the declared rate.
+    pub(crate) fn paced(&self, rate: f64) -> Arc<Self> {
+        let calls = (rate as u32).max(1);
+        let limit = || Self {
+            slots: self.slots.clone(),
+            pace: Some(Pace {
+                calls,
+                time: Duration::from_secs_f64(f64::from(calls) / rate),
+                begun: Mutex::default(),
+            }),
+            ..Self::default()
+        };
+        let mut paced = self.paced.lock().unwrap_or_else(PoisonError::into_inner);
+        let shared = paced.entry(rate.to_bits());
+        shared.or_insert_with(|| Arc::new(limit())).clone()
     }
 
     /// Waits until a call may be made; `None` when nothing more is to be done before that.
@@ -93,7 +120,8 @@ impl fmt::Display for Limit {
         let slots = self.slots.as_ref();
         let slots = slots.map(|(most, _)| format!("{} at a time", calls(*most)));
         let pace = self.pace.as_ref();
-        let pace = pace.map(|pace| format!("{} in {} s", calls(pace.calls), pace.time.as_secs()));
+        let seconds = |pace: &Pace| (pace.time.as_secs_f64() * 100.0).round() / 100.0;
+        let pace = pace.map(|pace| format!("{} in {} s", calls(pace.calls), seconds(pace)));
         let texts: Vec<String> = slots.into_iter().chain(pace).collect();
         f.write_str(&texts.join(" and "))
     }

@@ -12,6 +12,7 @@ mod log;
 mod next;
 pub mod observe;
 pub(crate) mod parameters;
+mod patience;
 mod receive;
 mod recent;
 mod redirect;
@@ -21,8 +22,10 @@ mod see_other;
 pub(crate) mod servers;
 mod signing;
 pub(crate) mod transport;
+mod unwritten;
 
 pub(crate) use limit::Limit;
+pub(crate) use patience::Limits;
 pub(crate) use retry::RetryPolicy;
 
 use crate::client::authentication::{Authenticator, Choice, Credentials};
@@ -45,39 +48,6 @@ use std::time::{Duration, Instant};
 use tfsdk::Context;
 use tokio::sync::OnceCell;
 
-/// How patient the client is.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Limits {
-    pub connect: Duration,
-    pub request: Duration,
-    /// How long a change in flight may take to answer after Terraform has asked to stop. Giving
-    /// up at once would lose objects that the API makes all the same.
-    pub grace: Duration,
-    /// The pause before the first repetition; doubled before each further one.
-    pub pause: Duration,
-    /// The longest pause before a repetition, unless the server asks for another.
-    pub longest_pause: Duration,
-    /// The longest pause that a server may ask for where the operation has no limit of its own.
-    pub longest_asked: Duration,
-    pub response_bytes: usize,
-    pub retry: RetryPolicy,
-}
-
-impl Default for Limits {
-    fn default() -> Self {
-        Self {
-            connect: Duration::from_secs(10),
-            request: Duration::from_secs(60),
-            grace: Duration::from_secs(20),
-            pause: Duration::from_millis(500),
-            longest_pause: Duration::from_secs(60),
-            longest_asked: Duration::from_secs(300),
-            response_bytes: 64 << 20,
-            retry: RetryPolicy::default(),
-        }
-    }
-}
-
 /// What a client needs to know; an `Err` explains what was not known when it was configured.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
@@ -92,6 +62,8 @@ pub(crate) struct Settings {
     pub connections: Result<Connections, Failure>,
     pub user_agent: String,
     pub limits: Limits,
+    /// The user's `retry_on_errors`, in lower case.
+    pub retry_texts: Vec<String>,
     /// What the whole process shares.
     pub limit: Arc<Limit>,
 }
@@ -105,6 +77,7 @@ pub struct Client {
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
+    pub(crate) unwritten: unwritten::Unwritten,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -127,6 +100,7 @@ impl Client {
             http,
             successes: AtomicU64::new(0),
             recent: recent::Recent::default(),
+            unwritten: unwritten::Unwritten::default(),
             observer: None,
         }
     }
@@ -134,6 +108,10 @@ impl Client {
     /// Parts of paths that are given for all.
     pub(crate) fn parameters(&self) -> &Parameters {
         &self.settings.parameters
+    }
+
+    pub(crate) fn list_bytes(&self) -> usize {
+        self.settings.limits.list_bytes
     }
 
     /// The provider's own secrets and those of one call.
@@ -157,6 +135,7 @@ impl Client {
         let limits = &self.settings.limits;
         let mut pause = limits.pause;
         let choice = self.choice(request)?;
+        let _writing = (request.method != Method::Get).then(|| self.unwritten.writing());
         let mut doubtful = false;
         let mut repetition = 0;
         let mut successes = self.successes.load(Ordering::Relaxed);
@@ -166,6 +145,11 @@ impl Client {
                 (repetition, pause) = (0, limits.pause);
             }
             let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
+            let is_named = || {
+                repetition < limits.retry.most
+                    && retry::is_named(&self.settings.retry_texts, &result)
+            };
+            let next = next.or_else(|| is_named().then(|| retry::after(&result, pause)));
             let wait = match next.map(|next| next.within(context.time_left(), limits)) {
                 Some(Ok(wait)) => wait,
                 beyond => break (result, beyond.and_then(Result::err).flatten()),

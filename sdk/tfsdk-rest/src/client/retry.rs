@@ -1,6 +1,7 @@
 //! When a request is sent again.
 
 use super::{Limits, SendError};
+use crate::value::secrets::{Secrets, Shown};
 use crate::wire::response::Response;
 use ring::rand::{SecureRandom, SystemRandom};
 use std::time::Duration;
@@ -57,22 +58,47 @@ pub(super) fn next(
             let turned_away = is_limited
                 || response.status == 408
                 || response.status == 503 && response.retry_after.is_some();
-            (is_listed && (turned_away || repeatable)).then(|| {
-                match (response.asked_pause(), response.reset()) {
-                    (Some(asked), _) => Next::Asked(asked),
-                    (None, Some(reset)) => Next::Reset {
-                        reset,
-                        backoff: pause,
-                    },
-                    (None, None) => Next::After(pause),
-                }
-            })
+            (is_listed && (turned_away || repeatable)).then(|| after(result, pause))
         }
         Err(error) => {
             let passing = (repeatable || error.unsent) && error.passing;
             passing.then_some(Next::After(pause))
         }
     }
+}
+
+/// The pause that the response asks for, or else `pause`.
+pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Next {
+    let response = result.as_ref().ok();
+    match (
+        response.and_then(Response::asked_pause),
+        response.and_then(Response::reset),
+    ) {
+        (Some(asked), _) => Next::Asked(asked),
+        (None, Some(reset)) => Next::Reset {
+            reset,
+            backoff: pause,
+        },
+        (None, None) => Next::After(pause),
+    }
+}
+
+/// Whether an error response contains one of `texts`, by which the user says that the request may be sent again.
+pub(super) fn is_named(texts: &[String], result: &Result<Response, SendError>) -> bool {
+    let error = result
+        .as_ref()
+        .ok()
+        .filter(|response| response.status >= 400);
+    let Some(response) = error.filter(|_| !texts.is_empty()) else {
+        return false;
+    };
+    // JSON may escape characters that the user has read in the message.
+    let message = response.message(&Secrets::default());
+    let body = String::from_utf8_lossy(&response.body);
+    [message.as_ref().map_or("", Shown::as_str), &body]
+        .map(str::to_lowercase)
+        .iter()
+        .any(|said| texts.iter().any(|text| said.contains(text)))
 }
 
 impl Next {

@@ -22,6 +22,7 @@ fn client_of(address: &str) -> Client {
     )];
     let config = Value::object([("key", "k & k".into())]);
     Client::new(Settings {
+        retry_texts: Vec::new(),
         endpoint: Endpoint::parse("endpoint", address, "The test"),
         servers: BTreeMap::new(),
         authenticator: signing_in(SCHEMES, &config, &|_| None),

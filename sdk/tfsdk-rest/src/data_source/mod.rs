@@ -7,9 +7,9 @@ use crate::exchange::{Exchange, Reply, fitting, further_reads};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
-use crate::value::{Weight, computed_object, decode_value, pointer, with_defaults};
+use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
-use crate::wire::response::{is_disguised, is_excluded, unwrap};
+use crate::wire::response::{has_no_element, is_disguised, is_excluded, reports_error, unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -25,6 +25,7 @@ use tfsdk::{AttributePath, Value};
 pub struct RestDataSourceType {
     declaration: &'static declaration::DataSource,
     resource: Option<&'static declaration::Resource>,
+    reports_missing: bool,
 }
 
 impl RestDataSourceType {
@@ -33,7 +34,13 @@ impl RestDataSourceType {
         Self {
             declaration,
             resource: None,
+            reports_missing: false,
         }
+    }
+
+    pub(crate) fn extended(mut self, extensions: &declaration::Extensions) -> Self {
+        self.reports_missing = extensions.has_controls && missing::fits(self.declaration);
+        self
     }
 
     /// Shares the further reads of the resource that it looks up, if that is among `resources`.
@@ -86,6 +93,9 @@ impl DataSourceType<Client> for RestDataSourceType {
             }
             attributes.insert(Cow::Borrowed(argument.name), attribute);
         }
+        if self.reports_missing {
+            attributes.extend(missing::attributes());
+        }
         Schema::new(schema::block(attributes, declaration.doc, ""))
     }
 
@@ -93,6 +103,7 @@ impl DataSourceType<Client> for RestDataSourceType {
         Box::new(RestDataSource {
             declaration: self.declaration,
             resource: self.resource,
+            reports_missing: self.reports_missing,
             client: data,
         })
     }
@@ -103,6 +114,7 @@ impl DataSourceType<Client> for RestDataSourceType {
 pub struct RestDataSource {
     declaration: &'static declaration::DataSource,
     resource: Option<&'static declaration::Resource>,
+    reports_missing: bool,
     client: Option<Arc<Client>>,
 }
 
@@ -154,8 +166,17 @@ impl RestDataSource {
             plan: &arguments,
             prior: &Value::Null,
         };
+        let may_be_missing = self.reports_missing && missing::is_ignored(request.config);
+        let mut exists = true;
         let state = match declaration.lookup {
-            Lookup::One => self.found(&exchange, &arguments, content).await?,
+            Lookup::One => match self.found(&exchange, &arguments, content).await {
+                Err(failure) if may_be_missing && failure.is_missing() => {
+                    Box::pin(self.confirm_missing(&exchange, &arguments, content)).await?;
+                    exists = false;
+                    computed_object(declaration.attributes, &nothing(declaration.attributes))
+                }
+                found => found?,
+            },
             Lookup::Many(name) => {
                 let read = &declaration.read;
                 let mut elements = Elements::new(&exchange, read, &arguments, Some(content))?;
@@ -174,6 +195,9 @@ impl RestDataSource {
             }
         };
         response.state = merged(arguments, state, declaration.arguments);
+        if self.reports_missing {
+            missing::report(exists, request.config, &mut response.state);
+        }
         Ok(())
     }
 
@@ -234,7 +258,7 @@ impl RestDataSource {
         let declaration = self.declaration;
         let read: &'static Operation = &declaration.read;
         let accepted = match exchange.call(read, arguments, Some(content)).await? {
-            Reply::Gone(failure) => return Err(failure.advise(NO_SUCH)),
+            Reply::Gone(failure) => return Err(no_such(failure)),
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
@@ -246,7 +270,8 @@ impl RestDataSource {
                     "{} returned an object that is deleted or of another type. Check the data \
                      source's arguments.",
                     accepted.call
-                )))
+                ))
+                .missing(true))
             }
             Some(object) if crate::value::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
@@ -268,10 +293,15 @@ impl RestDataSource {
             ))),
             // An association has nothing to return but its existence.
             None if declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
-            None => Err(Failure::new(format!(
-                "{} returned no object. Check the data source's arguments.",
-                accepted.call
-            ))),
+            None => {
+                Err(Failure::new(format!(
+                    "{} returned no object. Check the data source's arguments.",
+                    accepted.call
+                ))
+                .missing(json.is_some_and(|json| {
+                    has_no_element(&json, read.unwraps) && !reports_error(&json)
+                })))
+            }
         }
     }
 
@@ -285,7 +315,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
+                Found::Gone(failure) => return Err(no_such(failure)),
                 Found::End => return Ok(Value::list(values)),
             };
             let mut misfits = Vec::new();
@@ -307,8 +337,14 @@ impl RestDataSource {
     }
 }
 
-const NO_SUCH: &str = "The object was not found. Check the data source's arguments.";
+/// A 403 that the mapping lists under `gone` may also be a lack of permission.
+fn no_such(gone: Failure) -> Failure {
+    let is_missing = !gone.is_forbidden();
+    gone.advise("The object was not found. Check the data source's arguments.")
+        .missing(is_missing)
+}
 
+mod missing;
 mod search;
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
 //! One object, found in a list by what its data source is given: by its name, say.
 
-use super::{NO_SUCH, RestDataSource};
+use super::{RestDataSource, no_such};
 use crate::declaration::{Operation, Search};
 use crate::exchange::elements::{Elements, Found};
 use crate::exchange::{Exchange, fitting};
@@ -43,7 +43,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
+                Found::Gone(failure) => return Err(no_such(failure)),
                 Found::End => break,
             };
             if crate::wire::response::is_excluded(
@@ -90,7 +90,8 @@ impl RestDataSource {
             ([], _) => Err(Failure::new(format!(
                 "{call} lists no object whose {conditions}.{unread} Check the data source's \
                  arguments."
-            ))),
+            ))
+            .missing(unread.is_empty())),
             // Another one may be among those that were not read.
             ([_], 1) if !unread.is_empty() => Err(Failure::new(format!(
                 "{call} lists an object whose {conditions}, but the provider cannot confirm that \

@@ -17,6 +17,8 @@ pub struct Extensions {
     pub(crate) private_key_jwt: &'static [(&'static str, Source)],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
+    pub(crate) has_controls: bool,
+    pub(crate) refreshed_from_list: &'static [&'static str],
 }
 
 impl Extensions {
@@ -31,7 +33,23 @@ impl Extensions {
             private_key_jwt: &[],
             before_request: None,
             arguments: &[],
+            has_controls: false,
+            refreshed_from_list: &[],
         }
+    }
+
+    /// Adds `max_retries`, `requests_per_second`, `request_timeout` and `retry_on_errors` to the provider block, and
+    /// `ignore_not_found` and `exists` to each data source for one object. A declared attribute of the same name wins.
+    pub const fn controls(mut self) -> Self {
+        self.has_controls = true;
+        self
+    }
+
+    /// Lets the reads of these resource types share their list, whose elements must equal the reads. With
+    /// [`controls`](Self::controls), users can turn that off with `refresh_from_list = false`.
+    pub const fn refreshed_from_list(mut self, type_names: &'static [&'static str]) -> Self {
+        self.refreshed_from_list = type_names;
+        self
     }
 
     /// Sets the layouts of the resources that have one.

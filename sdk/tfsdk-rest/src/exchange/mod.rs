@@ -6,10 +6,12 @@ pub(crate) mod etag;
 pub(crate) mod further_reads;
 mod misfits;
 mod not_found;
+pub(crate) mod origin;
 pub(crate) mod poll;
 mod rejected;
 mod reply;
 mod retries;
+pub(crate) mod shared_list;
 mod writes;
 
 pub(crate) use misfits::{fitting, other_forms};

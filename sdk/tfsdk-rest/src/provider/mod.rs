@@ -1,5 +1,6 @@
 //! The provider: its configuration block, and its resource types, data sources and functions.
 
+mod controls;
 mod credentials;
 mod introduction;
 pub(crate) mod serve;
@@ -14,6 +15,7 @@ use crate::client::{Client, Limit, Limits, Settings};
 use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
+use crate::failure::Failure;
 use crate::resource::layout::LaidOutType;
 use crate::resource::{RestResourceType, listing};
 use async_trait::async_trait;
@@ -31,6 +33,7 @@ use tfsdk::provider::{ConfigureRequest, Provider, ValidateProviderRequest};
 use tfsdk::resource::ResourceType;
 use tfsdk::schema::{Attribute, AttributeKind, Block, Presence, Schema};
 use tfsdk::{AttributePath, Diagnostics, Type, Value};
+use tfsdk_conventions::control::{self, Control};
 
 const NOT_WELL: &str = "Invalid provider configuration";
 
@@ -115,8 +118,49 @@ impl RestProvider {
             connections: connections(&connection, config, environment),
             user_agent: introduction::user_agent(declaration, terraform, environment),
             limits,
+            retry_texts: Vec::new(),
             limit: self.limit.clone(),
         }
+    }
+
+    /// The attributes of the provider block that the declaration names.
+    fn declared_attributes(&self) -> BTreeMap<Cow<'static, str>, Attribute> {
+        let addresses = addresses(self.declaration).into_iter();
+        let mut attributes: BTreeMap<_, _> = addresses
+            .map(|(name, text)| (Cow::Borrowed(name), optional_text(text, Hidden::No)))
+            .collect();
+        for (name, attribute) in credentials::attributes(self.declaration, &self.extensions) {
+            attributes.entry(Cow::Borrowed(name)).or_insert(attribute);
+        }
+        let connection = self.declaration.connection.copied().unwrap_or_default();
+        for (name, attribute) in connection::attributes(&connection) {
+            attributes.insert(Cow::Borrowed(name), attribute);
+        }
+        attributes
+    }
+
+    /// The controls whose names the API has left free.
+    fn controls(&self) -> Vec<Control> {
+        let declared = self.declared_attributes();
+        control::of_provider(!self.extensions.refreshed_from_list.is_empty())
+            .filter(|one| self.extensions.has_controls && !declared.contains_key(one.name))
+            .collect()
+    }
+
+    /// Applies the user's controls to `settings`, and returns the failures of the invalid ones.
+    fn control(
+        &self,
+        settings: &mut Settings,
+        config: &Value,
+        environment: Environment<'_>,
+    ) -> Vec<Failure> {
+        let controls = controls::Controls {
+            offered: &self.controls(),
+            provider: self.declaration.name,
+            config,
+            environment,
+        };
+        controls.apply(settings)
     }
 }
 
@@ -198,16 +242,10 @@ impl Provider for RestProvider {
     }
 
     fn schema(&self) -> Schema {
-        let addresses = addresses(self.declaration).into_iter();
-        let mut attributes: BTreeMap<_, _> = addresses
-            .map(|(name, text)| (Cow::Borrowed(name), optional_text(text, Hidden::No)))
-            .collect();
-        for (name, attribute) in credentials::attributes(self.declaration, &self.extensions) {
-            attributes.entry(Cow::Borrowed(name)).or_insert(attribute);
-        }
-        let connection = self.declaration.connection.copied().unwrap_or_default();
-        for (name, attribute) in connection::attributes(&connection) {
-            attributes.insert(Cow::Borrowed(name), attribute);
+        let mut attributes = self.declared_attributes();
+        for control in self.controls() {
+            let attribute = controls::attribute(control, self.declaration.name);
+            attributes.insert(Cow::Borrowed(control.name), attribute);
         }
         Schema::new(Block {
             attributes,
@@ -242,7 +280,10 @@ impl Provider for RestProvider {
         diagnostics: &mut Diagnostics,
     ) -> Option<Arc<Client>> {
         let environment = |name: &str| std::env::var(name).ok();
-        let settings = self.settings(request.config, &environment, request.terraform_version);
+        let mut settings = self.settings(request.config, &environment, request.terraform_version);
+        for failure in self.control(&mut settings, request.config, &environment) {
+            failure.report(NOT_WELL, diagnostics);
+        }
         // Also what is logged by others, such as the message of a panic, must not show these.
         let secrets = settings.authenticator.secrets();
         let mut secrets = secrets;
@@ -271,9 +312,9 @@ impl Provider for RestProvider {
             for failure in failures.chain(connections) {
                 failure.report(NOT_WELL, diagnostics);
             }
-            if diagnostics.has_errors() {
-                return None;
-            }
+        }
+        if diagnostics.has_errors() {
+            return None;
         }
         Some(Client::new(settings).observed_by(self.observer.clone()))
     }
@@ -300,8 +341,8 @@ impl Provider for RestProvider {
         let data_sources = self.declaration.data_sources.iter();
         data_sources
             .map(|data_source| {
-                Box::new(RestDataSourceType::new(data_source).beside(self.declaration.resources))
-                    as _
+                let plain = RestDataSourceType::new(data_source).beside(self.declaration.resources);
+                Box::new(plain.extended(&self.extensions)) as _
             })
             .chain(
                 self.own(|custom| custom.data_sources)

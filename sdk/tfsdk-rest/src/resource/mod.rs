@@ -8,6 +8,7 @@ mod element;
 mod etag;
 mod evidence;
 mod find;
+mod from_list;
 mod headers;
 mod identity;
 mod import;
@@ -67,6 +68,7 @@ use tfsdk::timeouts::Operation;
 pub struct RestResourceType {
     declaration: &'static declaration::Resource,
     unused_updates: Option<&'static str>,
+    refreshes_from_list: bool,
 }
 
 impl RestResourceType {
@@ -82,12 +84,14 @@ impl RestResourceType {
         Self {
             declaration,
             unused_updates: extensions.unused_updates_of(declaration.type_name),
+            refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
         }
     }
 
     fn instance(&self, client: Option<Arc<Client>>) -> RestResource {
         RestResource {
             unused_updates: self.unused_updates,
+            refreshes_from_list: self.refreshes_from_list,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -119,6 +123,7 @@ pub struct RestResource {
     /// Whether another provider may have written the state.
     has_predecessor: bool,
     unused_updates: Option<&'static str>,
+    refreshes_from_list: bool,
     private: Private,
 }
 
@@ -129,6 +134,7 @@ impl RestResource {
             client,
             has_predecessor: false,
             unused_updates: None,
+            refreshes_from_list: false,
             private: Private::default(),
         }
     }

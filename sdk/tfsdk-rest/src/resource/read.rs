@@ -54,10 +54,14 @@ impl RestResource {
         };
         let prior = &resumed;
         let diagnostics = &mut response.diagnostics;
-        let mut decoded = match self
-            .fetch_unless_gone(&exchange, prior, diagnostics)
-            .await?
-        {
+        let existence = match self.read_from_list(&exchange, prior).await {
+            Some(decoded) => Existence::Read(decoded),
+            None => {
+                self.fetch_unless_gone(&exchange, prior, diagnostics)
+                    .await?
+            }
+        };
+        let mut decoded = match existence {
             Existence::Read(decoded)
                 if !self.is_successor(&exchange, prior, &decoded.value, diagnostics) =>
             {

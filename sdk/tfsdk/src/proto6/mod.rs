@@ -49,9 +49,13 @@ pub fn service_logged<P: Provider>(
     Service::new(provider).logging(logger)
 }
 
-/// Serves the provider that `build` makes until its host asks to stop. A panic in `build` is what
-/// all calls are answered with.
-pub(crate) fn serve<P: Provider>(build: impl FnOnce() -> P, address: &str, mode: Mode) -> ExitCode {
+/// Serves the provider that `build` makes until its host asks to stop. A panic or an error of `build`
+/// is what all calls are answered with.
+pub(crate) fn serve<P: Provider>(
+    build: impl FnOnce() -> Result<P, crate::Diagnostics>,
+    address: &str,
+    mode: Mode,
+) -> ExitCode {
     let options = tfplugin6::ServeOptions {
         mode,
         address: address.to_owned(),
@@ -61,11 +65,11 @@ pub(crate) fn serve<P: Provider>(build: impl FnOnce() -> P, address: &str, mode:
     let dump = DataDump::from_environment(&logger).map(Arc::new);
     logger.listen_to_tracing();
     tfplugin6::install_panic_hook(&logger);
-    let provider = guard::run_now("provider", "starting", || Arc::new(build()));
+    let provider = guard::run_now("provider", "starting", || build().map(Arc::new)).flatten();
     let service = || {
         let service = match &provider {
             Ok(provider) => Service::of(Arc::clone(provider)),
-            Err(panic) => Service::broken(panic.clone()),
+            Err(why) => Service::broken(why.clone()),
         };
         service.logging(logger.clone()).dumping(dump.clone())
     };

@@ -7,6 +7,7 @@ use crate::model;
 use crate::view::examples::example;
 use crate::view::{IndexView, PageView, manifest};
 use std::collections::BTreeSet;
+use tfsdk_conventions::control::{self, EXISTS, IGNORE_NOT_FOUND};
 
 /// The page of a resource.
 pub fn resource(
@@ -71,6 +72,8 @@ pub fn data_source(
         list.sensitive = value.sensitive;
         list.description.clone_from(&value.description);
     }
+    let controls = missing_controls(source);
+    all.extend((controls.iter()).map(|(name, one)| (*name, (one, Shown::Configured))));
     match &source.lookup {
         model::Lookup::One => {
             for (name, attribute) in schema::shelf(&source.attributes, Shown::Answered) {
@@ -93,6 +96,32 @@ pub fn data_source(
     };
     let alone = !provider.resources.contains_key(type_name);
     with_additions(page, provider.pages.get(type_name).filter(|_| alone))
+}
+
+/// The attributes by which the runtime reports a missing object, unless the API has one of their names.
+fn missing_controls(source: &model::DataSource) -> Vec<(&'static str, model::Attribute)> {
+    let controls = [
+        (IGNORE_NOT_FOUND, model::Presence::Optional),
+        (EXISTS, model::Presence::Computed),
+    ];
+    let is_taken = |name: &str| {
+        let own = source.attributes.get(name);
+        own.is_some_and(|one| one.presence != model::Presence::Constant)
+            || source.arguments.contains_key(name)
+    };
+    let is_one = matches!(source.lookup, model::Lookup::One);
+    if !is_one || controls.iter().any(|(one, _)| is_taken(one.name)) {
+        return Vec::new();
+    }
+    Vec::from(controls.map(|(control, presence)| {
+        let attribute = model::Attribute {
+            kind: model::Kind::Boolean,
+            presence,
+            description: control.description.to_owned(),
+            ..Default::default()
+        };
+        (control.name, attribute)
+    }))
 }
 
 /// The page of an action.
@@ -271,6 +300,13 @@ pub fn index(provider: &model::Provider) -> IndexView {
     {
         let (name, environment) = argument.source;
         arguments.push(item(name, argument.options, &argument.text, environment));
+    }
+    let settings = provider.settings();
+    for control in control::of_provider(provider.refreshed_from_list().next().is_some()) {
+        if settings.iter().all(|one| one.name != control.name) {
+            let (text, environment) = (control.description, control.environment(&provider.name));
+            arguments.push(item(control.name, control.type_name, text, &environment));
+        }
     }
     let description = if provider.description.is_empty() {
         format!("Manages objects of {title}.")

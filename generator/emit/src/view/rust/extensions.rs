@@ -40,18 +40,12 @@ pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<Stri
     Some(right_side("pub static LAYOUT: Layout =", &layout))
 }
 
-/// The right side of `EXTENSIONS`, if there are any. `laid_out` are the modules of the resources with a layout.
-pub fn extensions<'a>(
-    provider: &Provider,
-    laid_out: impl Iterator<Item = &'a String>,
-) -> Option<String> {
+/// The right side of `EXTENSIONS`. `laid_out` are the modules of the resources with a layout.
+pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a String>) -> String {
     let layouts =
         laid_out.map(|module| reference(atom(format!("crate::resources::{module}::LAYOUT"))));
     let layouts = Vec::from_iter(layouts);
     let (model, unused) = (&provider.extensions, provider.unused_updates());
-    if layouts.is_empty() && unused.is_empty() && model.is_empty() {
-        return None;
-    }
     let discovery = model.schemes.iter().filter_map(|(name, one)| {
         let Discovery { url, default } = one.discovery.as_ref()?;
         Some(tuple([string(name), source(url), string(default)]))
@@ -59,7 +53,10 @@ pub fn extensions<'a>(
     let keys = model.schemes.iter().filter_map(|(name, one)| {
         Some(tuple([string(name), source(one.private_key_jwt.as_ref()?)]))
     });
-    let mut all = listing(call("Extensions::new", []), "layouts", layouts);
+    let mut all = call("Extensions::new", []).method("controls", []);
+    all = listing(all, "layouts", layouts);
+    let listed = provider.refreshed_from_list().map(string).collect();
+    all = listing(all, "refreshed_from_list", listed);
     let unused = unused
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));
@@ -76,7 +73,7 @@ pub fn extensions<'a>(
         "arguments",
         model.arguments.iter().map(argument).collect(),
     );
-    Some(right_side("pub static EXTENSIONS: Extensions =", &all))
+    right_side("pub static EXTENSIONS: Extensions =", &all)
 }
 
 fn argument((name, one): (&String, &HookArgument)) -> Expression {

@@ -112,6 +112,7 @@ blocks! {
         "server_defaults": Words(&["never", "optional_in_response", "all_optional"]) => "Which optional attributes are also computed: only those with a documented default; also those in responses that are not nullable (the default); or all in responses.";
         "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
         "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
+        "refresh": Words(&["read", "list"]) => "With `list`, every resource that can is refreshed from its list.";
         "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
         "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
     }

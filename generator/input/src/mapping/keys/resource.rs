@@ -15,6 +15,7 @@ blocks! {
         "update": OPERATION => "The operation that updates it.";
         "delete": OPERATION => "The operation that deletes it.";
         "list": OPERATION => "The operation that lists all objects.";
+        "refresh": Words(&["read", "list"]) => "With `list`, the reads of a Terraform run share the list, whose elements must equal the reads. Default: `read`.";
         "skip": List(&Words(&["update", "delete"])) => "Operations not to use.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Follow-up requests, in order.";
         "members": Map(&Object(&MEMBERS)) => "Sets whose elements are added and removed by one request each, by attribute name.";

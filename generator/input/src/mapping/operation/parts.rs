@@ -7,13 +7,14 @@ use crate::naming;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The entries of `read` after the first, and `members`.
+/// The entries of `read` after the first, `members` and `refresh`.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct PartsMapping {
     pub reads: Vec<FurtherRead>,
     /// By attribute name.
     pub members: BTreeMap<String, MembersMapping>,
+    pub refresh: Option<Placed<crate::mapping::Refresh>>,
 }
 
 #[derive(Clone, Debug)]

@@ -86,6 +86,10 @@ impl Reader<'_> {
                 }
                 "takes_over" => self.layout(key, value, &place, &mut defaults.layout),
                 "unwrap" | "undocumented" => {}
+                "refresh" => {
+                    let refresh = self.refresh(value, &place).map(|one| one.value);
+                    mapping.provider.hooks.default_refresh = refresh.unwrap_or_default();
+                }
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),
                 _ => {

@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
+    /// It belongs into `Defaults`, which is released and cannot grow.
+    pub(crate) default_refresh: crate::mapping::Refresh,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -28,7 +28,7 @@ pub fn empty(
             .provider
             .registry
             .clone()
-            .unwrap_or_else(|| format!("acme/{name}")),
+            .unwrap_or_else(|| crate::naming::default_address(&name)),
         version: "0.1.0".to_owned(),
         title: api.title.clone(),
         description: description::clean(&api.description),

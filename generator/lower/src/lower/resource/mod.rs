@@ -7,6 +7,7 @@ mod delete_arguments;
 mod element;
 pub mod list_resource;
 pub mod missing_create;
+pub mod refresh;
 mod root;
 mod secrets;
 mod unread;

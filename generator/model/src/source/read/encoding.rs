@@ -1,10 +1,9 @@
-//! Bytes → text: UTF-8, UTF-16 and UTF-32, detected as in section 5.2 of YAML 1.2.
-//!
-//! Legacy code pages are refused, because the bytes do not identify which one was used.
+//! Bytes → text, with diagnostics.
 
 use super::unreadable;
 use crate::diagnostic::Diagnostic;
 use crate::source::FileType;
+use tfsdk_conventions::text::Encoding;
 
 /// The text of the file `shown`.
 pub fn decode(bytes: Vec<u8>, shown: &str) -> Result<String, Box<Diagnostic>> {
@@ -14,57 +13,14 @@ pub fn decode(bytes: Vec<u8>, shown: &str) -> Result<String, Box<Diagnostic>> {
             found.help,
         ));
     }
-    let (encoding, decoded) = match bytes[..] {
-        [0xff, 0xfe, 0, 0, ..] | [1..=0x7f, 0, 0, 0, ..] => {
-            ("UTF-32", utf_32(&bytes, u32::from_le_bytes))
-        }
-        [0, 0, 0xfe, 0xff, ..] | [0, 0, 0, 1..=0x7f, ..] => {
-            ("UTF-32", utf_32(&bytes, u32::from_be_bytes))
-        }
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => ("UTF-16", utf_16(&bytes, u16::from_le_bytes)),
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => ("UTF-16", utf_16(&bytes, u16::from_be_bytes)),
-        _ => ("UTF-8", utf_8(bytes)),
-    };
-    decoded.map_err(|valid| {
+    let encoding = Encoding::of(&bytes);
+    encoding.decode(bytes).map_err(|valid| {
         let (line, column) = crate::diagnostic::line_and_column(&valid, valid.len());
         unreadable(
             format!("`{shown}` is not {encoding}: invalid byte at line {line}, column {column}"),
             "save the file as UTF-8, or convert it with `iconv -f ITS_ENCODING -t UTF-8`",
         )
     })
-}
-
-/// The text, or its valid beginning.
-type Decoded = Result<String, String>;
-
-fn utf_8(bytes: Vec<u8>) -> Decoded {
-    String::from_utf8(bytes).map_err(|error| {
-        String::from_utf8_lossy(&error.as_bytes()[..error.utf8_error().valid_up_to()]).into_owned()
-    })
-}
-
-fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Decoded {
-    let (units, rest) = bytes.as_chunks();
-    collect(
-        char::decode_utf16(units.iter().copied().map(unit)).map(Result::ok),
-        rest,
-    )
-}
-
-fn utf_32(bytes: &[u8], unit: fn([u8; 4]) -> u32) -> Decoded {
-    let (units, rest) = bytes.as_chunks();
-    collect(units.iter().copied().map(unit).map(char::from_u32), rest)
-}
-
-fn collect(characters: impl Iterator<Item = Option<char>>, rest: &[u8]) -> Decoded {
-    let mut text = String::new();
-    for character in characters {
-        match character {
-            Some(character) => text.push(character),
-            None => return Err(text),
-        }
-    }
-    if rest.is_empty() { Ok(text) } else { Err(text) }
 }
 
 #[cfg(test)]
@@ -104,6 +60,8 @@ mod tests {
                 text.chars().map(u32::from).flat_map(u32::to_be_bytes).collect(),
             ];
             for bytes in encoded {
+                let written = super::Encoding::of(&bytes).encode(text.trim_start_matches('\u{feff}'));
+                prop_assert_eq!(&written, &bytes);
                 prop_assert_eq!(decode(bytes, "f"), Ok(text.clone()));
             }
         }

@@ -8,7 +8,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use der::Decode as _;
 use der::asn1::UintRef;
-use reqwest::Url;
 use rustls::SignatureScheme;
 use rustls::sign::Signer;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -74,13 +73,13 @@ impl ClientKey {
         })
     }
 
-    /// A new assertion for the token endpoint `audience`. Servers accept each only once.
-    pub(super) fn assertion(&self, audience: &Url) -> Result<String, Failure> {
+    /// A new assertion. Servers accept each only once.
+    pub(super) fn assertion(&self, audience: &str) -> Result<String, Failure> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH);
         let now = now.unwrap_or_default().as_secs();
         let claims = format!(
             r#"{{"iss":{client},"sub":{client},"aud":{},"jti":"{}","iat":{now},"exp":{}}}"#,
-            Json::from(audience.as_str()),
+            Json::from(audience),
             super::nonce()?,
             now + LIFETIME,
             client = Json::from(self.client.as_str()),

@@ -11,6 +11,22 @@ pub(super) struct TokenEndpoint {
     pub url: Url,
     /// Whether it accepts a client secret only in the body.
     pub client_in_body: bool,
+    /// As the metadata spells it; `None` without discovery.
+    pub issuer: Option<String>,
+}
+
+impl TokenEndpoint {
+    /// The values to try as the `aud` of a client assertion, in order.
+    ///
+    /// FAPI 2.0 (5.3.2.1) requires the issuer. Some servers accept only their token URL, but metadata that names another
+    /// server's token URL could then use the assertion there.
+    pub(super) fn audiences(&self) -> Vec<&str> {
+        let issuer = self.issuer.as_deref();
+        let is_own = issuer.is_none_or(|issuer| {
+            Url::parse(issuer).is_ok_and(|issuer| issuer.origin() == self.url.origin())
+        });
+        Vec::from_iter(issuer.into_iter().chain(is_own.then(|| self.url.as_str())))
+    }
 }
 
 /// The URL of the metadata, which `url` is already unless it names the issuer.
@@ -68,6 +84,7 @@ pub(super) fn token_endpoint(
     };
     Ok(TokenEndpoint {
         url: endpoint,
+        issuer: Some(stated.to_owned()),
         client_in_body: supports("client_secret_post") && !supports("client_secret_basic"),
     })
 }
@@ -101,6 +118,30 @@ mod tests {
                         .contains("instead of https://a.test/r")
                 );
             }
+        }
+    }
+
+    #[test]
+    fn a_token_url_is_an_audience_only_on_the_origin_of_its_issuer() {
+        for (issuer, url, expected) in [
+            (None, "https://b.test/t", &["https://b.test/t"][..]),
+            (
+                Some("https://a.test"),
+                "https://a.test/t",
+                &["https://a.test", "https://a.test/t"],
+            ),
+            (
+                Some("https://a.test"),
+                "https://b.test/t",
+                &["https://a.test"],
+            ),
+        ] {
+            let endpoint = TokenEndpoint {
+                url: url.parse().unwrap(),
+                client_in_body: false,
+                issuer: issuer.map(str::to_owned),
+            };
+            assert_eq!(endpoint.audiences(), expected);
         }
     }
 

@@ -20,6 +20,9 @@ const MAX_RETRIES: u32 = 2;
 /// More than any response with a token has.
 const MOST_BYTES: usize = 1 << 20;
 
+/// A token request, and the audience of its client assertion.
+type Addressed<'a> = (&'a TokenRequest, &'a str);
+
 /// A response of the place that gives tokens, or why there is none.
 enum Outcome {
     Received(Box<Response>),
@@ -29,11 +32,43 @@ enum Outcome {
 }
 
 impl TokenSource {
-    /// The response to `token_request`. Asking for a token twice does no harm.
+    /// The response to `token_request`. If the server rejects a client assertion, the next audience is tried.
     pub(super) async fn request_token(
         &self,
-        address: &Url,
+        endpoint: &TokenEndpoint,
         token_request: &TokenRequest,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<TokenResponse, Denied> {
+        let audiences = match self.audience.get() {
+            Some(accepted) => vec![accepted.as_str()],
+            None => endpoint.audiences(),
+        };
+        let mut audiences = audiences.into_iter().peekable();
+        loop {
+            let audience = audiences.next().unwrap_or_default();
+            let sent = (token_request, audience);
+            match self.post(&endpoint.url, sent, settings, context).await {
+                Ok(token) => {
+                    let _ = self.audience.set(audience.to_owned());
+                    return Ok(token);
+                }
+                Err(denied) if self.blames_assertion(&denied) && audiences.peek().is_some() => {}
+                Err(denied) => return Err(denied),
+            }
+        }
+    }
+
+    fn blames_assertion(&self, denied: &Denied) -> bool {
+        let error = denied.error.as_deref();
+        self.key.is_some() && error.is_some_and(|code| code != "invalid_scope")
+    }
+
+    /// Asking for a token twice does no harm.
+    async fn post(
+        &self,
+        address: &Url,
+        token_request: Addressed<'_>,
         settings: &Settings,
         context: &Context,
     ) -> Result<TokenResponse, Denied> {
@@ -84,7 +119,7 @@ impl TokenSource {
         &self,
         http: &OnceCell<reqwest::Client>,
         address: &Url,
-        token_request: Option<&TokenRequest>,
+        token_request: Option<Addressed<'_>>,
         settings: &Settings,
     ) -> Outcome {
         let own = own_endpoint(address, settings);
@@ -128,7 +163,7 @@ impl TokenSource {
         &self,
         http: &reqwest::Client,
         address: &Url,
-        token_request: Option<&TokenRequest>,
+        token_request: Option<Addressed<'_>>,
         settings: &Settings,
     ) -> Result<reqwest::Request, Failure> {
         let method = token_request.map_or(Method::GET, |_| Method::POST);
@@ -137,10 +172,10 @@ impl TokenSource {
             .header(USER_AGENT, &settings.user_agent)
             .headers(usual_headers(address, settings))
             .header(ACCEPT, "application/json");
-        if let Some(token_request) = token_request {
+        if let Some((token_request, audience)) = token_request {
             request = request
                 .header(CONTENT_TYPE, token_request.media_type)
-                .body(self.body(token_request, address)?);
+                .body(self.body(token_request, audience)?);
             if let Some(authorization) = &token_request.authorization {
                 request = request.header(AUTHORIZATION, authorization);
             }
@@ -156,11 +191,11 @@ impl TokenSource {
     }
 
     /// The body of one attempt, with a new client assertion if the client has a private key.
-    fn body(&self, token_request: &TokenRequest, address: &Url) -> Result<String, Failure> {
+    fn body(&self, token_request: &TokenRequest, audience: &str) -> Result<String, Failure> {
         let Some(key) = &self.key else {
             return Ok(token_request.body.clone());
         };
-        let jwt = key.assertion(address)?;
+        let jwt = key.assertion(audience)?;
         self.learned.add(&jwt);
         let (body, kind) = (&token_request.body, assertion::TYPE);
         Ok(format!("{body}&{kind}&client_assertion={jwt}"))

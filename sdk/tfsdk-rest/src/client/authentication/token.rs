@@ -26,6 +26,8 @@ pub(crate) struct TokenSource {
     discovered: OnceCell<TokenEndpoint>,
     /// For `private_key_jwt`.
     pub(super) key: Option<ClientKey>,
+    /// The audience of the assertions that the server has accepted.
+    pub(super) audience: OnceCell<String>,
     secrets: Secrets,
     pub(super) learned: Learned,
     pub(super) http: OnceCell<reqwest::Client>,
@@ -114,6 +116,7 @@ impl TokenSource {
             origins: origins.join(" and "),
             address,
             discovered: OnceCell::new(),
+            audience: OnceCell::new(),
             key: None,
             secrets,
             learned,
@@ -271,7 +274,6 @@ impl TokenSource {
             _ => {}
         }
         let endpoint = self.endpoint(settings, context).await?;
-        let address = endpoint.url;
         let grant = &Grant {
             client_in_body: self.grant.client_in_body || endpoint.client_in_body,
             ..*self.grant
@@ -280,7 +282,7 @@ impl TokenSource {
         if let Some(refresh) = state.refresh.clone() {
             let token_request = grant::request(grant, self.known(Some(&refresh)));
             match self
-                .request_token(&address, &token_request, settings, context)
+                .request_token(&endpoint, &token_request, settings, context)
                 .await
             {
                 Ok(mut answered) => {
@@ -294,7 +296,7 @@ impl TokenSource {
         }
         let token_request = grant::request(grant, self.known(None));
         let answered = self
-            .request_token(&address, &token_request, settings, context)
+            .request_token(&endpoint, &token_request, settings, context)
             .await;
         answered.map_err(|denied| self.denied(&denied))
     }
@@ -311,6 +313,7 @@ impl TokenSource {
                 return Ok(TokenEndpoint {
                     url,
                     client_in_body: false,
+                    issuer: None,
                 });
             }
         };

@@ -1,6 +1,9 @@
 //! Iterates over the elements of a paginated list. It holds at most two pages.
 
 mod first_page;
+mod position;
+
+pub(crate) use position::Position;
 
 use super::{Accepted, Exchange, Reply};
 use crate::declaration::Operation;
@@ -70,7 +73,16 @@ impl<'a> Elements<'a> {
         base.repeatable = true;
         let walk = Walk::new(operation.pages);
         let base = with(&base, walk.size());
-        Ok(Self {
+        Ok(Self::at(exchange, operation, base, walk))
+    }
+
+    fn at(
+        exchange: &'a Exchange<'a>,
+        operation: &'static Operation,
+        base: Request,
+        walk: Walk,
+    ) -> Self {
+        Self {
             exchange,
             operation,
             next: Some(with(&base, walk.first())),
@@ -82,7 +94,7 @@ impl<'a> Elements<'a> {
             unread: None,
             may_have_page_zero: false,
             probes: true,
-        })
+        }
     }
 
     /// Saves the requests that only confirm the list's bounds, once a refresh has found its object.

@@ -3,7 +3,9 @@
 use http::HeaderMap;
 use http::header::WWW_AUTHENTICATE;
 use http_auth::{ChallengeParser, ChallengeRef};
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use percent_encoding::{
+    AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode, utf8_percent_encode,
+};
 
 /// From the weakest to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,9 +29,10 @@ impl Hash {
 
 #[derive(Clone, Debug)]
 pub(super) struct Challenge {
-    realm: String,
-    nonce: String,
-    opaque: Option<String>,
+    /// Quoted strings may have any encoding (RFC 9110, 5.6.4), and are hashed and returned as they came.
+    realm: Vec<u8>,
+    nonce: Vec<u8>,
+    opaque: Option<Vec<u8>>,
     /// As the server spells it.
     algorithm: Option<String>,
     hash: Hash,
@@ -40,6 +43,8 @@ pub(super) struct Challenge {
     pub stale: bool,
     /// How often the nonce was used.
     count: u32,
+    /// A session key is made of the first one, which is therefore used throughout (RFC 7616, 3.4.2).
+    client_nonce: Option<String>,
 }
 
 /// The inputs of a digest response.
@@ -56,8 +61,9 @@ impl Challenge {
     /// The supported challenge with the strongest hash.
     pub(super) fn strongest(headers: &HeaderMap) -> Option<Self> {
         let values = headers.get_all(WWW_AUTHENTICATE).iter();
-        let parsed = values
-            .filter_map(|value| value.to_str().ok())
+        let texts = Vec::from_iter(values.map(|value| ascii(value.as_bytes())));
+        let parsed = texts
+            .iter()
             .flat_map(|text| ChallengeParser::new(text).map_while(Result::ok));
         let supported = parsed.filter_map(|parsed| Self::new(&parsed));
         supported.min_by_key(|challenge| std::cmp::Reverse(challenge.hash))
@@ -67,7 +73,8 @@ impl Challenge {
         if !parsed.scheme.eq_ignore_ascii_case("digest") {
             return None;
         }
-        let get = |name| parameter(parsed, name);
+        let bytes = |name| parameter(parsed, name);
+        let get = |name| Some(String::from_utf8_lossy(&bytes(name)?).into_owned());
         let flag = |name| get(name).is_some_and(|text| text.eq_ignore_ascii_case("true"));
         let algorithm = get("algorithm");
         let name = algorithm.as_deref().unwrap_or("MD5").to_ascii_uppercase();
@@ -85,9 +92,9 @@ impl Challenge {
             None => None,
         };
         Some(Self {
-            realm: get("realm")?,
-            nonce: get("nonce")?,
-            opaque: get("opaque"),
+            realm: bytes("realm")?,
+            nonce: bytes("nonce")?,
+            opaque: bytes("opaque"),
             algorithm,
             hash,
             session: name.ends_with("-SESS"),
@@ -95,89 +102,115 @@ impl Challenge {
             userhash: flag("userhash"),
             stale: flag("stale"),
             count: 0,
+            client_nonce: None,
         })
     }
 
     /// The challenge for the next request: with the `nextnonce` of a response, if it has one.
-    pub(super) fn continued(mut self, headers: &HeaderMap) -> Self {
-        let info = headers.get("authentication-info");
-        let info = info.and_then(|value| value.to_str().ok());
-        let next = info.and_then(|info| {
-            let text = format!("Digest {info}");
+    pub(super) fn continued(mut self, headers: &HeaderMap) -> Option<Self> {
+        let next = headers.get("authentication-info").and_then(|info| {
+            let text = format!("Digest {}", ascii(info.as_bytes()));
             parameter(&ChallengeParser::new(&text).next()?.ok()?, "nextnonce")
         });
         if let Some(next) = next.filter(|next| *next != self.nonce) {
+            // Servers disagree on whether the session key changes with it. A new challenge suits them all.
+            if self.session {
+                return None;
+            }
             (self.nonce, self.count) = (next, 0);
         }
-        self
+        Some(self)
     }
 
     /// The value of `Authorization` for the next use of the nonce.
-    pub(super) fn authorization(&mut self, message: &Message<'_>) -> String {
+    pub(super) fn authorization(&mut self, message: &Message<'_>) -> Vec<u8> {
         self.count = self.count.wrapping_add(1);
+        if self.session && self.client_nonce.is_none() {
+            self.client_nonce = Some(message.client_nonce.to_owned());
+        }
+        let message = &Message {
+            client_nonce: self.client_nonce.as_deref().unwrap_or(message.client_nonce),
+            ..*message
+        };
         let mut parameters = vec![
             self.username(message.username),
             quoted("realm", &self.realm),
             quoted("uri", message.target),
             quoted("nonce", &self.nonce),
-            quoted("response", &self.response(message)),
+            quoted("response", self.response(message)),
         ];
-        parameters.extend(
-            self.algorithm
-                .iter()
-                .map(|name| format!("algorithm={name}")),
-        );
-        parameters.extend((self.qop).map(|qop| format!("qop={qop}, nc={:08x}", self.count)));
+        let algorithm = (self.algorithm.iter()).map(|name| format!("algorithm={name}"));
+        let qop = (self.qop).map(|qop| format!("qop={qop}, nc={:08x}", self.count));
+        parameters.extend(algorithm.chain(qop).map(String::into_bytes));
         if self.qop.is_some() || self.session {
             parameters.push(quoted("cnonce", message.client_nonce));
         }
         parameters.extend(self.opaque.iter().map(|opaque| quoted("opaque", opaque)));
-        format!("Digest {}", parameters.join(", "))
+        [&b"Digest "[..], &parameters.join(&b", "[..])].concat()
+    }
+
+    fn hash(&self, parts: &[&dyn AsRef<[u8]>]) -> String {
+        let parts = Vec::from_iter(parts.iter().map(|part| part.as_ref()));
+        self.hash.hex(parts.join(&b':'))
     }
 
     fn response(&self, message: &Message<'_>) -> String {
-        let hash = |parts: &[&str]| self.hash.hex(parts.join(":"));
-        let mut secret = hash(&[message.username, &self.realm, message.password]);
+        let Message {
+            method,
+            target,
+            client_nonce,
+            ..
+        } = message;
+        let mut secret = self.hash(&[&message.username, &self.realm, &message.password]);
         if self.session {
-            secret = hash(&[&secret, &self.nonce, message.client_nonce]);
+            secret = self.hash(&[&secret, &self.nonce, client_nonce]);
         }
         let request = match self.qop {
-            Some("auth-int") => {
-                hash(&[message.method, message.target, &self.hash.hex(message.body)])
-            }
-            _ => hash(&[message.method, message.target]),
+            Some("auth-int") => self.hash(&[method, target, &self.hash.hex(message.body)]),
+            _ => self.hash(&[method, target]),
         };
         let (nonce, count) = (&self.nonce, format!("{:08x}", self.count));
         match self.qop {
-            Some(qop) => hash(&[&secret, nonce, &count, message.client_nonce, qop, &request]),
-            None => hash(&[&secret, nonce, &request]),
+            Some(qop) => self.hash(&[&secret, nonce, &count, client_nonce, &qop, &request]),
+            None => self.hash(&[&secret, nonce, &request]),
         }
     }
 
-    fn username(&self, name: &str) -> String {
+    fn username(&self, name: &str) -> Vec<u8> {
         if self.userhash {
-            let hashed = self.hash.hex(format!("{name}:{}", self.realm));
-            return format!("{}, userhash=true", quoted("username", &hashed));
+            let hashed = self.hash(&[&name, &self.realm]);
+            return [quoted("username", hashed), b", userhash=true".to_vec()].concat();
         }
         match name.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
             true => quoted("username", name),
             false => {
                 let encoded = utf8_percent_encode(name, NON_ALPHANUMERIC);
-                format!("username*=UTF-8''{encoded}")
+                format!("username*=UTF-8''{encoded}").into_bytes()
             }
         }
     }
 }
 
-fn parameter(parsed: &ChallengeRef<'_>, name: &str) -> Option<String> {
-    let mut parameters = parsed.params.iter();
-    let (_, value) = parameters.find(|(own, _)| own.eq_ignore_ascii_case(name))?;
-    Some(value.to_unescaped())
+/// The parser takes only ASCII. [`parameter`] restores the other bytes.
+fn ascii(header: &[u8]) -> String {
+    const PERCENT: &AsciiSet = &AsciiSet::EMPTY.add(b'%');
+    percent_encode(header, PERCENT).to_string()
 }
 
-fn quoted(name: &str, value: &str) -> String {
-    let escaped = value.replace('\\', "\\\\").replace('"', "\\\"");
-    format!("{name}=\"{escaped}\"")
+fn parameter(parsed: &ChallengeRef<'_>, name: &str) -> Option<Vec<u8>> {
+    let mut parameters = parsed.params.iter();
+    let (_, value) = parameters.find(|(own, _)| own.eq_ignore_ascii_case(name))?;
+    Some(percent_decode_str(&value.to_unescaped()).collect())
+}
+
+fn quoted(name: &str, value: impl AsRef<[u8]>) -> Vec<u8> {
+    let mut text = format!("{name}=\"").into_bytes();
+    for byte in value.as_ref() {
+        text.extend(matches!(byte, b'\\' | b'"').then_some(b'\\'));
+        text.push(*byte);
+    }
+    text.push(b'"');
+    text
 }
 
 #[cfg(test)]
@@ -196,6 +229,10 @@ mod tests {
     };
     const REST: &str =
         r#"realm="http-auth@example.org", nonce="7ypf/xlj9XXwfDPEoM4URrv/xwf94BcCAzFZH4GiTo0v""#;
+
+    fn next(challenge: &mut Challenge, message: &Message<'_>) -> String {
+        String::from_utf8(challenge.authorization(message)).unwrap()
+    }
 
     fn strongest(values: &[String]) -> Option<Challenge> {
         let values = values.iter().filter_map(|text| text.parse().ok());
@@ -226,7 +263,7 @@ mod tests {
             ("opaque=without-qop", "7b2cc3b30e75b4777ea31027084363fd"),
         ] {
             let mut challenge = strongest(&[format!("Digest {REST}, {parameters}")]).unwrap();
-            let authorization = challenge.authorization(&EXAMPLE);
+            let authorization = next(&mut challenge, &EXAMPLE);
             assert!(
                 authorization.contains(response),
                 "{parameters}: {authorization}"
@@ -248,25 +285,57 @@ mod tests {
     #[test]
     fn the_count_grows_until_the_server_sends_another_nonce() {
         let mut challenge = strongest(&[format!("Digest {REST}, qop=auth")]).unwrap();
-        challenge.authorization(&EXAMPLE);
+        next(&mut challenge, &EXAMPLE);
         let mut headers = HeaderMap::new();
-        challenge = challenge.continued(&headers);
-        assert!(challenge.authorization(&EXAMPLE).contains("nc=00000002"));
+        challenge = challenge.continued(&headers).unwrap();
+        assert!(next(&mut challenge, &EXAMPLE).contains("nc=00000002"));
         let info = "qop=auth, nextnonce=\"n2\"".parse().unwrap();
         headers.insert("authentication-info", info);
-        let authorization = challenge.continued(&headers).authorization(&EXAMPLE);
+        let authorization = next(&mut challenge.continued(&headers).unwrap(), &EXAMPLE);
         assert!(authorization.contains("nonce=\"n2\"") && authorization.contains("nc=00000001"));
+    }
+
+    #[test]
+    fn a_session_keeps_its_first_client_nonce_and_ends_with_its_nonce() {
+        let mut challenge =
+            strongest(&[format!("Digest {REST}, qop=auth, algorithm=MD5-sess")]).unwrap();
+        next(&mut challenge, &EXAMPLE);
+        let same = next(&mut challenge.clone(), &EXAMPLE);
+        let other = Message {
+            client_nonce: "other",
+            ..EXAMPLE
+        };
+        assert_eq!(next(&mut challenge, &other), same);
+        let mut headers = HeaderMap::new();
+        headers.insert("authentication-info", "nextnonce=\"n2\"".parse().unwrap());
+        assert!(challenge.continued(&headers).is_none());
+    }
+
+    /// The responses were computed with Python's `hashlib`.
+    #[test]
+    fn a_realm_is_hashed_in_the_encoding_of_the_server() {
+        for (realm, response) in [
+            ("Gerät".as_bytes(), "76f813b5c4edbeedf05826bc7af1841a"),
+            (b"Ger\xe4t", "b17086af782217e726394542b89bcebe"),
+        ] {
+            let value = [&b"Digest nonce=n, "[..], &quoted("realm", realm)].concat();
+            let headers = HeaderMap::from_iter([(WWW_AUTHENTICATE, value.try_into().unwrap())]);
+            let authorization = Challenge::strongest(&headers)
+                .unwrap()
+                .authorization(&EXAMPLE);
+            assert!(ascii(&authorization).contains(response));
+        }
     }
 
     proptest! {
         #[test]
-        fn no_text_can_add_a_parameter(realm in "[ -~]{0,20}", username in ".{1,12}") {
-            let text = format!("Digest {}, nonce=n, qop=auth", quoted("realm", &realm));
+        fn no_text_can_add_a_parameter(realm in "[ -~äß€]{0,20}", username in ".{1,12}") {
+            let text = format!("Digest {}, nonce=n, qop=auth", String::from_utf8(quoted("realm", &realm)).unwrap());
             let message = Message { username: &username, ..EXAMPLE };
-            let authorization = strongest(&[text]).unwrap().authorization(&message);
+            let authorization = ascii(&strongest(&[text]).unwrap().authorization(&message));
             let parsed = http_auth::parse_challenges(&authorization).unwrap();
             prop_assert_eq!(parsed[0].params.len(), 8);
-            prop_assert_eq!(parameter(&parsed[0], "realm"), Some(realm));
+            prop_assert_eq!(parameter(&parsed[0], "realm"), Some(realm.into_bytes()));
         }
     }
 }

@@ -53,7 +53,7 @@ impl Digest {
             }
             let response = send(request).await?;
             if response.status() != StatusCode::UNAUTHORIZED {
-                let kept = current.map(|challenge| challenge.continued(response.headers()));
+                let kept = current.and_then(|challenge| challenge.continued(response.headers()));
                 self.idle().extend(kept.map(|kept| (server, kept)));
                 return Ok(response);
             }

@@ -51,6 +51,7 @@ fn client(
     all.extend(given.iter().cloned());
     let endpoint = Endpoint::parse("endpoint", &mock.address, "The test").unwrap();
     Arc::new(Client::new(Settings {
+        retry_texts: Vec::new(),
         limit: Default::default(),
         endpoint: Ok(endpoint),
         servers: BTreeMap::new(),

@@ -1,0 +1,28 @@
+//! `refresh`: where the reads of a resource come from.
+
+use crate::mapping::read::Reader;
+use crate::mapping::{Mapping, Placed};
+use crate::source::{Position, Tree};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Refresh {
+    #[default]
+    Read,
+    List,
+}
+
+impl Mapping {
+    /// `defaults.refresh`
+    pub fn default_refresh(&self) -> Refresh {
+        self.provider.hooks.default_refresh
+    }
+}
+
+impl Reader<'_> {
+    pub(crate) fn refresh(&mut self, tree: &Tree, at: &Position) -> Option<Placed<Refresh>> {
+        let value = self.keyword(tree, at, ["read", "list"], [Refresh::Read, Refresh::List])?;
+        let position = at.clone();
+        Some(Placed { value, position })
+    }
+}

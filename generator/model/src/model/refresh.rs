@@ -1,0 +1,40 @@
+//! Which resources are refreshed from their list.
+
+use super::{Fact, IfMatch, Method, Provider, Resource};
+
+impl Provider {
+    /// The resource types whose reads share their list.
+    pub fn refreshed_from_list(&self) -> impl Iterator<Item = &str> {
+        let all = self.resources.iter();
+        all.filter(|(_, one)| Fact::RefreshesFromList.is_among(&one.reasons))
+            .map(|(name, _)| name.as_str())
+    }
+}
+
+impl Resource {
+    /// Why each object needs its own read, whatever its list returns.
+    pub fn why_read_singly(&self) -> Option<&'static str> {
+        let operations = &self.operations;
+        let (Some(read), Some(list)) = (&operations.read, &operations.list) else {
+            return Some("it lacks a read, or a list whose elements have their ids");
+        };
+        let mut writes = (operations.update.iter())
+            .chain(&operations.delete)
+            .chain(operations.then.iter().map(|then| &then.call));
+        if read.method != Method::Get || list.method != Method::Get {
+            Some("its read or its list is not a `GET`")
+        } else if !self.hooks.is_empty() {
+            Some("it has hooks")
+        } else if operations
+            .then
+            .iter()
+            .any(|then| !then.supplied().is_empty())
+        {
+            Some("it has further reads")
+        } else if writes.any(|one| matches!(one.if_match, Some(IfMatch::Known | IfMatch::Needed))) {
+            Some("its writes need the `ETag` of a read")
+        } else {
+            None
+        }
+    }
+}

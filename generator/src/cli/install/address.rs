@@ -1,0 +1,108 @@
+//! A provider's source address and version, which are folder names in a mirror.
+
+use crate::files::Problem;
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+/// What Terraform and OpenTofu put before a `source` that has no host.
+pub const HOSTS: [&str; 2] = ["registry.terraform.io", "registry.opentofu.org"];
+
+/// `[HOST/]NAMESPACE/NAME` in lower case.
+pub struct Address {
+    host: Option<String>,
+    namespace: String,
+    pub name: String,
+}
+
+impl Address {
+    pub fn parse(source: &str) -> Result<Self, Problem> {
+        let lower = source.to_ascii_lowercase();
+        let (host, namespace, name) = match Vec::from_iter(lower.split('/'))[..] {
+            [namespace, name] => (None, namespace, name),
+            [host, namespace, name] => (Some(host), namespace, name),
+            _ => (None, "", ""),
+        };
+        let is_host = |host: &str| host.split(['.', ':']).all(is_label);
+        let is_part = |part: &str| is_label(part) && !part.contains("--");
+        if !(host.is_none_or(is_host) && is_part(namespace) && is_part(name)) {
+            return Err(Problem {
+                sentence: format!("Terraform does not accept the source address `{source}`"),
+                help: "set `provider.registry` in the mapping to `NAMESPACE/NAME`, in letters, digits and single \
+                    dashes"
+                    .to_owned(),
+            });
+        }
+        Ok(Self {
+            host: host.map(str::to_owned),
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+        })
+    }
+
+    /// The address with each host that it may mean.
+    pub fn qualified(&self) -> Vec<String> {
+        let hosts = (self.host.as_deref()).map_or(HOSTS.to_vec(), |host| vec![host]);
+        let qualified = |host| format!("{host}/{}/{}", self.namespace, self.name);
+        hosts.into_iter().map(qualified).collect()
+    }
+
+    pub fn folders(&self, mirror: &Path) -> Vec<PathBuf> {
+        Vec::from_iter(self.qualified().iter().map(|path| mirror.join(path)))
+    }
+}
+
+fn is_label(text: &str) -> bool {
+    let mut words = text.split('-');
+    !text.is_empty()
+        && text.trim_matches('-') == text
+        && words.all(|word| word.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(host) = &self.host {
+            write!(f, "{host}/")?;
+        }
+        write!(f, "{}/{}", self.namespace, self.name)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Version(u32, u32, u64);
+
+impl Version {
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut numbers = text.split('.').map(|number| number.parse::<u32>().ok());
+        let version = Self(numbers.next()??, numbers.next()??, numbers.next()??.into());
+        (version.to_string() == text).then_some(version)
+    }
+
+    pub fn next(self) -> Self {
+        Self(self.0, self.1, self.2 + 1)
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}", self.0, self.1, self.2)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Address;
+
+    #[test]
+    fn an_address_stays_inside_the_mirror() {
+        for source in ["Acme/my-cloud", "localhost:8443/a/b", "tf.example.com/a/b"] {
+            let address = Address::parse(source).ok().map(|one| one.to_string());
+            assert_eq!(address, Some(source.to_lowercase()));
+        }
+        for source in [
+            "a", "../a/b", "a/../b", "/a/b", "a/b/c/d", "a/b_c", "a/-b", "a/b--c", "a/b\"",
+            "a./b/c",
+        ] {
+            assert!(Address::parse(source).is_err(), "{source}");
+        }
+    }
+}

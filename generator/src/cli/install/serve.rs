@@ -1,0 +1,82 @@
+//! What an installed copy of `gen` does when Terraform starts it: it serves the model beside it.
+
+use super::package::{self, MODEL, PREFIX};
+use crate::declared;
+use crate::diagnostic::Sink;
+use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
+use crate::replay;
+use crate::source::{Sources, canonical, top_level_value};
+use std::path::Path;
+use std::process::ExitCode;
+use tfsdk::Diagnostics;
+use tfsdk_rest::RestProvider;
+
+const REINSTALL: &str = "Run `gen install` again, and then `terraform init -upgrade`.";
+
+/// `None` unless this executable has the name of a provider.
+pub fn serve_if_installed() -> Option<ExitCode> {
+    let program = std::env::current_exe().ok()?;
+    let name = program.file_name()?.to_str()?.strip_prefix(PREFIX)?;
+    let (name, version) = name.split_once("_v").unwrap_or((name, ""));
+    let model = load(program.parent()?);
+    let address = model
+        .as_ref()
+        .map_or(name, |model| &model.registry)
+        .to_owned();
+    let build = || {
+        let mut model = model?;
+        if !version.is_empty() {
+            version.clone_into(&mut model.version);
+        }
+        Ok(RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)))
+    };
+    Some(tfsdk::serve::try_serve_with(build, &address))
+}
+
+fn load(folder: &Path) -> Result<Provider, Diagnostics> {
+    let path = folder.join(MODEL);
+    let failed = |summary: &str, what: String| {
+        Diagnostics::from_error(summary, format!("{} {what}. {REINSTALL}", path.display()))
+    };
+    let damaged = |what: String| failed("The installed provider is damaged", what);
+    let is_intact = package::is_intact(folder);
+    if let Ok(true) = is_intact
+        && let Some(model) = read(&path)
+    {
+        return Ok(model);
+    }
+    let format = top_level_value(&path, FORMAT_KEY).and_then(|text| text.parse::<u64>().ok());
+    Err(match (format, is_intact) {
+        (Some(format), _) if format > FORMAT_VERSION => failed(
+            "The provider's model is too new",
+            format!(
+                "has format version {format}, and the executable beside it reads up to {FORMAT_VERSION}. Upgrade gen"
+            ),
+        ),
+        (_, Err(error)) => damaged(format!("cannot be read: {error}")),
+        (_, Ok(false)) => damaged("has changed since it was installed".to_owned()),
+        (_, Ok(true)) => failed(
+            "The provider's model is too new",
+            "was written by another version of gen than the executable beside it".to_owned(),
+        ),
+    })
+}
+
+/// The model was checked when it was installed. Terraform starts a provider several times in a run, so it is streamed,
+/// without what only documentation needs.
+fn read(path: &Path) -> Option<Provider> {
+    let streamed: Option<Provider> =
+        canonical::read(path, &mut |owner, field, depth| match field {
+            "pages" | "candidates" | "skipped" => depth == 1,
+            "example" => owner == "Attribute",
+            _ => false,
+        });
+    match streamed {
+        Some(mut model) => model.link().ok().map(|()| model),
+        None => {
+            let sources = Sources::default();
+            let number = sources.read_file(path).ok()?;
+            replay::read(&sources, number, &mut Sink::default()).ok()
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! The client's timeouts, pauses and sizes.
+
+use super::RetryPolicy;
+use std::time::Duration;
+
+/// How patient the client is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Limits {
+    pub connect: Duration,
+    pub request: Duration,
+    /// How long a change in flight may take to answer after Terraform has asked to stop. Giving
+    /// up at once would lose objects that the API makes all the same.
+    pub grace: Duration,
+    /// The pause before the first repetition; doubled before each further one.
+    pub pause: Duration,
+    /// The longest pause before a repetition, unless the server asks for another.
+    pub longest_pause: Duration,
+    /// The longest pause that a server may ask for where the operation has no limit of its own.
+    pub longest_asked: Duration,
+    pub response_bytes: usize,
+    /// How much of the lists that reads share is kept; 0 if they share none.
+    pub list_bytes: usize,
+    pub retry: RetryPolicy,
+}
+
+impl Default for Limits {
+    fn default() -> Self {
+        Self {
+            connect: Duration::from_secs(10),
+            request: Duration::from_secs(60),
+            grace: Duration::from_secs(20),
+            pause: Duration::from_millis(500),
+            longest_pause: Duration::from_secs(60),
+            longest_asked: Duration::from_secs(300),
+            response_bytes: 64 << 20,
+            list_bytes: 32 << 20,
+            retry: RetryPolicy::default(),
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Keeps what reads share until the next write.
+
+use std::any::Any;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+type Shared = Option<Arc<dyn Any + Send + Sync>>;
+
+/// One value, whose type belongs to a higher layer.
+#[derive(Debug, Default)]
+pub(crate) struct Unwritten(Mutex<Shared>);
+
+/// A write under way. What was read during it is discarded too, also if it is cancelled.
+pub(super) struct Writing<'a>(&'a Unwritten);
+
+impl Unwritten {
+    pub(crate) fn get<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
+        let mut shared = self.lock();
+        let known = shared.clone().and_then(|one| one.downcast().ok());
+        let value: Arc<T> = known.unwrap_or_default();
+        *shared = Some(value.clone());
+        value
+    }
+
+    pub(crate) fn discard(&self) {
+        *self.lock() = None;
+    }
+
+    pub(super) fn writing(&self) -> Writing<'_> {
+        self.discard();
+        Writing(self)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Shared> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Drop for Writing<'_> {
+    fn drop(&mut self) {
+        self.0.discard();
+    }
+}

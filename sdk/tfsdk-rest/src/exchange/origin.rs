@@ -1,0 +1,121 @@
+//! Whether a 404 came from the API, or from a proxy in front of it.
+
+use super::Exchange;
+use crate::wire::request::Request;
+use crate::wire::response::Response;
+
+/// Phrases of gateways that return their own 404 as JSON.
+const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
+
+impl Exchange<'_> {
+    /// Whether a 404 is worded like that of an API.
+    pub(crate) fn is_like_an_api(&self, (request, response): &(Request, Response)) -> bool {
+        Wording::of(self, response, &request.path).is_like_an_api()
+    }
+
+    /// Sends `probes` until one shows that the API itself responds near the path that returned 404.
+    ///
+    /// # Errors
+    /// What the probes returned, each after a comma.
+    pub(crate) async fn reach_api(
+        &self,
+        probes: Vec<Request>,
+        (request, response): &(Request, Response),
+        endpoint_changed: bool,
+    ) -> Result<(), String> {
+        let mut tried = String::new();
+        for probe in probes {
+            let Ok(other) = self.response(&probe).await else {
+                continue;
+            };
+            // A proxy has one 404 for all paths; an API distinguishes objects from routes.
+            let paths = format!(
+                "{} {} {} {}",
+                request.method.http(),
+                request.path,
+                probe.method.http(),
+                probe.path
+            );
+            let differs = other.status == 404
+                && Wording::of(self, &other, &paths) != Wording::of(self, response, &paths);
+            if is_routed(&other) || differs && !endpoint_changed {
+                return Ok(());
+            }
+            tried += &format!(", {} returned {}", self.describe(&probe), other.status);
+        }
+        Err(tried)
+    }
+}
+
+/// The paths above `path`, nearest first, down to the fixed start of its `template`.
+pub(crate) fn ancestors(template: &str, path: &str) -> Vec<String> {
+    let fixed = template.split('/').filter(|segment| !segment.is_empty());
+    let fixed = fixed.take_while(|segment| !segment.contains('{')).count();
+    let segments: Vec<_> = path
+        .split('/')
+        .filter(|segment| !segment.is_empty())
+        .collect();
+    let lengths = fixed.min(segments.len().saturating_sub(1))..segments.len();
+    let join = |length| {
+        let slash = if length > 0 && path.ends_with('/') {
+            "/"
+        } else {
+            ""
+        };
+        format!("/{}{slash}", segments[..length].join("/"))
+    };
+    lengths.rev().map(join).collect()
+}
+
+/// Whether the API has a route for the path, even one that it refuses.
+fn is_routed(response: &Response) -> bool {
+    match response.status {
+        200..=299 => !is_html(response),
+        status => matches!(status, 400 | 401 | 403 | 405 | 406 | 410 | 415 | 422 | 501),
+    }
+}
+
+fn is_html(response: &Response) -> bool {
+    response.content_type.contains("html") && response.body.trim_ascii_start().starts_with(b"<")
+}
+
+/// The part of a 404 that does not vary with the request.
+#[derive(Debug, PartialEq, Eq)]
+struct Wording {
+    is_json_or_empty: bool,
+    is_html: bool,
+    words: Vec<String>,
+}
+
+impl Wording {
+    fn of(exchange: &Exchange<'_>, response: &Response, paths: &str) -> Self {
+        let message = exchange
+            .message(response)
+            .map(|message| message.as_str().to_lowercase());
+        let message = message.unwrap_or_default();
+        let paths = percent_encoding::percent_decode_str(paths)
+            .decode_utf8_lossy()
+            .to_lowercase();
+        let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_');
+        // Echoed paths, times and request ids differ between two responses of one proxy.
+        let words = message.split(is_separator).filter(|word| {
+            !word.contains(char::is_numeric) && !paths.split(is_separator).any(|part| part == *word)
+        });
+        Self {
+            is_json_or_empty: matches!(
+                response.body.trim_ascii_start().first(),
+                None | Some(b'{' | b'[' | b'"')
+            ),
+            is_html: is_html(response),
+            words: words.map(str::to_owned).collect(),
+        }
+    }
+
+    fn is_like_an_api(&self) -> bool {
+        self.is_json_or_empty
+            && !self
+                .words
+                .iter()
+                .any(|word| GATEWAY.contains(&word.as_str()))
+    }
+}

@@ -1,0 +1,138 @@
+//! `refresh: list`: an element of the shared list replaces the read of an object that has not changed.
+//!
+//! The list never reports a change or an absence. Any other object gets its own read.
+
+use super::RestResource;
+use crate::convergence::compare_read;
+use crate::declaration::{Attribute, Method, Operation};
+use crate::exchange::shared_list::SharedList;
+use crate::exchange::{Exchange, etag};
+use crate::value::{at, untyped};
+use crate::wire::request::{parameter_attribute, path};
+use crate::wire::response::{self, Decoded};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl RestResource {
+    /// The object, if the list shows it as it is in `prior`, or if it was read to check the list.
+    pub(super) async fn read_from_list(
+        &self,
+        exchange: &Exchange<'_>,
+        prior: &Value,
+    ) -> Option<Decoded> {
+        let list = self.list_for_reads(exchange)?;
+        let found = Box::pin(self.take_listed(exchange, list, prior));
+        match exchange.context.time_left() {
+            // The object's own read needs time too.
+            Some(left) => tokio::time::timeout(left / 2, found).await.ok()?,
+            None => found.await,
+        }
+    }
+
+    /// The list, unless a read yields more than the object's JSON.
+    fn list_for_reads(&self, exchange: &Exchange<'_>) -> Option<&'static Operation> {
+        let binding = self.declaration.binding;
+        let is_plain = self.refreshes_from_list
+            && exchange.client.list_bytes() > 0
+            && binding.read?.method == Method::Get
+            && self.declaration.hooks.is_none()
+            && !etag::is_used(binding)
+            && !self.has_further_reads()
+            && !self.memory().is_imported();
+        let list = binding.list.as_ref();
+        list.filter(|list| is_plain && list.method == Method::Get)
+    }
+
+    async fn take_listed(
+        &self,
+        exchange: &Exchange<'_>,
+        list: &'static Operation,
+        prior: &Value,
+    ) -> Option<Decoded> {
+        let arguments = self.without_filters(list, prior);
+        let (of_list, of_element) = self.addressing(list);
+        let parent = (self.declaration.type_name, key(&of_list, &arguments)?);
+        let shared = SharedList::join(exchange, parent, list, arguments);
+        let key_of = |element: &Json| self.key_of(&of_element, element);
+        let element = shared.take(&key(&of_element, prior)?, key_of).await?;
+        let mut listed = response::decode(self.declaration.attributes, &element, "");
+        self.keep_identity(&mut listed.value, prior);
+        let mut own = None;
+        let compare = async {
+            own = Box::pin(self.fetch(exchange, prior)).await.ok().flatten();
+            own.as_mut().is_some_and(|own| {
+                self.keep_identity(&mut own.value, prior);
+                own.value == listed.value && self.lacks_no_more(&listed, own)
+            })
+        };
+        let equals_reads = shared.equals_reads(compare).await;
+        if own.is_some() || !equals_reads || !self.is_unchanged(&listed, prior) {
+            return own;
+        }
+        shared.count_saved();
+        // The read may have members that the element lacks, so an update must look for them.
+        listed.has_undocumented = true;
+        Some(listed)
+    }
+
+    /// The attributes that the list's request has, and those that an element must show to be the object.
+    fn addressing(&self, list: &Operation) -> (Vec<&'static str>, Vec<&'static str>) {
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let in_path = path::parameters(list.path)
+            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
+        let mut of_list = Vec::from_iter(in_path);
+        let scope = Vec::from_iter(self.scope());
+        let is_filter = |name: &str| {
+            let mut query = list.query.iter();
+            !scope.contains(&name) && query.any(|(_, one)| one.source() == Some(name))
+        };
+        of_list.extend(sources(list).filter(|name| !is_filter(name)));
+        let of_read = binding.read.iter().flat_map(sources);
+        let mut of_element = Vec::from_iter(self.identity().into_iter().chain(of_read));
+        of_element.retain(|name| !of_list.contains(name));
+        (of_list, of_element)
+    }
+
+    fn key_of(&self, names: &[&'static str], element: &Json) -> Option<String> {
+        let attributes = self.declaration.attributes;
+        if response::is_excluded(attributes, self.declaration.binding.soft_delete, element) {
+            return None;
+        }
+        // Most elements of a long list are never needed, so only their keys are decoded.
+        let value = |name: &&str| {
+            let root = |one: &&Attribute| name.split('.').next() == Some(one.name);
+            let root = std::slice::from_ref(attributes.iter().find(root)?);
+            untyped::json(at(&response::decode(root, element, "").value, name)).ok()
+        };
+        let values: Option<Json> = names.iter().map(value).collect();
+        Some(values?.to_string())
+    }
+
+    fn lacks_no_more(&self, listed: &Decoded, read: &Decoded) -> bool {
+        let identity = self.identity();
+        (listed.lacks.iter()).all(|name| read.lacks.contains(name) || identity.contains(name))
+    }
+
+    fn is_unchanged(&self, listed: &Decoded, prior: &Value) -> bool {
+        let attributes = self.declaration.attributes;
+        let stored = self.own_part(prior, listed.value.clone());
+        let state = compare_read(attributes, &self.memory(), prior, &stored);
+        listed.misfits.is_empty()
+            && (attributes.iter()).all(|one| at(&state, one.name) == at(prior, one.name))
+    }
+}
+
+/// The attributes in the query, headers and cookies.
+fn sources(operation: &Operation) -> impl Iterator<Item = &'static str> + use<> {
+    let all = (operation.query.iter())
+        .chain(operation.headers)
+        .chain(operation.cookies);
+    all.filter_map(|(_, argument)| argument.source())
+}
+
+fn key(names: &[&'static str], object: &Value) -> Option<String> {
+    let values = names
+        .iter()
+        .map(|name| untyped::json(at(object, name)).ok());
+    Some(values.collect::<Option<Json>>()?.to_string())
+}

@@ -1,0 +1,5 @@
+resources:
+  widget:
+    at: /widgets
+    refresh: list
+    hooks: [after_read]

@@ -1,0 +1,235 @@
+//! `gen install`
+
+use super::{Project, assert_has};
+use crate::convergence::api::{Store, document};
+use serde_json::{Value as Json, json};
+use std::fs;
+use std::path::{Path, PathBuf};
+use tfsdk_testing::terraform::{Mirror, Workspace};
+
+const INSTALL: &str = "install --mirror mirror";
+
+fn project(size: &str) -> Project {
+    Project::new(&widgets(size))
+}
+
+fn widgets(size: &str) -> String {
+    document("put", json!({"size": {"type": size}})).to_string()
+}
+
+fn package(installed: &Json) -> PathBuf {
+    installed["package"].as_str().unwrap().into()
+}
+
+/// The model of this package, for Terraform and for OpenTofu.
+fn models(installed: &Json) -> [PathBuf; 2] {
+    let path = installed["package"].as_str().unwrap();
+    [
+        path.to_owned(),
+        path.replace("terraform.io", "opentofu.org"),
+    ]
+    .map(|one| Path::new(&one).join("model.yaml"))
+}
+
+/// It has the printed block, and finds providers only in the mirror.
+fn workspace(installed: &Json, configuration: &str) -> Workspace {
+    let workspace = Workspace::with_mirror(&Mirror::new(installed["mirror"].as_str().unwrap()));
+    workspace.write(
+        "versions.tf",
+        installed["required_providers"].as_str().unwrap(),
+    );
+    workspace.write("main.tf", configuration);
+    workspace
+}
+
+#[test]
+fn a_changed_provider_gets_the_next_version_and_an_equal_one_none() {
+    let project = project("integer");
+    let first = project.json(INSTALL);
+    assert_eq!(
+        (&first["version"], &first["written"]),
+        (&json!("0.0.1"), &json!(true))
+    );
+    let model = fs::read(&models(&first)[1]).unwrap();
+    assert_eq!(project.json(INSTALL)["written"], false);
+    assert_has(
+        &project.text(INSTALL),
+        &["acme = {", "source  = \"acme/acme\"", ">= 0.0.1"],
+    );
+
+    // A lock file may have recorded this one too.
+    let foreign = package(&first).join("../../terraform-provider-acme_0.0.2_linux_arm64.zip");
+    fs::write(foreign, "").unwrap();
+    project.write("openapi.yaml", &widgets("string"));
+    let second = project.json(INSTALL);
+    assert_eq!(second["version"], "0.0.3");
+    assert_has(
+        &fs::read_to_string(&models(&second)[0]).unwrap(),
+        &["schema_version: 1"],
+    );
+    assert_eq!(fs::read(&models(&first)[1]).unwrap(), model);
+    assert_eq!(project.json(INSTALL)["version"], "0.0.3");
+}
+
+#[test]
+fn another_namespace_is_another_provider() {
+    let project = project("integer");
+    project.json(INSTALL);
+    project.write("openapi.yaml", &widgets("string"));
+    project.write(
+        "mapping.yaml",
+        "provider: {registry: tf.example.com/other/acme}",
+    );
+    let other = project.json(INSTALL);
+    assert_eq!(
+        (&other["version"], &other["changes"]),
+        (&json!("0.0.1"), &json!([]))
+    );
+    assert_has(
+        other["package"].as_str().unwrap(),
+        &["mirror/tf.example.com/other/acme/0.0.1/"],
+    );
+}
+
+#[test]
+fn a_failed_install_leaves_the_mirror_as_it_was() {
+    let project = project("integer");
+    let first = project.json(INSTALL);
+    project.write(
+        "mapping.yaml",
+        "resources: {widget: {at: /widgets, hooks: [before_create]}}",
+    );
+    assert_has(
+        &project.error(INSTALL),
+        &["the hooks of `acme_widget`", "gen provider"],
+    );
+
+    project.write(
+        "mapping.yaml",
+        "resources: {widget: {at: /widgets, protect: true}}",
+    );
+    // The second host cannot take the new version.
+    let blocked = models(&first)[1].ancestors().nth(3).unwrap().to_owned();
+    fs::remove_dir_all(&blocked).unwrap();
+    fs::write(&blocked, "").unwrap();
+    assert_has(&project.error(INSTALL), &["cannot install into"]);
+    let entries = |folder: &Path| fs::read_dir(folder).unwrap().count();
+    assert_eq!(entries(&package(&first).join("../..")), 1);
+    assert_eq!(entries(Path::new(first["mirror"].as_str().unwrap())), 2);
+}
+
+#[test]
+fn a_damaged_version_is_succeeded_only_if_its_history_survives() {
+    let project = project("integer");
+    fs::write(&models(&project.json(INSTALL))[0], "").unwrap();
+    let second = project.json(INSTALL);
+    assert_eq!(second["version"], "0.0.2");
+    for model in models(&second) {
+        fs::write(model, "").unwrap();
+    }
+    assert_has(&project.error(INSTALL), &["0.0.2 is damaged", "--no-lock"]);
+    assert_eq!(
+        project.json(&format!("{INSTALL} --no-lock"))["version"],
+        "0.0.3"
+    );
+}
+
+#[test]
+#[ignore = "needs Terraform"]
+fn terraform_applies_with_aliases_and_upgrades_the_state() {
+    let serve = || {
+        let mut store = Store::default();
+        crate::live::serve(move |line, body| store.respond(line, body))
+    };
+    let (east, west) = (serve(), serve());
+    let configuration = format!(
+        r#"
+provider "acme" {{ endpoint = "{}" }}
+provider "acme" {{
+  alias       = "west"
+  endpoint    = "{}"
+  max_retries = 0
+}}
+resource "acme_widget" "east" {{
+  name = "a"
+  size = 1
+}}
+resource "acme_widget" "west" {{
+  provider = acme.west
+  name     = "b"
+}}
+data "acme_widget" "none" {{
+  id               = "w9"
+  ignore_not_found = true
+}}
+"#,
+        east.url, west.url
+    );
+    let project = project("integer");
+    let mut workspace = workspace(&project.json(INSTALL), &configuration);
+    workspace.init().success();
+    workspace.apply().success();
+    assert_eq!(
+        workspace.attributes("data.acme_widget.none").unwrap()["exists"],
+        false
+    );
+    for (server, name) in [(&east, "a"), (&west, "b")] {
+        let created = Vec::from_iter(
+            server
+                .take()
+                .into_iter()
+                .filter(|(line, _)| line == "POST /widgets"),
+        );
+        assert_eq!((created.len(), &created[0].1["name"]), (1, &json!(name)));
+    }
+
+    project.write(
+        "mapping.yaml",
+        "resources: {widget: {at: /widgets, attributes: {size: {type: string}}}}",
+    );
+    assert_eq!(project.json(INSTALL)["version"], "0.0.2");
+    drop(fs::remove_file(project.0.path().join("openapi.yaml")));
+    // The lock file still holds for the first version.
+    workspace.init().success();
+    workspace.expect_empty_plan();
+    assert_has(
+        &workspace.run(&["init", "-upgrade"]).success().text(),
+        &["v0.0.2"],
+    );
+    workspace
+        .run(&["apply", "-refresh-only", "-auto-approve"])
+        .success();
+    assert_eq!(
+        workspace.attributes("acme_widget.east").unwrap()["size"],
+        "1"
+    );
+    workspace.env("TF_LOG_PROVIDER", "DEBUG");
+    assert_has(&workspace.destroy().success().text(), &["DELETE"]);
+}
+
+#[test]
+#[ignore = "needs Terraform"]
+fn terraform_reports_a_damaged_or_newer_model() {
+    let project = project("integer");
+    let installed = project.json(INSTALL);
+    let good = fs::read_to_string(&models(&installed)[0]).unwrap();
+    let truncated = &good[..good.find("\ndata_sources:").unwrap() + 1];
+    for (text, expected) in [
+        (truncated, "is damaged"),
+        (
+            &good.replace("format_version: 2", "format_version: 99"),
+            "too new",
+        ),
+    ] {
+        for model in models(&installed) {
+            fs::write(model, text).unwrap();
+        }
+        let workspace = workspace(
+            &installed,
+            "resource \"acme_widget\" \"w\" { name = \"a\" }",
+        );
+        workspace.init().success();
+        let output = workspace.validate().failure(expected).text();
+        assert!(!output.contains("panic"), "{output}");
+    }
+}
