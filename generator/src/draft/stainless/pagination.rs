@@ -108,10 +108,8 @@ fn find(fields: &Value<'_>, is_wanted: &dyn Fn(&str, Option<&str>) -> bool) -> O
     fields.members().into_iter().find_map(|(name, field)| {
         let marks = field.get(PROPERTY);
         if !is_wanted(name, marks.get("purpose").text()) {
-            return Some(format!(
-                "{name}.{}",
-                find(&field.get("properties"), is_wanted)?
-            ));
+            let inner = find(&field.get("properties"), is_wanted);
+            return inner.map(|inner| format!("{name}.{inner}"));
         }
         let header = marks.get("from_header").text();
         Some(header.map_or_else(|| name.to_owned(), |header| format!("header:{header}")))
