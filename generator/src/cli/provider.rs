@@ -64,7 +64,9 @@ fn once(
             model.name
         ));
     }
-    let Some(changes) = regenerate::changes(lock, &model, &arguments.input) else {
+    let Some(changes) =
+        regenerate::changes(lock, &model, &arguments.input, "release a major version")
+    else {
         return WRONG;
     };
     if report::strictly(&arguments.input, complete, DONE) != DONE {

@@ -101,7 +101,13 @@ pub fn test_document(model: &Path, out: &Path) -> Option<String> {
 }
 
 /// The changes since the lock. Breaking ones are reported; with `--strict` they end the run.
-pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<Vec<Change>> {
+/// `accept` is how a user goes on with one.
+pub fn changes(
+    lock: Lock,
+    model: &Provider,
+    input: &InputArguments,
+    accept: &str,
+) -> Option<Vec<Change>> {
     let changes = lock
         .previous()
         .map(|old| evolve::diff(old, model))
@@ -114,10 +120,7 @@ pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<V
                 Diagnostic::error(Code::BreakingChange, message),
                 "run once without `--strict`",
             ),
-            false => (
-                Diagnostic::warning(Code::BreakingChange, message),
-                "release a major version",
-            ),
+            false => (Diagnostic::warning(Code::BreakingChange, message), accept),
         };
         let mut help = format!(
             "undo the change in the mapping, or {accept} and tell users: \"{}\"",

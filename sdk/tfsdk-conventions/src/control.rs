@@ -41,7 +41,7 @@ pub const RETRY_ON_ERRORS: Control = Control {
     name: "retry_on_errors",
     type_name: "List of String",
     description: "Repeats a request, even a create, if its error response contains one of these strings in any case. \
-        List only errors after which nothing was changed. The environment variable takes one per line.",
+        List only errors after which nothing was changed. The environment variable takes one per line, or a JSON list.",
 };
 
 /// Only in a provider that refreshes some resource type from its list.

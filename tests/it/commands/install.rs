@@ -72,6 +72,21 @@ fn a_changed_provider_gets_the_next_version_and_an_equal_one_none() {
 }
 
 #[test]
+fn the_block_is_written_only_after_an_install_and_only_to_its_own_file() {
+    let (project, install) = (project("integer"), format!("{INSTALL} --out versions.tf"));
+    assert_eq!(project.text(&install), "");
+    project.write("openapi.yaml", "paths: [");
+    project.error(&install);
+    assert_has(&project.read("versions.tf"), &[">= 0.0.1"]);
+    project.write("openapi.yaml", &widgets("string"));
+    project.text(&install);
+    assert_has(&project.read("versions.tf"), &[">= 0.0.2"]);
+    project.write("versions.tf", "# mine");
+    assert_has(&project.error(&install), &["did not write it"]);
+    assert_eq!(project.read("versions.tf"), "# mine");
+}
+
+#[test]
 fn another_namespace_is_another_provider() {
     let project = project("integer");
     project.json(INSTALL);

@@ -96,7 +96,7 @@ async fn a_silent_server_is_given_up_after_the_timeout() {
     .await;
     let read = tokio::time::timeout(Duration::from_secs(45), read(&mut api, json!({"id": "w1"})));
     let error = read.await.expect("the default is a minute").unwrap_err();
-    assert!(error.contains("timed out"), "{error}");
+    assert!(error.contains("`request_timeout` is 50ms"), "{error}");
 }
 
 #[tokio::test]
@@ -105,7 +105,7 @@ async fn an_invalid_control_names_itself_and_the_fix() {
     for (name, value, expected) in [
         ("max_retries", json!(-1), "an integer"),
         ("max_retries", json!(1.5), "an integer"),
-        ("requests_per_second", json!(0), "greater than 0"),
+        ("requests_per_second", json!(0), "`0.5`"),
         ("request_timeout", json!("soon"), "`90s`"),
         ("request_timeout", json!("0s"), "`90s`"),
         ("retry_on_errors", json!([""]), "empty strings"),

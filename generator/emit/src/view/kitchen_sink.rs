@@ -325,7 +325,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

@@ -13,7 +13,7 @@ use std::thread::JoinHandle;
 
 /// The way out that messages about the lock offer, unless a newer `gen` wrote it.
 pub const AFRESH: &str =
-    "if the provider is not released yet, pass `--no-lock` to ignore its previous `model.yaml`";
+    "if no state depends on the provider yet, pass `--no-lock` to ignore its previous `model.yaml`";
 
 /// Where the previous model is. The default has none. Clones share the model once it is read.
 #[derive(Clone, Debug, Default)]

@@ -61,9 +61,10 @@ impl Mirror {
                     "the model of the installed version {version} is damaged: `{}`",
                     folder.join(MODEL).display()
                 ),
-                help: "restore it, or pass `--lock` the folder of an earlier version. If no state depends on its \
-                    names and upgrades, pass `--no-lock`; nothing was installed"
-                    .to_owned(),
+                help: "restore it, or pass `--lock` the folder of an earlier version. `--no-lock` starts from the \
+                        document alone, which fits existing states only if no name or type has changed since the \
+                        first install; nothing was installed"
+.to_owned(),
             }),
             _ => Ok(()),
         }
@@ -72,7 +73,7 @@ impl Mirror {
     pub fn install(&self, address: &Address, package: &Package) -> Result<Installed, Problem> {
         self.install_alone(address, package).map_err(|error| Problem {
             sentence: format!("cannot install into `{}`: {error}", self.0.display()),
-            help: "check the folder's permissions and free space, or name another one with `--mirror`; installed \
+            help: "check that it is a writable folder with free space, or name another with `--mirror`; installed \
                 versions are unchanged"
                 .to_owned(),
         })

@@ -1,6 +1,7 @@
 //! `gen install`: a provider that Terraform can install, without a compiler.
 
 mod address;
+mod block;
 mod mirror;
 mod package;
 mod serve;
@@ -21,11 +22,12 @@ use package::Package;
 use std::path::PathBuf;
 
 const EXAMPLES: &str = "\
-Standard output gets the `required_providers` block. Installing again keeps names and derives state
-upgrades; a provider that has changed gets the next version, which `terraform init -upgrade` selects.
+It prints the `required_providers` block, or writes it to `--out`. Installing again keeps names and
+derives state upgrades; a provider that has changed gets the next version, which
+`terraform init -upgrade` selects.
 
 Examples:
-  gen install --spec openapi.yaml > versions.tf
+  gen install --spec openapi.yaml --out versions.tf
   gen install --spec openapi.yaml --mirror providers    # to share, or to use in CI";
 
 #[derive(Debug, clap::Args)]
@@ -35,6 +37,10 @@ pub struct Arguments {
     /// The filesystem mirror to write into [default: ~/.terraform.d/plugins, which needs no configuration]
     #[arg(long, value_name = "FOLDER")]
     mirror: Option<PathBuf>,
+
+    /// Write the `required_providers` block to this file, once the provider is installed [default: print it]
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
 
     /// Ignore the installed versions: for a provider that no state depends on
     #[arg(long, conflicts_with = "lock")]
@@ -51,6 +57,7 @@ pub fn run(arguments: &Arguments) -> u8 {
 fn install(arguments: &Arguments) -> Result<u8, Problem> {
     let input = &arguments.input;
     let mirror = Mirror::at(arguments.mirror.as_deref())?;
+    arguments.out.as_deref().map_or(Ok(()), block::check)?;
     let lock = lock(arguments, &mirror);
     let Some(Understood {
         model, complete, ..
@@ -63,7 +70,7 @@ fn install(arguments: &Arguments) -> Result<u8, Problem> {
     if !arguments.no_lock && input.lock.is_none() {
         mirror.check_previous(&address)?;
     }
-    let Some(changes) = regenerate::changes(lock, &model, input) else {
+    let Some(changes) = regenerate::changes(lock, &model, input, "accept it") else {
         return Ok(WRONG);
     };
     if report::strictly(input, complete, DONE) != DONE {
@@ -71,6 +78,9 @@ fn install(arguments: &Arguments) -> Result<u8, Problem> {
         return Ok(WRONG);
     }
     let installed = mirror.install(&address, &Package::of(&model)?)?;
+    if let Some(path) = &arguments.out {
+        block::write(path, &block::text(&model, &address, &installed))?;
+    }
     announce(arguments, &model, &address, &mirror, &installed, &changes);
     // The process ends; freeing a large model takes time.
     std::mem::forget(model);
@@ -113,7 +123,7 @@ fn announce(
     installed: &Installed,
     changes: &[Change],
 ) {
-    let block = required_providers(model, address, installed);
+    let block = block::text(model, address, installed);
     if arguments.input.format == Format::Json {
         return report::json(&serde_json::json!({
             "source": address.to_string(),
@@ -142,23 +152,20 @@ fn announce(
         true => "terraform init -upgrade",
         false => "terraform init",
     };
-    text += &format!("Put the `terraform` block into a .tf file, and run `{init}`.\n");
+    text += &match arguments.out {
+        Some(_) => format!("Next, run `{init}`.\n"),
+        None => format!("Put the `terraform` block into a .tf file, and run `{init}`.\n"),
+    };
     if arguments.mirror.is_some() || mirror::is_configured_explicitly() {
-        text += "Terraform finds it with this in its CLI configuration (~/.terraformrc, or the file in \
-            TF_CLI_CONFIG_FILE):\n\n";
+        text += &format!(
+            "Pass it `-plugin-dir={}`, unless the CLI configuration (~/.terraformrc, or the file in \
+            TF_CLI_CONFIG_FILE) has this:\n\n",
+            mirror.root().display()
+        );
         text += &mirror.configuration(address);
     }
     report::err(&format!("{}\n", crate::diagnostic::harmless(&text)));
-    report::out(&block);
-}
-
-fn required_providers(model: &Provider, address: &Address, installed: &Installed) -> String {
-    // Terraform takes a type's prefix, up to its first underscore, as the local name.
-    let name = model.name.split('_').next().unwrap_or_default();
-    let operator = if installed.is_newest { ">= " } else { "" };
-    format!(
-        "terraform {{\n  required_providers {{\n    {name} = {{\n      source  = \"{address}\"\n      \
-         version = \"{operator}{}\"\n    }}\n  }}\n}}\n",
-        installed.version
-    )
+    if arguments.out.is_none() {
+        report::out(&block);
+    }
 }

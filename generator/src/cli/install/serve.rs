@@ -11,7 +11,8 @@ use std::process::ExitCode;
 use tfsdk::Diagnostics;
 use tfsdk_rest::RestProvider;
 
-const REINSTALL: &str = "Run `gen install` again, and then `terraform init -upgrade`.";
+const REINSTALL: &str = "Restore the package from a copy. Otherwise run `gen install` again, follow its advice, and run \
+    `terraform init -upgrade`.";
 
 /// `None` unless this executable has the name of a provider.
 pub fn serve_if_installed() -> Option<ExitCode> {

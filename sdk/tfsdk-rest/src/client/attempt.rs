@@ -56,6 +56,12 @@ impl Sender<'_> {
     }
 
     fn explain(&self, error: &reqwest::Error) -> SendError {
-        transport::explain(error, self.request, self.secrets, self.endpoint)
+        let mut explained = transport::explain(error, self.request, self.secrets, self.endpoint);
+        let limits = &self.client.settings.limits;
+        if limits.offers_timeout && error.is_timeout() && !error.is_connect() {
+            let limit = format!("The provider's `request_timeout` is {:?}.", limits.request);
+            explained.failure = explained.failure.and(&limit);
+        }
+        explained
     }
 }

@@ -8,6 +8,8 @@ use std::time::Duration;
 pub(crate) struct Limits {
     pub connect: Duration,
     pub request: Duration,
+    /// Whether users can set `request` with `request_timeout`.
+    pub offers_timeout: bool,
     /// How long a change in flight may take to answer after Terraform has asked to stop. Giving
     /// up at once would lose objects that the API makes all the same.
     pub grace: Duration,
@@ -28,6 +30,7 @@ impl Default for Limits {
         Self {
             connect: Duration::from_secs(10),
             request: Duration::from_secs(60),
+            offers_timeout: false,
             grace: Duration::from_secs(20),
             pause: Duration::from_millis(500),
             longest_pause: Duration::from_secs(60),

@@ -63,12 +63,13 @@ impl RestDataSource {
         }
         let list = list.and_then(|list| exchange.request(list, arguments, Some(content)).ok());
         let above = ancestors(read.path, &missing.0.path).into_iter();
-        let above = above.map(|path| Request {
+        let is_listed = |path: &String| list.as_ref().is_some_and(|list| list.path == *path);
+        let above = above.filter(|path| !is_listed(path)).map(|path| Request {
             path,
             headers: missing.0.headers.clone(),
             ..Request::get(read)
         });
-        let probes = list.into_iter().chain(above).collect();
+        let probes = list.iter().cloned().chain(above).collect();
         let reached = exchange.reach_api(probes, &missing, false).await;
         reached.map_err(|tried| {
             Failure::new(format!(

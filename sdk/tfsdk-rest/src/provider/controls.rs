@@ -5,6 +5,7 @@ use crate::client::authentication::Environment;
 use crate::failure::Failure;
 use std::time::Duration;
 use tfsdk::schema::{Attribute, AttributeKind, Presence};
+use tfsdk::value::json::Json;
 use tfsdk::{Type, Value};
 use tfsdk_conventions::control::{
     Control, MAX_RETRIES, REFRESH_FROM_LIST, REQUEST_TIMEOUT, REQUESTS_PER_SECOND, RETRY_ON_ERRORS,
@@ -40,6 +41,7 @@ pub(super) struct Controls<'a> {
 impl Controls<'_> {
     /// Changes `settings`, and returns the failures of the invalid values.
     pub(super) fn apply(self, settings: &mut Settings) -> Vec<Failure> {
+        settings.limits.offers_timeout = self.offered.contains(&REQUEST_TIMEOUT);
         let mut failures = Vec::new();
         for control in self.offered {
             let Some((texts, origin)) = self.given(control) else {
@@ -66,7 +68,14 @@ impl Controls<'_> {
         let variable = control.environment(self.provider);
         let text = (self.environment)(&variable)?;
         let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let texts = Vec::from_iter(lines.map(str::to_owned));
+        let list = Json::parse_bytes(text.as_bytes()).ok();
+        let texts: Vec<String> = match list.as_ref().and_then(Json::as_array) {
+            Some(list) => (list
+                .iter()
+                .map(|one| one.as_str().unwrap_or_default().to_owned()))
+            .collect(),
+            None => lines.map(str::to_owned).collect(),
+        };
         (!texts.is_empty()).then(|| (texts, format!("The environment variable {variable}")))
     }
 }
@@ -93,15 +102,16 @@ fn set(control: Control, texts: &[String], settings: &mut Settings) -> Result<()
         REQUESTS_PER_SECOND => {
             let rate = only.parse().ok();
             let rate = rate.filter(|rate: &f64| rate.is_finite() && *rate >= SLOWEST);
-            settings.limit = (settings.limit)
-                .paced(rate.ok_or("a number greater than 0, such as `10` or `0.5`")?);
+            settings.limit = (settings.limit).paced(
+                rate.ok_or("a number such as `10` or `0.5`, for at least one request a day")?,
+            );
         }
         REQUEST_TIMEOUT => {
             settings.limits.request =
                 duration(only).ok_or("a duration greater than 0, such as `90s` or `5m`")?;
         }
         RETRY_ON_ERRORS if texts.iter().any(|text| text.trim().is_empty()) => {
-            return Err("a list without empty strings, which would match every error");
+            return Err("a list without null or empty strings, which would match every error");
         }
         RETRY_ON_ERRORS => {
             settings.retry_texts = texts.iter().map(|text| text.to_lowercase()).collect();
