@@ -40,6 +40,14 @@ fn an_undocumented_envelope() {
 }
 
 #[test]
+fn an_envelope_that_the_list_lacks() {
+    assert_fixed("unwrap: result", |call| match call.usual() {
+        (status @ (200 | 201), body @ Json::Object(_)) => (status, json!({"result": body})),
+        other => other,
+    });
+}
+
+#[test]
 fn a_missing_object_that_is_a_400() {
     assert_fixed("{status: 400, body: invalid handle at}", missing_is_400);
 }

@@ -39,6 +39,8 @@ const STAGES: [&[Rule]; 4] = [
         address::list,
     ],
     &[
+        // Again, because an envelope of the resource reaches its list too.
+        address::list,
         waits::waits,
         waits::lag,
         address::id,
