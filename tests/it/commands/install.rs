@@ -248,3 +248,29 @@ fn terraform_reports_a_damaged_or_newer_model() {
         assert!(!output.contains("panic"), "{output}");
     }
 }
+
+#[test]
+#[ignore = "needs Terraform"]
+fn terraform_takes_controls_from_the_environment_unless_the_block_has_them() {
+    let server = crate::live::serve(|_, _| (400, json!({"message": "Table is busy"})));
+    let project = project("integer");
+    let installed = project.json(INSTALL);
+    for (block, texts, requests) in [
+        ("", "deadlock\nbusy", 2),
+        ("", r#"["deadlock", "busy"]"#, 2),
+        ("", "deadlock", 1),
+        ("max_retries = 0", "busy", 1),
+    ] {
+        let configuration = format!(
+            "provider \"acme\" {{\nendpoint = \"{}\"\n{block}\n}}\ndata \"acme_widget\" \"w\" {{ id = \"w1\" }}",
+            server.url
+        );
+        let mut workspace = workspace(&installed, &configuration);
+        workspace
+            .env("ACME_MAX_RETRIES", "1")
+            .env("ACME_RETRY_ON_ERRORS", texts);
+        workspace.init().success();
+        workspace.run(&["plan"]).failure("busy");
+        assert_eq!(server.take().len(), requests, "{block} {texts}");
+    }
+}
