@@ -103,8 +103,11 @@ async fn test(
     type_name: &str,
 ) -> Result<Tested, String> {
     let analysis = fixer.borrow().analysis.clone();
-    let table =
-        experiment::run(context, &analysis, &context.recipes(&analysis, type_name)?).await?;
+    let (recipes, may_fix) = (
+        context.recipes(&analysis, type_name)?,
+        fixer.borrow().may_write(),
+    );
+    let table = experiment::run(context, &analysis, &recipes, may_fix).await?;
     // What fails after the run has stopped says nothing about the server.
     let suggestions = match context.server.stopped() {
         None => fixer.borrow_mut().fix(type_name, &table),
@@ -159,13 +162,16 @@ async fn verify(
     let standings = recipes
         .last()
         .map(|own| derive::standings(table, &analysis, own));
-    Box::pin(lifecycle::run(
+    let mut outcome = Box::pin(lifecycle::run(
         context,
         &analysis,
         &recipes,
         standings.unwrap_or_default(),
     ))
-    .await
+    .await?;
+    let doubt = |own| derive::doubt_of_refresh(table, &analysis, own);
+    outcome.notes.extend(recipes.last().and_then(doubt));
+    Ok(outcome)
 }
 
 #[cfg(test)]

@@ -25,6 +25,8 @@ pub struct Table {
     /// The object while the server was at work after a write, and when it had finished.
     pub settling: Option<[Json; 2]>,
     pub listing: Option<Listing>,
+    /// An object after each write that stored a new value.
+    pub listed: Vec<Listed>,
     pub dialect: Dialect,
     /// The body of an update's response.
     pub updated: Option<Json>,
@@ -75,6 +77,17 @@ pub struct Listing {
     pub first_page: Json,
     /// The mapping's `pagination` that led to another page.
     pub pagination: Option<Json>,
+}
+
+/// One object as its read returned it, and as the list did right afterwards.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Listed {
+    pub read: Json,
+    /// Null if the list lacked it.
+    pub element: Json,
+    /// Only then does it show that the list does not lag.
+    pub follows_update: bool,
 }
 
 /// How updates had to differ from the model's.

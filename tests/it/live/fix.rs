@@ -132,7 +132,17 @@ fn a_dropped_value_that_other_objects_have_is_not_called_unreturned() {
     let report = shop.project.json("shelf --fix", 0);
     let why = report["resources"]["shop_shelf"]["unverified"]["admin"].to_string();
     assert!(why.contains("although other objects have it"), "{report}");
-    assert_eq!(shop.project.read("mapping.yaml"), None);
+    assert_only_refresh_is_mapped(&shop);
+}
+
+#[track_caller]
+fn assert_only_refresh_is_mapped(shop: &Shop) {
+    let mapping = shop.project.read("mapping.yaml").expect("a mapping");
+    let mapping: Json = serde_yaml::from_str(&mapping).expect("YAML");
+    assert_eq!(
+        mapping,
+        json!({"resources": {"shelf": {"refresh": "list"}}})
+    );
 }
 
 /// The report of a run without `--fix`, on a server that sets `flag` instead of deleting.
@@ -226,6 +236,10 @@ fn equal_entries_become_a_default_and_the_users_lines_stay() {
     assert_eq!(shop.project.json("--fix", 0)["passed"], 3);
     let mapping = shop.project.read("mapping.yaml").expect("a mapping");
     let added = mapping.strip_prefix(own).expect(&mapping);
+    let refresh = added.strip_prefix("  shelf:\n    refresh: list  # live");
+    let (_, added) = refresh
+        .and_then(|rest| rest.split_once('\n'))
+        .expect(&mapping);
     assert!(
         added.starts_with(
             "defaults:\n  gone: [404, {status: 400, body: invalid handle at}]  # live: 3 resources"
@@ -259,7 +273,7 @@ fn a_value_that_the_server_always_ignores_stays_a_failure() {
         (&json!("admin"), &json!("gen")),
         "{report}"
     );
-    assert_eq!(shop.project.read("mapping.yaml"), None);
+    assert_only_refresh_is_mapped(&shop);
     shop.assert_untouched();
 }
 

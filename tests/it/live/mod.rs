@@ -4,6 +4,7 @@ mod cases;
 mod fix;
 mod hazards;
 mod real;
+mod refresh;
 mod report;
 mod safety;
 pub(crate) mod shop;

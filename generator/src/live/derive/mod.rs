@@ -7,6 +7,7 @@ mod absence;
 mod address;
 mod location;
 mod overlay;
+mod refresh;
 mod spelling;
 mod standing;
 #[cfg(test)]
@@ -15,6 +16,7 @@ mod update;
 mod values;
 mod waits;
 
+pub use refresh::{add_refresh, doubt_of_refresh};
 pub use standing::{Standing, standings};
 
 use super::plan::Recipe;

@@ -137,6 +137,7 @@ impl Experiment<'_> {
                 .map(|one| format!("{} {}", one.method.as_str(), one.path));
             argument.update = Some(write);
             if is_stored {
+                self.compare_with_list(&self.subject.clone(), true).await;
                 let variant = Variant {
                     operation,
                     ..self.variant()

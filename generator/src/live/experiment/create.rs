@@ -315,6 +315,7 @@ impl Experiment<'_> {
             };
             let write = match self.create_another(&group).await {
                 Ok(other) => {
+                    self.compare_with_list(&other, false).await;
                     self.bench.discard(&other.instance).await;
                     Write::Accepted {
                         before: self.table.first_read().cloned().unwrap_or_default(),

@@ -1,10 +1,10 @@
 //! Reads the list, and finds the parameter that leads to its next page.
 
-use super::Experiment;
+use super::{Experiment, Subject};
 use crate::live::body::{self, members, normalised};
 use crate::live::plan::candidates;
 use crate::live::server::Exchange;
-use crate::live::table::Listing;
+use crate::live::table::{Listed, Listing};
 use crate::live::trace::{property_path, select};
 use crate::model::{Method, Operation};
 use crate::openapi::Location;
@@ -21,6 +21,8 @@ const CURSORS: [&str; 6] = [
     "after",
 ];
 const OFFSETS: [&str; 4] = ["offset", "skip", "start", "from"];
+/// The list is read once for each argument, which a longer one would make too costly.
+const MOST_COMPARED_PAGES: u32 = 3;
 
 /// The mapping's `pagination`, and the query of the second page according to it.
 type Way = (Json, Vec<(String, String)>);
@@ -60,6 +62,34 @@ impl Experiment<'_> {
             pagination,
         });
         Some(())
+    }
+
+    /// Records the subject's element beside its last read.
+    pub(super) async fn compare_with_list(&mut self, subject: &Subject, follows_update: bool) {
+        if !self.compares_list {
+            return;
+        }
+        let server = &self.context.server;
+        let requests = server.requests_in_lane();
+        let listed = server.list(&server.object(subject.index)).await;
+        let has_failed = listed.is_none();
+        let mut own = listed.map(|(all, _)| all).unwrap_or_default();
+        own.retain(|one| body::is_marked(one, &subject.instance.marker));
+        if has_failed
+            || server.requests_in_lane() - requests > MOST_COMPARED_PAGES
+            || own.len() > 1
+            || !body::is_marked(&subject.read, &subject.instance.marker)
+        {
+            // Some of the comparisons would prove nothing.
+            self.compares_list = false;
+            return self.table.listed.clear();
+        }
+        self.compares_list = !own.is_empty();
+        self.table.listed.push(Listed {
+            read: subject.read.clone(),
+            element: own.pop().unwrap_or_default(),
+            follows_update,
+        });
     }
 
     /// Spares each flag that exactly one other object has, such as that of the base currency.

@@ -17,6 +17,7 @@ use super::plan::Recipe;
 use super::server::Exchange;
 use super::table::{Response, Table, Write};
 use super::trace::Tracer;
+use crate::model::Fact;
 use crate::report::Analysis;
 use requests::Requests;
 use serde_json::Value as Json;
@@ -43,6 +44,8 @@ struct Experiment<'a> {
     subject: Subject,
     /// Whether its objects are created without optional texts.
     is_bare: bool,
+    /// Whether each new value is also looked up in the list.
+    compares_list: bool,
     /// How long a read may take to show an update.
     patience: Duration,
     /// All objects that it has tried to create.
@@ -58,6 +61,7 @@ pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
     recipes: &[Recipe],
+    may_fix: bool,
 ) -> Result<Table, String> {
     let bench = Bench::start(context, analysis, recipes).await?;
     let mut experiment = Experiment {
@@ -66,6 +70,8 @@ pub async fn run(
         requests: Requests::new(bench.recipe, &analysis.model),
         // Without a delete there is no second object for the tracers.
         is_bare: bench.recipe.can_delete(),
+        compares_list: bench.recipe.resource.why_read_singly().is_none()
+            && (may_fix || Fact::RefreshesFromList.is_among(&bench.recipe.resource.reasons)),
         bench,
         subject: Subject::default(),
         patience: update::FIRST_PATIENCE,
@@ -96,6 +102,7 @@ impl Experiment<'_> {
             return self.update_texts().await;
         }
         self.list().await;
+        self.compare_with_list(&self.subject.clone(), false).await;
         self.spare_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.update_arguments().await;

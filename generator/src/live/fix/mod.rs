@@ -117,6 +117,11 @@ impl<'a> Fixer<'a> {
         }
     }
 
+    /// Whether this is a run with `--fix`.
+    pub fn may_write(&self) -> bool {
+        self.rebuild.as_ref().is_some_and(|one| one.save.is_some())
+    }
+
     /// Writes the entries that the table calls for, and returns those that are left to the user.
     pub fn fix(&mut self, type_name: &str, table: &Table) -> Vec<Suggestion> {
         let Some(rebuild) = &self.rebuild else {
@@ -127,8 +132,9 @@ impl<'a> Fixer<'a> {
             type_name,
         };
         let mut derived = derive::derive(table, self.analysis.clone(), &drafts);
-        if rebuild.save.is_none() {
-            derived.refused.append(&mut derived.fixes);
+        match rebuild.save {
+            Some(_) => derive::add_refresh(table, &mut derived, &drafts),
+            None => derived.refused.append(&mut derived.fixes),
         }
         let suggestion = |fix: &Fix| Suggestion {
             attribute: fix.attribute_path().map(str::to_owned),

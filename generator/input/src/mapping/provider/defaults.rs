@@ -88,7 +88,7 @@ impl Reader<'_> {
                 "unwrap" | "undocumented" => {}
                 "refresh" => {
                     let refresh = self.refresh(value, &place).map(|one| one.value);
-                    mapping.provider.hooks.default_refresh = refresh.unwrap_or_default();
+                    mapping.provider.hooks.default_refresh = refresh;
                 }
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),

@@ -12,7 +12,7 @@ pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
     /// It belongs into `Defaults`, which is released and cannot grow.
-    pub(crate) default_refresh: crate::mapping::Refresh,
+    pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }
 
 #[derive(Clone, Debug, Default)]

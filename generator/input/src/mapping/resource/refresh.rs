@@ -15,7 +15,12 @@ pub enum Refresh {
 impl Mapping {
     /// `defaults.refresh`
     pub fn default_refresh(&self) -> Refresh {
-        self.provider.hooks.default_refresh
+        self.provider.hooks.default_refresh.unwrap_or_default()
+    }
+
+    /// Whether the mapping has `defaults.refresh`.
+    pub fn states_default_refresh(&self) -> bool {
+        self.provider.hooks.default_refresh.is_some()
     }
 }
 

@@ -1,0 +1,88 @@
+//! `--fix` writes `refresh: list` only where the list has shown what the reads did.
+
+use super::shop::{Call, Response, Shop};
+use serde_json::{Value as Json, json};
+
+fn fixes(shop: &Shop) -> String {
+    shop.project.json("shelf --fix", 0)["fixes"].to_string()
+}
+
+/// The list never shows that `admin` is set, so it equals the read of a new object.
+fn hides_flag(call: &mut Call) -> Response {
+    let (status, mut body) = call.usual();
+    for element in body.as_array_mut().into_iter().flatten() {
+        element["admin"] = false.into();
+    }
+    (status, body)
+}
+
+#[test]
+fn a_faithful_list_is_used_but_never_suggested() {
+    let shop = Shop::start(|call| call.usual());
+    let report = shop.project.json("shelf", 0).to_string();
+    assert!(!report.contains("refresh: list"), "{report}");
+    assert!(fixes(&shop).contains("refresh: list"));
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(report["fixes"], json!([]));
+    assert!(!report.to_string().contains("refresh: list"), "{report}");
+}
+
+#[test]
+fn a_list_that_differs_only_in_a_set_argument_is_not_used() {
+    assert_eq!(fixes(&Shop::start(hides_flag)), "[]");
+}
+
+#[test]
+fn a_list_that_lags_behind_updates_is_not_used() {
+    let mut first_seen = std::collections::BTreeMap::<String, Json>::new();
+    let shop = Shop::start(move |call| {
+        let (status, mut body) = call.usual();
+        for element in body.as_array_mut().into_iter().flatten() {
+            let first = first_seen.entry(element["id"].to_string());
+            element["description"] = first.or_insert(element["description"].clone()).clone();
+        }
+        (status, body)
+    });
+    assert_eq!(fixes(&shop), "[]");
+}
+
+#[test]
+fn a_list_that_fails_proves_nothing() {
+    let mut is_updated = false;
+    let shop = Shop::start(move |call| {
+        is_updated |= matches!(call.method, "PUT" | "PATCH");
+        match is_updated && call.method == "GET" && !call.is_item() {
+            true => (400, json!({"message": "no list today"})),
+            false => call.usual(),
+        }
+    });
+    assert_eq!(shop.project.json("shelf --fix", 1)["fixes"], json!([]));
+    let mapping = "defaults: {refresh: list}\n";
+    shop.project.write("mapping.yaml", mapping);
+    let report = shop.project.json("shelf", 1).to_string();
+    assert!(!report.contains("may hide drift"), "{report}");
+}
+
+#[test]
+fn the_users_choice_stays() {
+    for own in [
+        "defaults: {refresh: read}\n",
+        "resources:\n  shelf: {at: /shelves, refresh: read}\n",
+    ] {
+        let shop = Shop::start(|call| call.usual());
+        shop.project.write("mapping.yaml", own);
+        let report = shop.project.json("shelf --fix", 0).to_string();
+        assert!(!report.contains("refresh: list"), "{report}");
+        assert_eq!(shop.project.read("mapping.yaml").as_deref(), Some(own));
+    }
+}
+
+#[test]
+fn a_mapped_list_that_differs_is_reported() {
+    let shop = Shop::start(hides_flag);
+    shop.project
+        .write("mapping.yaml", "defaults: {refresh: list}\n");
+    let report = shop.project.json("shelf", 0).to_string();
+    let note = "may hide drift, because the list and the read differed in `admin`";
+    assert!(report.contains(note), "{report}");
+}
