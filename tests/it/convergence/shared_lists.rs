@@ -99,6 +99,19 @@ async fn a_few_objects_do_not_read_a_long_list() {
 }
 
 #[tokio::test]
+async fn a_list_ends_at_32_megabytes() {
+    let mut api = managing(30, |_| {}).await;
+    let foreign = (0..80).map(|number| format!("a{number}"));
+    let foreign = foreign.map(|id| (id.clone(), json!({"id": id, "name": "x".repeat(1 << 20)})));
+    api.store().widgets.extend(foreign);
+    let all = Vec::from_iter(1..=30);
+    assert_eq!(
+        run(&mut api, &all, true).await,
+        (vec![Action::NoOp; 30], 4, 30)
+    );
+}
+
+#[tokio::test]
 async fn a_list_that_fails_or_differs_from_the_reads_is_dropped() {
     let all = Vec::from_iter(1..=8);
     let mut api = managing(8, |_| {}).await;

@@ -7,13 +7,14 @@ pub(crate) mod server;
 mod steps;
 
 use super::{WIDGET, attach};
+use generator::mapping::Refresh;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use run::{Run, foreign};
 use serde_json::{Value as Json, json};
 use server::{Behaviour, Null, Omitted, Server, document};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::{Arc, Mutex, PoisonError};
 use steps::{Arguments, Outside, Step};
 use tests::scripted::Scripted;
@@ -128,23 +129,35 @@ pub(crate) fn behaviour() -> impl Strategy<Value = Behaviour> {
     })
 }
 
-/// A sequence mostly waits between polls, so many run at once.
 #[test]
 fn the_server_ends_up_as_configured() {
+    run_random_sequences(Refresh::Read);
+}
+
+#[test]
+fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
+    let saved = run_random_sequences(Refresh::List);
+    assert!(saved > 0, "no plan has used the list");
+}
+
+/// A sequence mostly waits between polls, so many run at once. Returns the number of plans without a read.
+fn run_random_sequences(refresh: Refresh) -> usize {
     const THREADS: u32 = 20;
     let count: u32 = std::env::var("SEQUENCES").map_or(200, |count| count.parse().unwrap());
     std::thread::scope(|scope| {
-        for seed in 0..THREADS {
+        let start = |seed: u32| {
             scope.spawn(move || {
                 let sequences = (
                     behaviour(),
                     arguments(),
                     proptest::collection::vec(step(), 1..6),
                 );
-                run_sequences(seed.into(), count.div_ceil(THREADS), &sequences);
-            });
-        }
-    });
+                run_sequences(seed.into(), count.div_ceil(THREADS), refresh, &sequences)
+            })
+        };
+        let threads = Vec::from_iter((0..THREADS).map(start));
+        threads.into_iter().map(|one| one.join().unwrap()).sum()
+    })
 }
 
 #[test]
@@ -201,6 +214,7 @@ fn rare_sequences_end_as_configured() {
         run_sequences(
             0,
             1,
+            Refresh::Read,
             &Just((behaviour, vec![("description", json!("one"))], steps)),
         );
     }
@@ -209,8 +223,9 @@ fn rare_sequences_end_as_configured() {
 fn run_sequences(
     seed: u64,
     cases: u32,
+    refresh: Refresh,
     sequences: &impl Strategy<Value = (Behaviour, Arguments, Vec<Step>)>,
-) {
+) -> usize {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -223,6 +238,11 @@ fn run_sequences(
             .unwrap_or_else(PoisonError::into_inner)
             .respond(line, body)
     }));
+    let mut mapping = "rules: [{match: '*:tags', type: list}]\n".to_owned();
+    if refresh == Refresh::List {
+        mapping += "resources: {widget: {refresh: list, list: {call: GET /widgets, pagination: link_header}}}";
+    }
+    let saved = Cell::new(0);
     let cores = [false, true].map(|patch| {
         [false, true].map(|tasks| {
             RefCell::new([false, true].map(|evolves| {
@@ -232,11 +252,7 @@ fn run_sequences(
                     evolves,
                     ..Behaviour::default()
                 });
-                runtime.block_on(attach(
-                    &document,
-                    "rules: [{match: '*:tags', type: list}]",
-                    &api.url,
-                ))
+                runtime.block_on(attach(&document, &mapping, &api.url))
             }))
         })
     });
@@ -262,6 +278,9 @@ fn run_sequences(
             regenerated: Some(regenerated),
             server: &server,
             config,
+            endpoint: &api.url,
+            refresh,
+            saved: &saved,
             is_imported: false,
             is_unwritten: false,
         };
@@ -271,6 +290,7 @@ fn run_sequences(
             ..Server::default()
         };
         runtime.block_on(async {
+            run.create_siblings().await;
             run.converge().await;
             for step in steps {
                 run.take(step).await;
@@ -284,4 +304,5 @@ fn run_sequences(
     if let Err(failure) = result {
         panic!("{failure}");
     }
+    saved.get()
 }

@@ -2,12 +2,17 @@
 
 use super::server::{Object, Omitted, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::WIDGET;
+use generator::mapping::Refresh;
 use serde_json::{Value as Json, json};
+use std::cell::Cell;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
 /// The arguments that the server chooses unless they are configured, and whose defaults no document states.
 const CHOSEN: [&str; 2] = ["keep_days", "timezone"];
+
+/// The first read of a run is single, and the second checks the list, so only a third object can be taken from it.
+const SIBLINGS: [&str; 2] = ["acme_widget.sibling1", "acme_widget.sibling2"];
 
 pub fn foreign() -> Object {
     json!({"name": "foreign", "description": "THEIRS", "admin": true})
@@ -22,6 +27,10 @@ pub struct Run<'a> {
     pub regenerated: Option<&'a mut Core>,
     pub server: &'a Mutex<Server>,
     pub config: Json,
+    pub endpoint: &'a str,
+    pub refresh: Refresh,
+    /// How many plans have taken the widget from the list.
+    pub saved: &'a Cell<usize>,
     pub is_imported: bool,
     /// Since the import, or a write whose response was lost.
     pub is_unwritten: bool,
@@ -39,10 +48,10 @@ impl Run<'_> {
             Some(&foreign()),
             "the foreign object was touched"
         );
-        let own = server
-            .widgets
-            .iter()
-            .filter(|(id, widget)| *id != "foreign" && widget["name"] != "stranger");
+        let others = ["stranger", "sibling1", "sibling2"];
+        let own = server.widgets.iter().filter(|(id, widget)| {
+            *id != "foreign" && others.iter().all(|name| widget["name"] != *name)
+        });
         own.map(|(id, _)| id.clone()).collect()
     }
 
@@ -56,9 +65,39 @@ impl Run<'_> {
         self.server().widgets[&id].clone().into()
     }
 
+    pub fn siblings(&self) -> &'static [&'static str] {
+        match self.refresh {
+            Refresh::List => &SIBLINGS,
+            _ => &[],
+        }
+    }
+
+    pub async fn create_siblings(&mut self) {
+        for address in self.siblings() {
+            let config = json!({"name": address.rsplit('.').next()});
+            self.core.set_state(address, None);
+            self.core.apply(address, config).await.unwrap();
+        }
+    }
+
+    /// Begins a run of Terraform in which the widget is read last.
+    async fn refresh_siblings(&mut self) {
+        if self.refresh == Refresh::List {
+            let block = json!({"endpoint": self.endpoint});
+            self.core.configure(block).await.unwrap();
+        }
+        for address in self.siblings() {
+            self.core.refresh(address).await.unwrap();
+        }
+    }
+
     /// Whenever the server differs from the configuration, the plan has a diff or a warning.
     pub async fn plan(&mut self) -> Plan {
+        self.refresh_siblings().await;
+        let reads = self.server().reads;
         let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
+        let is_unread = plan.action != Action::Create && self.server().reads == reads;
+        self.saved.set(self.saved.get() + usize::from(is_unread));
         if plan.action == Action::NoOp && plan.warnings.is_empty() {
             self.check_server();
         }

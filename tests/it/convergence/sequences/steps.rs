@@ -287,7 +287,9 @@ impl Run<'_> {
         let Some(regenerated) = self.regenerated.take() else {
             return;
         };
-        regenerated.set_state(WIDGET, self.core.state(WIDGET).cloned());
+        for address in self.siblings().iter().chain([&WIDGET]) {
+            regenerated.set_state(address, self.core.state(address).cloned());
+        }
         self.core = regenerated;
         self.plan().await.expect_empty();
     }
