@@ -6,6 +6,7 @@ use hyper::server::conn::http2;
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use tokio::io::{AsyncRead, AsyncWrite, DuplexStream};
 use tokio_util::sync::CancellationToken;
+use tonic::codegen::BoxFuture;
 
 use crate::proto::provider_server::Provider;
 use crate::router::Router;
@@ -46,8 +47,17 @@ pub fn in_process<S: Provider>(service: S) -> DuplexStream {
     near
 }
 
-pub(crate) async fn serve_carrier<S: Provider>(
-    router: Router<S>,
+/// Boxed, because an unboxed future is compiled again in each crate that awaits it.
+pub(crate) fn serve_carrier(
+    router: Router,
+    carrier: Box<dyn Carrier>,
+    stop: CancellationToken,
+) -> BoxFuture<(), hyper::Error> {
+    Box::pin(serve_http2(router, carrier, stop))
+}
+
+async fn serve_http2(
+    router: Router,
     carrier: Box<dyn Carrier>,
     stop: CancellationToken,
 ) -> Result<(), hyper::Error> {

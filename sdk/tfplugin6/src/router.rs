@@ -1,5 +1,8 @@
 //! Gives each call to the service that its path names.
 
+mod codec;
+mod provider;
+
 use std::convert::Infallible;
 use std::future::Future;
 use std::pin::Pin;
@@ -12,41 +15,26 @@ use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Service;
 
-use crate::connection::MESSAGE_LIMIT;
 use crate::proto::health::health_server::HealthServer;
 use crate::proto::plugin::grpc_broker_server::GrpcBrokerServer;
 use crate::proto::plugin::grpc_controller_server::GrpcControllerServer;
 use crate::proto::plugin::grpc_stdio_server::GrpcStdioServer;
-use crate::proto::provider_server::{Provider, ProviderServer};
+use crate::proto::provider_server::Provider;
 use crate::services::{Broker, Controller, Healthy, Stdio};
 
-pub(crate) struct Router<S> {
-    provider: ProviderServer<S>,
+pub(crate) struct Router {
+    provider: Arc<dyn Provider>,
     controller: GrpcControllerServer<Controller>,
     broker: GrpcBrokerServer<Broker>,
     stdio: GrpcStdioServer<Stdio>,
     health: HealthServer<Healthy>,
 }
 
-impl<S> Clone for Router<S> {
-    fn clone(&self) -> Self {
-        Self {
-            provider: self.provider.clone(),
-            controller: self.controller.clone(),
-            broker: self.broker.clone(),
-            stdio: self.stdio.clone(),
-            health: self.health.clone(),
-        }
-    }
-}
-
-impl<S: Provider> Router<S> {
+impl Router {
     /// A router whose controller cancels `stop`.
-    pub(crate) fn new(service: Arc<S>, stop: CancellationToken) -> Self {
+    pub(crate) fn new(provider: Arc<dyn Provider>, stop: CancellationToken) -> Self {
         Self {
-            provider: ProviderServer::from_arc(service)
-                .max_decoding_message_size(MESSAGE_LIMIT)
-                .max_encoding_message_size(MESSAGE_LIMIT),
+            provider,
             controller: GrpcControllerServer::new(Controller(stop)),
             broker: GrpcBrokerServer::new(Broker),
             stdio: GrpcStdioServer::new(Stdio),
@@ -57,7 +45,7 @@ impl<S: Provider> Router<S> {
 
 type Answer = Pin<Box<dyn Future<Output = Result<Response<Body>, Infallible>> + Send>>;
 
-impl<S: Provider> hyper::service::Service<Request<Incoming>> for Router<S> {
+impl hyper::service::Service<Request<Incoming>> for Router {
     type Response = Response<Body>;
     type Error = Infallible;
     type Future = Answer;
@@ -65,7 +53,10 @@ impl<S: Provider> hyper::service::Service<Request<Incoming>> for Router<S> {
     fn call(&self, request: Request<Incoming>) -> Answer {
         let request = request.map(Body::new);
         match request.uri().path().split('/').nth(1).unwrap_or_default() {
-            "tfplugin6.Provider" => self.provider.clone().call(request),
+            "tfplugin6.Provider" => {
+                let provider = Arc::clone(&self.provider);
+                Box::pin(async { Ok(provider::call(provider, request).await) })
+            }
             "plugin.GRPCController" => self.controller.clone().call(request),
             "plugin.GRPCBroker" => self.broker.clone().call(request),
             "plugin.GRPCStdio" => self.stdio.clone().call(request),

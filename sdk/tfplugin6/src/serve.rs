@@ -43,7 +43,7 @@ pub fn serve<S: Provider>(service: S, options: ServeOptions) -> ExitCode {
 /// Like [`serve`], with a logger shared with the provider. Its secrets are masked in transport logs
 /// and panic messages.
 pub fn serve_logged<S: Provider>(service: S, options: ServeOptions, logger: &Logger) -> ExitCode {
-    let service = Arc::new(service);
+    let service: Arc<dyn Provider> = Arc::new(service);
     exit_code(run(&move || Arc::clone(&service), &options, logger))
 }
 
@@ -61,7 +61,7 @@ pub fn serve_each<S: Provider>(
         Mode::Plugin => {
             let only = OnceCell::new();
             run(
-                &|| Arc::clone(only.get_or_init(|| Arc::new(service()))),
+                &|| Arc::<S>::clone(only.get_or_init(|| Arc::new(service()))),
                 &options,
                 logger,
             )
@@ -80,13 +80,9 @@ fn exit_code(outcome: Result<(), ServeError>) -> ExitCode {
 }
 
 /// Gives the service of a new connection.
-type Services<'a, S> = &'a dyn Fn() -> Arc<S>;
+type Services<'a> = &'a dyn Fn() -> Arc<dyn Provider>;
 
-fn run<S: Provider>(
-    services: Services<'_, S>,
-    options: &ServeOptions,
-    logger: &Logger,
-) -> Result<(), ServeError> {
+fn run(services: Services<'_>, options: &ServeOptions, logger: &Logger) -> Result<(), ServeError> {
     let environment = Environment::of_process();
     let logger = logger.with_module("sdk.proto");
     if options.mode == Mode::Plugin {
@@ -103,8 +99,8 @@ fn run<S: Provider>(
     outcome
 }
 
-async fn host<S: Provider>(
-    services: Services<'_, S>,
+async fn host(
+    services: Services<'_>,
     options: &ServeOptions,
     environment: &Environment,
     logger: Logger,
@@ -153,15 +149,15 @@ fn announce(text: &str) -> io::Result<()> {
     output.flush()
 }
 
-struct Host<'a, S> {
-    services: Services<'a, S>,
+struct Host<'a> {
+    services: Services<'a>,
     acceptor: Option<TlsAcceptor>,
     connections: Connections,
     stop: CancellationToken,
     logger: Logger,
 }
 
-impl<S: Provider> Host<'_, S> {
+impl Host<'_> {
     async fn accept(&self, listener: &Listener) {
         loop {
             match listener.accept().await {

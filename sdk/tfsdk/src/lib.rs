@@ -7,6 +7,8 @@
 
 pub mod action;
 pub mod address;
+#[doc(hidden)]
+pub mod collect;
 pub mod context;
 pub mod custom;
 pub mod data_source;

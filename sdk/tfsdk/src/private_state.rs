@@ -1,6 +1,7 @@
 //! Private state: JSON values by key, stored with a resource and hidden from users.
 
 use crate::Diagnostics;
+use crate::collect::IntoMap as _;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -96,7 +97,7 @@ impl PrivateState {
         let entries = entries
             .into_iter()
             .map(|(key, json)| (key, json.get().as_bytes().to_vec()))
-            .collect();
+            .into_map();
         Ok(Self { entries })
     }
 

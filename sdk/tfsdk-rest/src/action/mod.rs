@@ -16,11 +16,11 @@ use crate::wire::request::{Content, Phase};
 use crate::wire::response;
 use async_trait::async_trait;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk::action::{Action, ActionType, InvokeRequest, InvokeResponse, Progress};
+use tfsdk::collect::IntoMap as _;
 use tfsdk::schema::{AttributeKind, Presence, Schema};
 use tfsdk::timeouts::{self, Operation};
 
@@ -194,5 +194,5 @@ fn with_nulls(arguments: &'static [Attribute], config: &Value) -> Value {
         let given = config.attribute(argument.name).cloned();
         (argument.name.to_owned(), given.unwrap_or(Value::Null))
     });
-    with_defaults(arguments, &Value::Object(shown.collect::<BTreeMap<_, _>>()))
+    with_defaults(arguments, &Value::Object(shown.into_map()))
 }

@@ -46,6 +46,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 use tfsdk::Context;
+use tfsdk::collect::IntoMap as _;
 use tokio::sync::OnceCell;
 
 /// What a client needs to know; an `Err` explains what was not known when it was configured.
@@ -94,7 +95,7 @@ pub(crate) const EARLIER: &str =
 impl Client {
     pub(crate) fn new(settings: Settings) -> Self {
         let servers = settings.servers.keys().copied().chain([""]);
-        let http = servers.map(|server| (server, OnceCell::new())).collect();
+        let http = servers.map(|server| (server, OnceCell::new())).into_map();
         Self {
             settings,
             http,

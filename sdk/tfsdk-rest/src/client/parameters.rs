@@ -7,6 +7,7 @@ use crate::failure::Failure;
 use crate::value::{declared, typed};
 use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 /// Attributes, each with the provider's attribute that gives its value where it is left out.
 pub(crate) type FromProvider = &'static [(&'static str, &'static str)];
@@ -33,7 +34,7 @@ impl Parameters {
             };
             (parameter.attribute, (value, parameter.environment))
         });
-        Self(given.collect())
+        Self(given.into_map())
     }
 
     fn of(&self, source: &str) -> (&Value, &'static str) {

@@ -15,9 +15,9 @@ use crate::value::{computed_object, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
 use crate::wire::response::{decode, unwrap};
 use async_trait::async_trait;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::SystemTime;
+use tfsdk::collect::IntoMap as _;
 use tfsdk::ephemeral_resource::{
     CloseRequest, CloseResponse, EphemeralResource, EphemeralResourceType, OpenRequest,
     OpenResponse, RenewRequest, RenewResponse,
@@ -301,5 +301,5 @@ fn filled(declaration: &declaration::Ephemeral, config: &Value, answer: &Value) 
         let value = given.or_else(|| of(answer)).unwrap_or(Value::Null);
         (attribute.name.to_owned(), value)
     });
-    Value::Object(members.collect::<BTreeMap<_, _>>())
+    Value::Object(members.into_map())
 }

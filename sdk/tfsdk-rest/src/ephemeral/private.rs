@@ -4,8 +4,8 @@ use crate::declaration::{self, Attribute, Body, Expires, Operation};
 use crate::private_state::Record;
 use crate::schema::plain_type;
 use crate::wire::request::{self, Phase, parameter_attribute};
-use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 use tfsdk::value::json::{Json, Members, from_json, to_json};
 
 /// The values of `known` that are needed later.
@@ -34,7 +34,7 @@ pub(super) fn decode(declaration: &declaration::Ephemeral, record: &Record) -> V
         let value = known.and_then(|json| from_json(json.clone(), &wanted, Members::Lenient).ok());
         (attribute.name.to_owned(), value.unwrap_or(Value::Null))
     });
-    Value::Object(members.collect::<BTreeMap<_, _>>())
+    Value::Object(members.into_map())
 }
 
 fn needed(declaration: &declaration::Ephemeral) -> impl Iterator<Item = &'static Attribute> + '_ {

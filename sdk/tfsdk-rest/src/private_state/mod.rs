@@ -14,6 +14,7 @@ use crate::value::digest;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk::PrivateState;
+use tfsdk::collect::IntoMap as _;
 use tfsdk::value::json::Json;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -141,7 +142,7 @@ fn digests(json: Json) -> BTreeMap<String, String> {
         let digest = digest.as_str().filter(|text| digest::is_valid(text))?;
         Some((name.clone(), digest.to_owned()))
     });
-    valid.collect()
+    valid.into_map()
 }
 
 /// The record of the current RPC, which all its steps share.

@@ -5,6 +5,7 @@ use crate::declaration::{Body, Resource};
 use crate::value::{at, declared, digest, put, untyped};
 use crate::wire::request::kind;
 use std::collections::BTreeMap;
+use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Number, Value};
 
@@ -70,7 +71,7 @@ pub(super) fn remember(
             known.cloned().or_else(|| digest::of(&text))?,
         ))
     });
-    *digests = sent.collect();
+    *digests = sent.into_map();
 }
 
 /// The configuration without the values that a partial update need not repeat: their numbers stay.

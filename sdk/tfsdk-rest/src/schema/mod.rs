@@ -15,6 +15,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tfsdk::Type;
+use tfsdk::collect::IntoMap as _;
 use tfsdk::schema::validators;
 use tfsdk::schema::{self, AttributeKind, Block, DefaultValue, NestingMode, PlanRule, Schema};
 
@@ -214,7 +215,7 @@ pub(crate) fn plain_type(kind: &Kind) -> Type {
                 .iter()
                 .filter(|attribute| attribute.is_shown())
                 .map(|attribute| (attribute.name.to_owned(), plain_type(&attribute.kind)))
-                .collect(),
+                .into_map(),
         ),
     }
 }

@@ -4,6 +4,7 @@ use super::{chosen, collection, member};
 use crate::declaration::{Attribute, Kind};
 use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 /// The attributes of `value` that the schema of a data source has, at every depth.
 pub(crate) fn computed_object(attributes: &[Attribute], value: &Value) -> BTreeMap<String, Value> {
@@ -21,7 +22,7 @@ fn members(attributes: &[Attribute], value: &Value, is_plain: bool) -> BTreeMap<
         };
         Some((attribute.name.to_owned(), own))
     });
-    members.collect()
+    members.into_map()
 }
 
 fn computed(kind: &Kind, value: &Value, is_plain: bool) -> Value {

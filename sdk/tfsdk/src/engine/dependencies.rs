@@ -1,6 +1,7 @@
 //! Computed values that become unknown when an attribute changes on which they depend.
 
 use super::{pairing, tree};
+use crate::collect::IntoMap as _;
 use crate::path::ExpressionStep;
 use crate::schema::Attribute;
 use crate::schema::check::planning::neighbour;
@@ -153,7 +154,7 @@ fn held(
                     let plan = object(inside, of(config, &key), of(prior, &key), plan, changed);
                     (key, plan)
                 })
-                .collect();
+                .into_map();
             Value::Map(settled)
         }
         (Nesting::List, Value::List(elements)) => {

@@ -3,6 +3,7 @@
 
 use super::{pairing, tree};
 use crate::Value;
+use crate::collect::IntoMap as _;
 use crate::schema::Attribute;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::value::Refinement;
@@ -64,7 +65,7 @@ fn keep_member(member: Member<'_>, config: &Value, plan: Value) -> Value {
                 let plan = keep(inside, config.unwrap_or(&tree::NULL), plan);
                 (key, plan)
             });
-            Value::Map(kept.collect())
+            Value::Map(kept.into_map())
         }
         (_, Value::List(elements)) => {
             let config = tree::elements(config);

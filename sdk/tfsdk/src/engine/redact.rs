@@ -2,6 +2,7 @@
 
 use super::rebuild;
 use crate::Value;
+use crate::collect::IntoMap as _;
 use crate::schema::Block;
 use crate::schema::members::{Member, Members};
 use std::collections::BTreeMap;
@@ -43,7 +44,7 @@ pub(crate) fn texts(value: Value, text: &dyn Fn(&str) -> String) -> Value {
         Value::List(elements) => Value::list(elements.into_iter().map(|e| texts(e, text))),
         Value::Set(elements) => Value::set(elements.into_iter().map(|e| texts(e, text))),
         Value::Map(entries) => Value::map(changed(entries).map(|(key, e)| (text(&key), e))),
-        Value::Object(members) => Value::Object(changed(members).collect()),
+        Value::Object(members) => Value::Object(changed(members).into_map()),
         Value::Dynamic(typed) => {
             let (own_type, inner) = *typed;
             Value::Dynamic(Box::new((own_type, texts(inner, text))))

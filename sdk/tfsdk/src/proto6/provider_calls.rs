@@ -2,6 +2,7 @@
 
 use super::service::{Answer, Service};
 use super::{from_proto, schema, to_proto};
+use crate::collect::IntoMap as _;
 use crate::engine::registry::Kinds;
 use std::collections::BTreeMap;
 use tfplugin6::proto;
@@ -76,7 +77,7 @@ impl Service {
                     let schema = Some(schema);
                     (name, proto::ActionSchema { schema })
                 })
-                .collect(),
+                .into_map(),
             functions: self.functions()?,
             server_capabilities: capabilities(),
             ..proto::get_provider_schema::Response::default()

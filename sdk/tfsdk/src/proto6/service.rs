@@ -7,6 +7,7 @@ use crate::engine::registry::Registry;
 use crate::log::{Level, Logger};
 use crate::provider::Provider;
 use crate::{Context, Diagnostics};
+use futures_util::future::{BoxFuture, FutureExt as _};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
@@ -368,11 +369,19 @@ calls! {
 impl Service {
     /// The answer of a call. Code of an author that is not guarded by itself, such as a validator,
     /// may panic as well.
-    pub(super) async fn caught<T>(
+    pub(super) async fn caught<T: Send>(
         &self,
         call: &str,
-        work: impl Future<Output = Answer<T>>,
+        work: impl Future<Output = Answer<T>> + Send,
     ) -> Answer<T> {
+        let mut answer = Err(Diagnostics::default());
+        self.guarded(call, work.map(|done| answer = done).boxed())
+            .await?;
+        answer
+    }
+
+    /// The part of [`Self::caught`] that is compiled once for all calls.
+    async fn guarded(&self, call: &str, work: BoxFuture<'_, ()>) -> Answer<()> {
         let started = Instant::now();
         self.wire.at(Level::Trace).emit("call received");
         let work = work.instrument(self.span.clone());
@@ -380,7 +389,6 @@ impl Service {
             Ok(()) => guard::run(call, "responding to Terraform", work).await,
             Err(faults) => Err(faults),
         };
-        let answer = answer.and_then(|answer| answer);
         let entry = self
             .wire
             .at(Level::Trace)

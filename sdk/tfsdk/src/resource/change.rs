@@ -1,5 +1,6 @@
 //! Planned changes and their execution: create, update, delete.
 
+use crate::collect::IntoMap as _;
 use crate::deferral::Deferred;
 use crate::{AttributePath, Context, Diagnostics, PrivateState, Value};
 use std::collections::BTreeMap;
@@ -91,7 +92,7 @@ impl CreateResponse {
             let known: BTreeMap<_, _> = (records.into_iter().flatten().flatten())
                 .filter(|(_, value)| !value.is_unknown())
                 .map(|(name, value)| (name.clone(), value.clone()))
-                .collect();
+                .into_map();
             if let Some(attributes) = state.as_object_mut() {
                 for (name, value) in &known {
                     let attribute = attributes

@@ -2,6 +2,7 @@
 
 use super::{Attribute, Block, BlockNestingMode, Text};
 use crate::Type;
+use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 
 /// The type of a value of this block: an object with a member for each attribute and nested block.
@@ -29,5 +30,5 @@ fn member_types(attributes: &BTreeMap<Text, Attribute>) -> BTreeMap<String, Type
     attributes
         .iter()
         .map(|(name, attribute)| (name.to_string(), attribute.value_type()))
-        .collect()
+        .into_map()
 }

@@ -1,5 +1,6 @@
 //! Type constraints, as in `type = list(string)`.
 
+use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -47,7 +48,7 @@ impl Type {
         let named = members
             .into_iter()
             .map(|(name, member)| (name.into(), member));
-        Self::Object(named.collect())
+        Self::Object(named.into_map())
     }
 
     /// Whether the type contains `any`.

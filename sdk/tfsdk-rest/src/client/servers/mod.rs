@@ -10,6 +10,7 @@ use crate::declaration::{Provider, Server, Variable};
 use crate::failure::Failure;
 use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 /// What the provider block and the environment say of addresses.
 #[derive(Clone, Copy)]
@@ -56,7 +57,7 @@ impl Servers<'_> {
         let servers = self.declaration.servers.iter();
         servers
             .map(|server| (server.attribute, self.other(server)))
-            .collect()
+            .into_map()
     }
 
     fn other(&self, server: &Server) -> Result<Endpoint, Failure> {

@@ -8,6 +8,7 @@ use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::{chosen, collection, configured, holds_secrets, is_empty, is_zero, member};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 impl Comparison<'_> {
     pub(super) fn value(&mut self, node: &Node<'_>) -> Value {
@@ -158,7 +159,7 @@ impl Comparison<'_> {
             };
             stays.then(|| (name.clone(), value))
         });
-        Value::Map(entries.collect())
+        Value::Map(entries.into_map())
     }
 }
 

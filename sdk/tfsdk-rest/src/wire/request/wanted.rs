@@ -3,8 +3,8 @@
 use super::encode::{is_explicit_null, write_only_inside};
 use crate::declaration::{Attribute, Kind};
 use crate::value::configured;
-use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 /// The planned object, with write-only values, which plans never have, from the configuration.
 ///
@@ -53,7 +53,7 @@ fn completed(kind: &Kind, config: &Value, plan: &Value) -> Value {
                 let config = configs.get(key).unwrap_or(&Value::Null);
                 (key.clone(), completed(element, config, plan))
             };
-            Value::Map(plans.iter().map(completed).collect::<BTreeMap<_, _>>())
+            Value::Map(plans.iter().map(completed).into_map())
         }
         _ => plan.clone(),
     }

@@ -2,6 +2,7 @@
 //! many shapes.
 
 use crate::Value;
+use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 
 /// Where some template has unknowns: by attribute, whatever the position in a list, map or set.
@@ -63,7 +64,7 @@ impl Mask {
                 entries
                     .iter()
                     .map(|(key, entry)| (key.clone(), inside(entry)))
-                    .collect(),
+                    .into_map(),
             ),
             Value::Object(members) => Value::Object(
                 members
@@ -75,7 +76,7 @@ impl Mask {
                         };
                         (name.clone(), member)
                     })
-                    .collect(),
+                    .into_map(),
             ),
             other => other.clone(),
         }

@@ -2,6 +2,7 @@
 
 use super::fit_set;
 use crate::Value;
+use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 
 /// The template with an unknown for each set that is not wholly known: elements of sets have no
@@ -11,7 +12,7 @@ pub(super) fn coarse(template: &Value) -> Value {
         let entries = entries.iter();
         entries
             .map(|(key, value)| (key.clone(), coarse(value)))
-            .collect()
+            .into_map()
     };
     match template {
         Value::Set(_) if !template.is_wholly_known() => Value::unknown(),
@@ -71,7 +72,7 @@ fn project_entries(
                 .map_or_else(|| candidate.clone(), |t| project_value(t, candidate));
             (key.clone(), value)
         })
-        .collect()
+        .into_map()
 }
 
 /// Where the template has unknowns: templates of one shape share an index.
@@ -94,5 +95,5 @@ fn shapes(entries: &BTreeMap<String, Value>) -> BTreeMap<String, Value> {
     entries
         .iter()
         .map(|(key, value)| (key.clone(), shape(value)))
-        .collect()
+        .into_map()
 }
