@@ -224,10 +224,11 @@ impl<'a> Node<'a> {
 
     fn each<T>(&self, read: impl Fn(&Self) -> Result<T>) -> Result<BTreeMap<String, T>> {
         self.object()?;
-        let members = self.tree.members().iter();
-        members
-            .map(|(name, tree)| Ok((name.to_string(), read(&self.child(name, tree))?)))
-            .collect()
+        let mut all = BTreeMap::new();
+        for (name, tree) in self.tree.members() {
+            all.insert(name.to_string(), read(&self.child(name, tree))?);
+        }
+        Ok(all)
     }
 
     /// The entries of the optional object `key`.

@@ -14,11 +14,45 @@ pub mod text;
 
 /// Whether `word` is in a space-separated list.
 fn is_listed(word: &str, list: &str) -> bool {
-    list.split(' ').any(|listed| listed == word)
+    // By bytes: the words are too short for the searchers of `str` to pay.
+    let mut words = list.as_bytes().split(|byte| *byte == b' ');
+    words.any(|listed| listed.first() == word.as_bytes().first() && listed == word.as_bytes())
 }
 
 /// A spelling without case and separators, to compare names that mean the same.
 pub fn fold(text: &str) -> String {
+    if text.is_ascii() {
+        let mut folded = text.to_ascii_lowercase();
+        folded.retain(|character| character.is_ascii_alphanumeric());
+        return folded;
+    }
     let letters = text.chars().filter(|character| character.is_alphanumeric());
     letters.flat_map(char::to_lowercase).collect()
+}
+
+/// Whether [`fold`] makes `folded` of `text`. Most names differ in their first letter, and this stops there.
+pub fn folds_to(text: &str, folded: &str) -> bool {
+    if !text.is_ascii() {
+        return fold(text) == folded;
+    }
+    let letters = text.bytes().filter(u8::is_ascii_alphanumeric);
+    letters
+        .map(|one| one.to_ascii_lowercase())
+        .eq(folded.bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn folding_drops_case_and_separators_in_any_script() {
+        for (text, folded) in [
+            ("Page_Size-2", "pagesize2"),
+            ("Größe_É", "größeé"),
+            ("_", ""),
+        ] {
+            assert_eq!(super::fold(text), folded);
+            assert!(super::folds_to(text, folded));
+            assert!(!super::folds_to(text, &format!("{folded}x")));
+        }
+    }
 }

@@ -12,6 +12,7 @@ mod record;
 #[cfg(test)]
 mod tests;
 mod write;
+mod writer;
 
 pub use compare::{Comparison, Difference, summary};
 pub use create::{create_all, ensure_absent};

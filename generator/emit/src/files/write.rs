@@ -4,6 +4,7 @@ use super::Destination;
 use super::beside::{Beside, remove_abandoned};
 use super::disk::{Present, Problem, failed};
 use super::plan::{Plan, Update};
+use super::writer::{Job, Writer};
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -69,6 +70,9 @@ impl Writing {
         let (record, stale) = self.plan.finish()?;
         // The record is replaced last, so the run after an interrupted one still knows what to delete and merge.
         self.stage(record)?;
+        if let Some(staging) = &mut self.staging {
+            staging.writer.finish()?;
+        }
         let (present, mut written) = (&self.plan.present, self.written);
         remove_abandoned(&present.folder);
         remove_abandoned(above(&present.folder));
@@ -98,7 +102,7 @@ impl Writing {
             Some(staging) => staging,
             None => Staging::new(&self.plan.present)?,
         };
-        self.staging.insert(staging).add(&path, &new)?;
+        self.staging.insert(staging).add(&path, new)?;
         self.written.changed.push(path);
         Ok(())
     }
@@ -126,6 +130,8 @@ enum Done {
 
 /// The files that change, in the file system of the target, so that a rename is one step.
 struct Staging {
+    // Dropped first, so that nothing is written while the folder is removed.
+    writer: Writer,
     // Holds the folder until the files are in their places.
     _beside: Beside,
     whole: PathBuf,
@@ -142,21 +148,20 @@ impl Staging {
         std::fs::create_dir_all(around).map_err(|error| failed("make", around, &error))?;
         let beside = Beside::new(around).map_err(|error| failed("write to", around, &error))?;
         Ok(Self {
+            writer: Writer::start(around)?,
             whole: beside.path().join("whole"),
             _beside: beside,
             made: BTreeSet::new(),
         })
     }
 
-    fn add(&mut self, path: &str, text: &str) -> Result<(), Problem> {
+    fn add(&mut self, path: &str, text: String) -> Result<(), Problem> {
         let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
         if !self.made.contains(parent) {
-            let folder = self.whole.join(parent);
-            std::fs::create_dir_all(&folder).map_err(|error| failed("make", &folder, &error))?;
+            self.writer.add(Job::Folder(self.whole.join(parent)))?;
             self.made.insert(parent.to_owned());
         }
-        let full = self.whole.join(path);
-        std::fs::write(&full, text).map_err(|error| failed("write", &full, &error))
+        self.writer.add(Job::File(self.whole.join(path), text))
     }
 
     /// Moves the files to their places.

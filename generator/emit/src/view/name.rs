@@ -96,7 +96,11 @@ fn distinct<'a>(
     sources: impl Iterator<Item = &'a str>,
     spell: impl Fn(&str) -> String,
 ) -> BTreeMap<&'a str, String> {
-    let spelled: BTreeMap<&str, String> = sources.map(|source| (source, spell(source))).collect();
+    told_apart(sources.map(|source| (source, spell(source))).collect())
+}
+
+fn told_apart(spelled: Vec<(&str, String)>) -> BTreeMap<&str, String> {
+    let spelled = BTreeMap::from_iter(spelled);
     let mut count: BTreeMap<String, usize> = BTreeMap::new();
     for name in spelled.values() {
         *count.entry(name.clone()).or_default() += 1;

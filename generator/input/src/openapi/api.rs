@@ -11,8 +11,9 @@ use super::{Additional, Dialect, Families, Object, Schema, SecurityScheme, Serve
 use crate::diagnostic::{Diagnostic, Sink};
 use crate::model::Style;
 use crate::source::{Pointer, Position, Sources, Tree};
+use foldhash::HashMap;
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
@@ -151,7 +152,7 @@ impl Api {
         }
         self.work.steps.set(0);
         let cuts = self.work.cuts.get();
-        let schema = schema::read(self, position, &mut Vec::new());
+        let schema = schema::read_unknown(self, position, &mut Vec::new());
         let keep = match self.work.cuts.get() == cuts {
             true => Keep::Lately,
             false => Keep::Always,

@@ -10,32 +10,77 @@ use super::{
     reference,
 };
 use crate::source::{Position, Tree};
+use foldhash::HashMap;
 use serde_json::{Map, Value, json};
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
 use tfsdk_conventions::secret;
 
-/// Keywords that are copied as they are. Prose and examples, which may hold secrets, are not among them.
-const COPIED: &str = "type format enum const default nullable x-nullable readOnly writeOnly pattern \
-    minimum maximum exclusiveMinimum exclusiveMaximum multipleOf minLength maxLength \
-    minItems maxItems uniqueItems minProperties maxProperties dependentRequired";
+/// Whether a keyword is copied as it is. Prose and examples, which may hold secrets, are not among them.
+fn is_copied(keyword: &str) -> bool {
+    matches!(
+        keyword,
+        "type"
+            | "format"
+            | "enum"
+            | "const"
+            | "default"
+            | "nullable"
+            | "x-nullable"
+            | "readOnly"
+            | "writeOnly"
+            | "pattern"
+            | "minimum"
+            | "maximum"
+            | "exclusiveMinimum"
+            | "exclusiveMaximum"
+            | "multipleOf"
+            | "minLength"
+            | "maxLength"
+            | "minItems"
+            | "maxItems"
+            | "uniqueItems"
+            | "minProperties"
+            | "maxProperties"
+            | "dependentRequired"
+    )
+}
 
 /// All operations of `api` and the schemas that they reach, with sorted keys and only local references.
 pub fn bundle(api: &Api) -> Value {
+    let mut document = frame(api);
+    each_part(api, &mut |[section, group, name], part| {
+        document[section][group][name] = part
+    });
+    document
+}
+
+/// Hands over each operation and each schema, with the keys that lead to it.
+fn each_part(api: &Api, receive: &mut dyn FnMut([&str; 3], Value)) {
     let mut bundler = Bundler {
         api,
-        names: BTreeMap::new(),
-        uses: BTreeMap::new(),
+        names: HashMap::default(),
+        uses: HashMap::default(),
         pending: Vec::new(),
     };
-    let mut document =
-        json!({"openapi": "3.1.0", "info": {"title": api.title, "version": "0"}, "paths": {}});
     for operation in &api.operations {
         let method = operation.method.as_str().to_lowercase();
-        document["paths"][&operation.path][method] = bundler.operation(operation);
+        receive(
+            ["paths", &operation.path, &method],
+            bundler.operation(operation),
+        );
     }
     while let Some((name, position)) = bundler.pending.pop() {
-        document["components"]["schemas"][name] = bundler.schema_at(&position);
+        receive(
+            ["components", "schemas", &name],
+            bundler.schema_at(&position),
+        );
     }
+}
+
+/// The document without those parts.
+fn frame(api: &Api) -> Value {
+    let mut document =
+        json!({"openapi": "3.1.0", "info": {"title": api.title, "version": "0"}, "paths": {}});
     for (name, scheme) in &api.security_schemes {
         let SecurityScheme::OAuth(flows) = scheme else {
             continue;
@@ -56,11 +101,20 @@ pub fn bundle(api: &Api) -> Value {
     document
 }
 
+/// Unlike `json!`, it does not copy the values.
+fn object<const N: usize>(members: [(&str, Value); N]) -> Value {
+    let mut object = Map::new();
+    for (name, value) in members {
+        object.insert(name.to_owned(), value);
+    }
+    Value::Object(object)
+}
+
 struct Bundler<'a> {
     api: &'a Api,
-    names: BTreeMap<Position, String>,
+    names: HashMap<Position, String>,
     /// How many schemas wanted each name.
-    uses: BTreeMap<String, usize>,
+    uses: HashMap<String, usize>,
     /// Schemas that are referenced and not yet copied.
     pending: Vec<(String, Position)>,
 }
@@ -76,8 +130,10 @@ impl Bundler<'_> {
                 .collect();
         }
         if let Some(body) = &operation.request {
-            result["requestBody"] =
-                json!({"required": body.required, "content": self.content(&body.content)});
+            result["requestBody"] = object([
+                ("required", body.required.into()),
+                ("content", self.content(&body.content)),
+            ]);
         }
         for response in &operation.responses {
             let mut entry = json!({"description": ""});
@@ -123,7 +179,7 @@ impl Bundler<'_> {
     fn content(&mut self, content: &[MediaType]) -> Value {
         let entries = content.iter().map(|media| {
             let entry = match (&media.schema, media.whole) {
-                (Some(schema), None) => json!({"schema": self.schema_at(schema)}),
+                (Some(schema), None) => object([("schema", self.schema_at(schema))]),
                 _ => json!({}),
             };
             (media.name.clone(), entry)
@@ -145,7 +201,7 @@ impl Bundler<'_> {
             self.pending.push((name.clone(), target.clone()));
             name
         });
-        json!(format!("#/components/schemas/{name}"))
+        ["#/components/schemas/", name].concat().into()
     }
 
     fn schema_at(&mut self, position: &Position) -> Value {
@@ -188,11 +244,11 @@ impl Bundler<'_> {
         }
         let referenced = super::schema::keyword::properties::referenced(self.api, position, node);
         for (key, value) in node.members() {
-            let copy = || serde_json::from_str(&value.to_json()).unwrap_or(Value::Null);
-            let (here, value) = match &referenced {
-                Some((place, target)) if &**key == "properties" => (place.clone(), target),
-                _ => (position.child(key), value),
+            let (place, value) = match &referenced {
+                Some((place, target)) if &**key == "properties" => (Some(place), target),
+                _ => (None, value),
             };
+            let here = LazyCell::new(|| place.cloned().unwrap_or_else(|| position.child(key)));
             let converted = match &**key {
                 // Not copied inline, because they may contain this schema.
                 "properties" if referenced.is_some() => value
@@ -227,9 +283,9 @@ impl Bundler<'_> {
                 | "then"
                 | "else" => self.schema(&here, value),
                 "discriminator" => self.discriminator(&here, value),
-                "required" if !value.elements().is_empty() => copy(),
+                "required" if !value.elements().is_empty() => value.to_value(),
                 "default" if may_be_secret(position, node) => continue,
-                other if COPIED.split(' ').any(|copied| copied == other) => copy(),
+                other if is_copied(other) => value.to_value(),
                 _ => continue,
             };
             result.insert(key.to_string(), converted);

@@ -157,9 +157,13 @@ impl Schema {
 /// Reads the schema at `position`. `open` holds the schemas being read further up, so that an
 /// `allOf` that contains itself ends.
 pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
-    if let Some(known) = api.known(position) {
-        return Schema::clone(&known);
+    match api.known(position) {
+        Some(known) => Schema::clone(&known),
+        None => read_unknown(api, position, open),
     }
+}
+
+pub(super) fn read_unknown(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     let (steps, cuts) = (api.work.steps.get(), api.work.cuts.get());
     if open.len() >= DEEPEST || steps >= LONGEST {
         api.work.cuts.set(cuts + 1);

@@ -5,6 +5,7 @@ use crate::naming::fold;
 use crate::openapi::{Api, Location, Method, Operation, Parameter, Schema, Shape};
 use crate::source::{Position, Tree};
 use std::rc::Rc;
+use tfsdk_conventions::folds_to;
 
 // Names without case and marks, best first.
 const CURSORS: &[&str] = &[
@@ -309,7 +310,7 @@ impl Known<'_> {
         let named = |name: &str| {
             let mut parameters = self.operation.parameters.iter();
             let found = parameters
-                .find(|one| one.location == Location::Query && fold(&one.name) == name)?;
+                .find(|one| one.location == Location::Query && folds_to(&one.name, name))?;
             Some((found.name.clone(), self.schema(&found.name)?))
         };
         let (parameter, schema) = named(position)?;
@@ -330,7 +331,7 @@ impl Known<'_> {
                     .schema
                     .as_ref()
                     .map(|schema| self.api.schema(schema));
-                fold(&parameter.name) == **name
+                folds_to(&parameter.name, name)
                     && is_page_parameter(self.api, self.operation, parameter)
                     && fits(schema.as_deref())
             })
@@ -415,7 +416,7 @@ fn below(
     let properties = schema.properties();
     let pointer = |name: &str| super::json_pointer::of(&[name]);
     let here = names.iter().find_map(|name| {
-        let mut named = properties.iter().filter(|one| fold(&one.name) == **name);
+        let mut named = properties.iter().filter(|one| folds_to(&one.name, name));
         named.find(|property| fits(&api.schema(&property.schema)))
     });
     if let Some(property) = here {
@@ -425,7 +426,7 @@ fn below(
         return None;
     }
     HOLDERS.iter().find_map(|holder| {
-        let holder = properties.iter().find(|one| fold(&one.name) == *holder)?;
+        let holder = properties.iter().find(|one| folds_to(&one.name, holder))?;
         let inside = below(api, &holder.schema, names, fits, depth - 1)?;
         Some(pointer(&holder.name) + &inside)
     })

@@ -39,7 +39,10 @@ impl Scored {
 
 /// The best first. Equal scores keep their order.
 pub fn ranked(all: impl IntoIterator<Item = Scored>) -> Vec<Scored> {
-    let mut all = Vec::from_iter(all);
+    best_first(Vec::from_iter(all))
+}
+
+fn best_first(mut all: Vec<Scored>) -> Vec<Scored> {
     all.sort_by_key(|one| Reverse(one.points));
     all
 }

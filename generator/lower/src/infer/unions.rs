@@ -17,13 +17,14 @@ pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
         _ => return schema,
     };
     let mut properties = own;
-    for shared in shared(api, choice) {
-        if !properties.iter().any(|own| own.name == shared.name) {
-            properties.push(shared);
-        }
-    }
+    properties.extend(shared(api, choice));
     properties.sort_by(|a, b| a.name.cmp(&b.name));
-    let known = |property: &Property| properties.iter().any(|own| own.name == property.name);
+    properties.dedup_by(|later, earlier| later.name == earlier.name);
+    let known = |one: &Property| {
+        properties
+            .binary_search_by(|own| own.name.cmp(&one.name))
+            .is_ok()
+    };
     let choice = (!choice.properties.iter().all(known)).then(|| {
         Box::new(Choice {
             wholes: Vec::new(),

@@ -56,9 +56,9 @@ fn is_version(parameter: &str) -> bool {
 /// `v2`, `v1beta1`, `1.0` or a date.
 pub fn is_version_segment(segment: &str) -> bool {
     let number = segment.strip_prefix(['v', 'V']).unwrap_or(segment);
-    let rest = number.replace("alpha", "").replace("beta", "");
+    let rest = || number.replace("alpha", "").replace("beta", "");
     number.starts_with(|first: char| first.is_ascii_digit())
-        && rest
+        && rest()
             .chars()
             .all(|one| one.is_ascii_digit() || ".-_".contains(one))
 }

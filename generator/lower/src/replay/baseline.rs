@@ -3,7 +3,6 @@
 use super::{Faults, nesting};
 use crate::diagnostic::Sink;
 use crate::model::Provider;
-use crate::source::canonical;
 use std::path::Path;
 
 /// Of a field in `resources.NAME.attributes.NAME`.
@@ -13,7 +12,7 @@ const ROOT_ATTRIBUTE_DEPTH: usize = 5;
 /// `None` if the file is invalid or was reformatted; `read` then has the model or the errors.
 pub fn baseline(path: &Path) -> Option<Provider> {
     let mut in_resources = false;
-    let mut model: Provider = canonical::read(path, &mut |owner, field, depth| {
+    let mut model = gen_stored::stream(path, &mut |owner, field, depth| {
         if depth == 1 {
             in_resources = field == "resources";
             return matches!(field, "description" | "pages" | "candidates" | "skipped");

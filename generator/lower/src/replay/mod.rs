@@ -26,7 +26,7 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
     for message in sources.repeated(number, twice) {
         sink.push(message);
     }
-    let mut model: Provider = source::typed(&file).map_err(|(message, bytes)| {
+    let mut model = gen_stored::parse(&file).map_err(|(message, bytes)| {
         let help = "correct the marked value, or write the file again with `gen model`; an \
                  OpenAPI document belongs after `--spec`";
         let message = error(format!("this is not a valid `model.yaml`: {message}"));

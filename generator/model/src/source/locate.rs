@@ -2,13 +2,18 @@
 //! marks, which would be too slow for every run. One parse finds any number of nodes.
 
 pub(super) mod duplicates;
+mod excerpt;
 mod json;
 pub(super) mod origin;
 
 use super::Pointer;
+use excerpt::Excerpt;
 use saphyr_parser::{Event, Parser, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+
+/// Shorter YAML is parsed whole.
+const LONG: usize = 32 << 10;
 
 /// Which part of a member is meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -20,6 +25,10 @@ pub enum Place {
 /// The bytes of `text` where each wanted node stands; those of its nearest parent that exists if it
 /// does not.
 pub fn locate(text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
+    locate_beyond(LONG, text, wanted)
+}
+
+fn locate_beyond(long: usize, text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
     let mut search = Search::default();
     for (pointer, _) in wanted {
         let mut prefix = Pointer::root();
@@ -35,12 +44,17 @@ pub fn locate(text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
         let best = places.map(|(pointer, place)| search.best(pointer, *place));
         return best.map(|range| first_line(text, range)).collect();
     }
+    let nodes = search.wanted.clone();
+    let excerpt = Excerpt::new(text, &nodes, long);
+    // An alias may have lost its anchor.
+    if search.run(&excerpt.text) {
+        let ranges = search.ranges(&excerpt.text, wanted).into_iter();
+        return ranges.map(|range| excerpt.origin(range)).collect();
+    }
+    search.found.clear();
+    search.frames.clear();
     search.run(text);
-    let characters = wanted
-        .iter()
-        .map(|(pointer, place)| search.best(pointer, *place))
-        .collect();
-    bytes(text, characters)
+    search.ranges(text, wanted)
 }
 
 /// Where a node's key and value are: in characters of YAML, in bytes of JSON.
@@ -74,9 +88,17 @@ enum Position {
 }
 
 impl Search {
-    fn run(&mut self, text: &str) {
+    fn ranges(&self, text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
+        let best = |(pointer, place): &(Pointer, Place)| self.best(pointer, *place);
+        bytes(text, wanted.iter().map(best).collect())
+    }
+
+    /// Returns whether the text is valid.
+    fn run(&mut self, text: &str) -> bool {
         for event in Parser::new_from_str(text) {
-            let Ok((event, span)) = event else { break };
+            let Ok((event, span)) = event else {
+                return false;
+            };
             match event {
                 Event::MappingStart(..) => self.open(span, Position::Key),
                 Event::SequenceStart(..) => self.open(span, Position::Element(0)),
@@ -98,6 +120,7 @@ impl Search {
                 _ => {}
             }
         }
+        true
     }
 
     fn at_key(&self) -> bool {
@@ -271,6 +294,34 @@ mod tests {
                 let slow = bytes(text, vec![search.best(&wanted[0].0, place)]);
                 assert_eq!(locate(text, &wanted), slow, "{pointer}");
             }
+        }
+    }
+
+    fn assert_found_alike(text: &str, pointer: &str) {
+        let wanted = [Place::Key, Place::Value].map(|place| (Pointer::parse(pointer), place));
+        let [thinned, whole] = [0, usize::MAX].map(|long| locate_beyond(long, text, &wanted));
+        assert_eq!(thinned, whole, "{pointer} in {text}");
+    }
+
+    #[test]
+    fn an_excerpt_has_the_places_of_the_whole_text() {
+        let text = "---\n# é\na:\n  b: &x é\n  c: |\n    d: 1\n'e f':\n  g:\n  - h: 1\n\n  \"i\":\n    j: 2\n    k: 3\nl:\n  m: *x\n  n: 4\n";
+        for text in [text, &text[4..].replace('\n', "\r\n")] {
+            for pointer in
+                ",/a,/a/c,/e f,/e f/g,/e f/g/0/h,/e f/i,/e f/i/k,/e f/z,/l/n,/z".split(',')
+            {
+                assert_found_alike(text, pointer);
+            }
+        }
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn any_excerpt_has_the_places_of_the_whole_text(
+            text in "([abc]:(( [xé]| \\[1\\]| \\|\n  a: 1)?\n|\n(  [abc]:( y|\n    [ab]: 1|\n  - a)?\n){1,4})(# z\n)?){1,4}",
+            pointer in "(/[abc0]){0,3}",
+        ) {
+            assert_found_alike(&text, &pointer);
         }
     }
 

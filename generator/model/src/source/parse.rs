@@ -1,7 +1,7 @@
 //! Text → `Tree`: the content decides between JSON and YAML, never a file name or a media type.
 
 pub(super) mod build;
-mod chunks;
+pub(super) mod chunks;
 mod digits;
 mod error;
 mod jsonc;

@@ -35,18 +35,34 @@ impl Pointer {
 
     /// A key as a segment of a pointer: `a/b` → `a~1b`.
     pub fn escape(key: &str) -> Cow<'_, str> {
-        match key.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
-            true => Cow::Owned(key.replace('~', "~0").replace('/', "~1")),
-            false => Cow::Borrowed(key),
+        if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
+            return Cow::Borrowed(key);
         }
+        let mut segment = String::with_capacity(2 * key.len());
+        for character in key.chars() {
+            match character {
+                '~' => segment.push_str("~0"),
+                '/' => segment.push_str("~1"),
+                other => segment.push(other),
+            }
+        }
+        Cow::Owned(segment)
     }
 
     /// The key that a segment names: `a~1b` → `a/b`.
     pub fn unescape(segment: &str) -> Cow<'_, str> {
-        match segment.as_bytes().contains(&b'~') {
-            true => Cow::Owned(segment.replace("~1", "/").replace("~0", "~")),
-            false => Cow::Borrowed(segment),
+        if !segment.bytes().any(|byte| byte == b'~') {
+            return Cow::Borrowed(segment);
         }
+        let (mut key, mut start) = (String::with_capacity(segment.len()), 0);
+        for (at, pair) in segment.as_bytes().windows(2).enumerate() {
+            if let [b'~', digit @ (b'0' | b'1')] = pair {
+                key.push_str(&segment[start..at]);
+                key.push(if *digit == b'0' { '~' } else { '/' });
+                start = at + 2;
+            }
+        }
+        Cow::Owned(key + &segment[start..])
     }
 
     /// The segments from the root, unescaped.
@@ -147,6 +163,11 @@ mod tests {
         fn segments_come_back_as_they_went_in(segments: Vec<String>) {
             let pointer = segments.iter().fold(Pointer::root(), |p, s| p.child(s));
             prop_assert_eq!(pointer.segments().collect::<Vec<_>>(), segments);
+        }
+
+        #[test]
+        fn segments_are_unescaped_as_rfc_6901_says(segment in "[~01aé]{0,8}") {
+            prop_assert_eq!(Pointer::unescape(&segment), segment.replace("~1", "/").replace("~0", "~"));
         }
 
         #[test]

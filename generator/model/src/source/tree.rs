@@ -25,6 +25,7 @@ pub enum Tree {
 
 impl Tree {
     /// The member `key` of an object.
+    #[inline]
     pub fn get(&self, key: &str) -> Option<&Tree> {
         match self {
             Tree::Object(members) => members

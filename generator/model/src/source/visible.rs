@@ -34,6 +34,11 @@ fn hides(character: char) -> bool {
 
 /// JSON text with all such characters as `\u` escapes. They can only stand in strings.
 pub fn visible_json(text: &str) -> String {
+    // Without an early exit, the compiler looks at many bytes at once.
+    let is_plain = |all, byte| all & matches!(byte, b' '..=b'~');
+    if text.bytes().fold(true, is_plain) {
+        return text.to_owned();
+    }
     let mut visible = String::with_capacity(text.len());
     for character in text.chars() {
         if hides(character) {

@@ -5,7 +5,7 @@ use crate::declared;
 use crate::diagnostic::Sink;
 use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
 use crate::replay;
-use crate::source::{Sources, canonical, top_level_value};
+use crate::source::{Sources, top_level_value};
 use std::path::Path;
 use std::process::ExitCode;
 use tfsdk::Diagnostics;
@@ -66,12 +66,11 @@ fn load(folder: &Path) -> Result<Provider, Diagnostics> {
 /// The model was checked when it was installed. Terraform starts a provider several times in a run, so it is streamed,
 /// without what only documentation needs.
 fn read(path: &Path) -> Option<Provider> {
-    let streamed: Option<Provider> =
-        canonical::read(path, &mut |owner, field, depth| match field {
-            "pages" | "candidates" | "skipped" => depth == 1,
-            "example" => owner == "Attribute",
-            _ => false,
-        });
+    let streamed = gen_stored::stream(path, &mut |owner, field, depth| match field {
+        "pages" | "candidates" | "skipped" => depth == 1,
+        "example" => owner == "Attribute",
+        _ => false,
+    });
     match streamed {
         Some(mut model) => model.link().ok().map(|()| model),
         None => {

@@ -248,6 +248,10 @@ impl<'a> Pairing<'a> {
                 }
             }
         }
+        self.take_best(rated);
+    }
+
+    fn take_best(&mut self, mut rated: Vec<(u32, Pair<'a>)>) {
         rated.sort_by_key(|(points, _)| std::cmp::Reverse(*points));
         for (_, pair) in rated {
             let clashes = |other: &Pair<'_>| {

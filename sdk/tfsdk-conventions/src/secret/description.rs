@@ -3,13 +3,36 @@
 use crate::is_listed;
 
 /// What authors write of secrets.
-const PHRASES: &str = "keep it secret, kept secret, is sensitive, sensitive data, \
-    sensitive information, sensitive value, confidential";
+const PHRASES: &[&str] = &[
+    "keep it secret",
+    "kept secret",
+    "is sensitive",
+    "sensitive data",
+    "sensitive information",
+    "sensitive value",
+    "confidential",
+];
 
 /// Ends of what names a secret.
-const NOUNS: &str = "access key, access token, api key, api token, auth token, bearer token, \
-    credential, credentials, encryption key, passcode, passphrase, password, private key, \
-    secret, secret key, shared key, signing key";
+const NOUNS: &[&str] = &[
+    "access key",
+    "access token",
+    "api key",
+    "api token",
+    "auth token",
+    "bearer token",
+    "credential",
+    "credentials",
+    "encryption key",
+    "passcode",
+    "passphrase",
+    "password",
+    "private key",
+    "secret",
+    "secret key",
+    "shared key",
+    "signing key",
+];
 
 /// What follows the first thing that is named.
 const AFTER: &str = "as at by can chosen for from generated given if in is must needed of on or \
@@ -24,10 +47,7 @@ const POINTERS: &str = "arn hint id name path policy ref type version";
 /// Whether the `description` of the attribute `name` calls it a secret.
 pub fn is_described(name: &str, description: &str) -> bool {
     let description = description.to_lowercase();
-    if PHRASES
-        .split(", ")
-        .any(|phrase| description.contains(phrase))
-    {
+    if PHRASES.iter().any(|phrase| description.contains(phrase)) {
         return true;
     }
     let last = name.rsplit('_').next().unwrap_or_default();
@@ -52,7 +72,7 @@ pub fn is_described(name: &str, description: &str) -> bool {
     }
     let thing = words.join(" ");
     let thing = thing.trim_matches(|c: char| !c.is_alphanumeric());
-    NOUNS.split(", ").any(|noun| {
+    NOUNS.iter().any(|noun| {
         let rest = thing.strip_suffix(noun);
         rest.is_some_and(|rest| rest.is_empty() || rest.ends_with([' ', '-', '/']))
     })

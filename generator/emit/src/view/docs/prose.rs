@@ -169,7 +169,11 @@ fn without_html(line: String) -> String {
             },
             '<' => (1, Some("&lt;")),
             ']' if rest[1..].starts_with(['(', ':']) && is_script(&rest[2..]) => (1, Some("&#93;")),
-            other => (other.len_utf8(), None),
+            other => {
+                let after = rest.bytes().skip(other.len_utf8());
+                let plain = after.take_while(|byte| !matches!(byte, b'\\' | b'`' | b'<' | b']'));
+                (other.len_utf8() + plain.count(), None)
+            }
         };
         text.push_str(instead.unwrap_or(&rest[..length]));
         rest = &rest[length..];

@@ -86,7 +86,7 @@ fn groups(text: &mut String, path: &str, attributes: &Shelf, blocks: &Blocks, le
                 });
                 first = false;
             }
-            let nesting = blocks.get(format!("{path}.{name}").trim_start_matches('.'));
+            let nesting = blocks.get([path, ".", name].concat().trim_start_matches('.'));
             item(text, path, name, (attribute, nesting.copied()), *shown);
         }
         if !first {

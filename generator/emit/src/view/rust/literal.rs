@@ -14,6 +14,31 @@ pub fn lines(text: &str) -> Vec<String> {
     if text.len() + 2 <= WIDTH && text.bytes().all(is_plain) {
         return vec![format!("\"{text}\"")];
     }
+    if text.bytes().all(is_plain) && !text.contains("  ") {
+        return plain_lines(text);
+    }
+    escaped_lines(text)
+}
+
+/// What [`escaped_lines`] gives for a long text of plain words, as most descriptions are.
+fn plain_lines(text: &str) -> Vec<String> {
+    let (mut lines, mut rest) = (Vec::new(), text);
+    loop {
+        let quote = if lines.is_empty() { "\"" } else { "" };
+        if rest.starts_with(' ') {
+            return escaped_lines(text);
+        }
+        if rest.len() <= WIDTH - 2 {
+            lines.push([quote, rest, "\""].concat());
+            return lines;
+        }
+        let length = rest[..WIDTH - 2].rfind(' ').map_or(WIDTH - 2, |at| at + 1);
+        lines.push([quote, &rest[..length], "\\"].concat());
+        rest = &rest[length..];
+    }
+}
+
+fn escaped_lines(text: &str) -> Vec<String> {
     let units = escape(text);
     let width: usize = units.iter().map(|unit| unit.width).sum();
     if width + 2 <= WIDTH {
@@ -115,5 +140,15 @@ fn escaped(character: char) -> String {
     match character {
         '"' | '\\' | '\n' | '\r' | '\t' | '\0' => character.escape_default().collect(),
         _ => character.escape_unicode().collect(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    proptest::proptest! {
+        #[test]
+        fn plain_words_are_broken_as_any_text_is(text in "( ?[a-z]{1,9}| ?x{60,80}){0,30} ?") {
+            proptest::prop_assert_eq!(super::lines(&text), super::escaped_lines(&text));
+        }
     }
 }

@@ -1,13 +1,17 @@
 //! Converted schemas that were asked for lately. All of them would be several times the document,
 //! and most are asked for again and again for a while and then never more.
 
-use crate::openapi::Schema;
+use crate::openapi::{Choice, Schema, Shape};
 use crate::source::Position;
-use std::collections::HashMap;
+use foldhash::HashMap;
 use std::rc::Rc;
 
-/// So many are kept at least; twice as many at most.
-const KEPT: usize = 500;
+/// The weight of what is kept at least; twice as much is kept at most.
+const KEPT: usize = 8_000;
+/// The weight of a schema without members or values, each of which weighs 1.
+const LEAF: usize = 4;
+/// Room for each member of the widest schema, so that a walk over them does not push out the schema itself.
+const PER_MEMBER: usize = 16;
 
 /// Schemas by position.
 #[derive(Debug, Default)]
@@ -16,6 +20,9 @@ pub struct Recent {
     /// What was young before, and goes unless somebody asks for it.
     old: HashMap<Position, Rc<Schema>>,
     pinned: HashMap<Position, Rc<Schema>>,
+    young_weight: usize,
+    /// The most members that a schema has had.
+    widest: usize,
 }
 
 /// How long a schema is kept.
@@ -29,7 +36,11 @@ pub enum Keep {
 
 impl Recent {
     pub fn get(&mut self, position: &Position) -> Option<Rc<Schema>> {
-        if let Some(schema) = self.young.get(position).or(self.pinned.get(position)) {
+        if let Some(schema) = self
+            .young
+            .get(position)
+            .or_else(|| self.pinned.get(position))
+        {
             return Some(Rc::clone(schema));
         }
         let (position, schema) = self.old.remove_entry(position)?;
@@ -42,16 +53,34 @@ impl Recent {
             self.pinned.insert(position, schema);
             return;
         }
-        if self.young.len() >= KEPT {
-            self.old = std::mem::take(&mut self.young);
+        let members = members(&schema);
+        self.widest = self.widest.max(members);
+        if self.young_weight >= KEPT.max(PER_MEMBER * self.widest) {
+            std::mem::swap(&mut self.old, &mut self.young);
+            self.young.clear();
+            self.young_weight = 0;
         }
+        self.young_weight += LEAF + members + schema.values.len();
         self.young.insert(position, schema);
+    }
+}
+
+/// Properties and variants.
+fn members(schema: &Schema) -> usize {
+    let of_choice = |choice: &Choice| choice.branches.len() + choice.properties.len();
+    match &schema.shape {
+        Shape::Object(object) => {
+            object.properties.len() + object.choice.as_deref().map_or(0, of_choice)
+        }
+        Shape::Union(choice) => of_choice(choice),
+        _ => 0,
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::openapi::{Object, Property};
     use crate::source::Pointer;
 
     fn position(number: usize) -> Position {
@@ -73,6 +102,29 @@ mod tests {
         }
         assert!(recent.get(&position(1)).is_some());
         assert!(recent.get(&position(2)).is_none());
-        assert!(recent.young.len() + recent.old.len() <= 2 * KEPT);
+        assert!(recent.young.len() + recent.old.len() <= 2 * KEPT / LEAF);
+    }
+
+    #[test]
+    fn a_wide_schema_outlasts_a_walk_over_its_members() {
+        let property = |number: usize| Property {
+            name: number.to_string(),
+            required: false,
+            schema: position(number),
+        };
+        let object = Object {
+            properties: (1..KEPT).map(property).collect(),
+            ..Object::default()
+        };
+        let wide = Schema {
+            shape: Shape::Object(object),
+            ..Schema::default()
+        };
+        let mut recent = Recent::default();
+        recent.insert(position(0), Rc::new(wide), Keep::Lately);
+        for number in 1..KEPT {
+            recent.insert(position(number), Rc::default(), Keep::Lately);
+        }
+        assert!(recent.get(&position(0)).is_some() && recent.get(&position(1)).is_some());
     }
 }

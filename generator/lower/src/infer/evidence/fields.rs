@@ -21,14 +21,13 @@ impl Names {
     }
 
     /// Also those of the objects in it, any of which an envelope may be around.
-    pub fn with_nested(api: &Api, schema: &Position) -> Self {
-        let mut names = Self::of(api, schema);
+    fn and_nested(mut self, api: &Api, schema: &Position) -> Self {
         for property in infer::flat(api, schema).properties() {
             for (folded, name) in Self::of(api, &property.schema).0 {
-                names.0.entry(folded).or_insert(name);
+                self.0.entry(folded).or_insert(name);
             }
         }
-        names
+        self
     }
 
     pub fn len(&self) -> usize {
@@ -68,8 +67,9 @@ impl Names {
 
 impl<'a> FromIterator<&'a str> for Names {
     fn from_iter<T: IntoIterator<Item = &'a str>>(names: T) -> Self {
-        let names = names.into_iter();
-        Self(names.map(|name| (fold(name), name.to_owned())).collect())
+        let mut all = BTreeMap::new();
+        all.extend(names.into_iter().map(|name| (fold(name), name.to_owned())));
+        Self(all)
     }
 }
 
@@ -162,9 +162,10 @@ pub struct Object {
 
 impl Object {
     pub fn at(api: &Api, schema: &Position) -> Self {
+        let own = Names::of(api, schema);
         Self {
-            own: Names::of(api, schema),
-            all: Names::with_nested(api, schema),
+            all: own.clone().and_nested(api, schema),
+            own,
         }
     }
 

@@ -41,12 +41,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let mut attributes = named(api, &left, scope);
     relocated::add(moved, scope, &mut attributes);
     additional_properties::add(api, &shapes, scope, &mut attributes);
-    for relation in shapes
-        .request()
-        .iter()
-        .flat_map(|request| &request.relations)
-    {
-        relations::add_one(relation, &mut attributes);
+    for request in shapes.request().iter() {
+        relations::add_all(&request.relations, &mut attributes);
     }
     if let (Some(forms), Some(schema)) = (parts.variants, shapes.first()) {
         variants::add(api, &forms, schema, scope, &mut attributes);

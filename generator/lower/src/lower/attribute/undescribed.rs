@@ -6,6 +6,7 @@ use crate::lower::field::secrets;
 use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
+use std::collections::{BTreeMap, HashSet};
 
 /// Warnings about the required properties of the body of a create. `is_named` says whether the mapping or
 /// an extension gives a name to a property.
@@ -58,10 +59,16 @@ pub fn undescribed(schema: &Schema) -> Vec<String> {
 
 /// Adds an attribute for each of those in the create. It is optional, because the name may be a mere leftover.
 pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
-    for wire in create.map(undescribed).unwrap_or_default() {
+    let wires = create.map(undescribed).unwrap_or_default();
+    if wires.is_empty() {
+        return;
+    }
+    let known: HashSet<&String> = attributes.values().map(|one| &one.wire).collect();
+    let mut added = BTreeMap::new();
+    for wire in wires {
         if let Ok(root) = naming::root_property(&wire, noun)
             && !attributes.contains_key(&root.name)
-            && attributes.values().all(|one| one.wire != wire)
+            && !known.contains(&wire)
         {
             let attribute = Attribute {
                 sensitive: secrets::is_secret_key(&wire),
@@ -79,9 +86,10 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
                 .into(),
                 ..Attribute::default()
             };
-            attributes.insert(root.name, attribute);
+            added.entry(root.name).or_insert(attribute);
         }
     }
+    attributes.extend(added);
 }
 
 /// The warning about a parameter of which no name can be made, if it is required.

@@ -1,20 +1,22 @@
 //! Rules about attributes that stand beside each other in one object.
 
 use crate::infer;
-use crate::model::{Attribute, AttributeMap, Presence, Validator};
+use crate::model::{AttributeMap, Presence, Validator};
 use crate::openapi::Relation;
+use std::collections::BTreeMap;
 
-/// Gives one rule to the first of the attributes that it is about.
-pub fn add_one(relation: &Relation, attributes: &mut AttributeMap) {
-    let found: Option<Vec<String>> = relation
-        .names()
-        .into_iter()
-        .map(|wire| {
-            let mut all = attributes.iter();
-            let (name, _) = all.find(|(_, attribute)| is_optional(attribute, wire))?;
-            Some(name.clone())
-        })
-        .collect();
+/// Gives each rule to the first of the attributes that it is about.
+pub fn add_all(relations: &[Relation], attributes: &mut AttributeMap) {
+    let mut names = None;
+    for relation in relations {
+        let names = names.get_or_insert_with(|| optional_names(attributes));
+        add(relation, names, attributes);
+    }
+}
+
+fn add(relation: &Relation, names: &BTreeMap<String, String>, attributes: &mut AttributeMap) {
+    let wires = relation.names().into_iter();
+    let found: Option<Vec<String>> = wires.map(|wire| names.get(wire).cloned()).collect();
     // Of what is required, or nobody sets, there is nothing to say.
     let Some([first, others @ ..]) = found.as_deref() else {
         return;
@@ -52,13 +54,27 @@ pub fn add_one(relation: &Relation, attributes: &mut AttributeMap) {
     }
 }
 
-fn is_optional(attribute: &Attribute, wire: &str) -> bool {
+/// For each property, the first optional attribute without a default that sends it.
+fn optional_names(attributes: &AttributeMap) -> BTreeMap<String, String> {
     let optional = [Presence::Optional, Presence::OptionalComputed];
-    // A convention may read the property from elsewhere.
-
-    (attribute.wire == wire || attribute.is_conventional() && attribute.request_path() == [wire])
-        && optional.contains(&attribute.presence)
-        && attribute.default.is_none()
+    let mut names = BTreeMap::new();
+    for (name, attribute) in attributes.iter() {
+        if !optional.contains(&attribute.presence) || attribute.default.is_some() {
+            continue;
+        }
+        names
+            .entry(attribute.wire.clone())
+            .or_insert_with(|| name.clone());
+        // A convention may read the property from elsewhere.
+        if attribute.is_conventional()
+            && let [wire] = &attribute.request_path()[..]
+        {
+            names
+                .entry(wire.to_string())
+                .or_insert_with(|| name.clone());
+        }
+    }
+    names
 }
 
 /// Lets the rules follow an attribute that was renamed or, without a new name, left out or required.

@@ -47,17 +47,20 @@ impl ByPresence {
     /// Adds the checks to the attributes of the object.
     pub fn check(&self, attributes: &mut AttributeMap) {
         let names = self.variants.iter().map(|(name, _)| name.clone());
-        relations::add_one(&Relation::ExactlyOne(names.collect()), attributes);
+        let mut all = vec![Relation::ExactlyOne(names.collect())];
         for (first, others) in &self.variants {
             let required = others.iter().filter(|own| own.required);
             let required: Vec<String> = required.map(|own| own.property.clone()).collect();
             if !required.is_empty() {
-                relations::add_one(&Relation::Requires(first.clone(), required), attributes);
+                all.push(Relation::Requires(first.clone(), required));
             }
             for own in others {
-                let needs = Relation::Requires(own.property.clone(), vec![first.clone()]);
-                relations::add_one(&needs, attributes);
+                all.push(Relation::Requires(
+                    own.property.clone(),
+                    vec![first.clone()],
+                ));
             }
         }
+        relations::add_all(&all, attributes);
     }
 }

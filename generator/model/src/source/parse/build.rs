@@ -3,11 +3,12 @@
 use super::digits::Digits;
 use crate::source::limits::{self, Limit};
 use crate::source::tree::{Text, Tree};
+use foldhash::HashSet;
 use serde::de::{
     DeserializeSeed, Deserializer, EnumAccess, Error, MapAccess, SeqAccess, VariantAccess, Visitor,
 };
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// Whether `<<` takes over the members of other objects, as in YAML, or is a key like any other.
@@ -30,6 +31,7 @@ pub struct Builder<'t> {
     digits: Option<Digits<'t>>,
     /// Bytes that may still be built: aliases let a short text stand for an endless document.
     budget: Cell<usize>,
+    /// How many more values may be built.
     values: Cell<usize>,
     exceeded: Cell<Option<Limit>>,
     /// Keys that stand twice in one object.
@@ -44,7 +46,7 @@ impl<'t> Builder<'t> {
             merge_keys,
             digits: None,
             budget: Cell::new(limits::expanded_bytes(text_length)),
-            values: Cell::new(0),
+            values: Cell::new(limits::VALUES),
             exceeded: Cell::new(None),
             repeated: RefCell::default(),
             texts: RefCell::default(),
@@ -71,18 +73,41 @@ impl<'t> Builder<'t> {
         Ok((tree, self.into_repeated()))
     }
 
+    /// A builder for one of `count` threads, with its share of what the limits still allow.
+    pub fn share(&self, count: usize) -> Builder<'static> {
+        Builder {
+            budget: Cell::new(self.budget.get() / count),
+            values: Cell::new(self.values.get() / count),
+            ..Builder::new(0, self.merge_keys)
+        }
+    }
+
+    /// Takes back all shares, in the order of their texts.
+    pub fn reunite(&self, shares: Vec<Builder<'_>>) {
+        self.budget.set(self.budget.get() % shares.len());
+        self.values.set(self.values.get() % shares.len());
+        for share in shares {
+            self.budget.update(|own| own + share.budget.get());
+            self.values.update(|own| own + share.values.get());
+            self.repeated.borrow_mut().extend(share.into_repeated());
+        }
+    }
+
     /// The keys of which only the last one counts.
     pub fn into_repeated(self) -> Vec<Box<str>> {
         self.repeated.into_inner()
     }
 
     fn text(&self, text: &str) -> Text {
+        if text.len() > SHORT {
+            return Text::from(text);
+        }
         let mut texts = self.texts.borrow_mut();
         if let Some(known) = texts.get(text) {
             return Text::clone(known);
         }
         let new = Text::from(text);
-        if text.len() <= SHORT && texts.len() < MOST_SHARED {
+        if texts.len() < MOST_SHARED {
             texts.insert(Text::clone(&new));
         }
         new
@@ -187,10 +212,9 @@ impl<'de> DeserializeSeed<'de> for &Builder<'_> {
     type Value = Tree;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Tree, D::Error> {
-        self.values.set(self.values.get() + 1);
-        if self.values.get() > limits::VALUES {
-            return Err(self.refuse(Limit::Values));
-        }
+        let rest = self.values.get().checked_sub(1);
+        self.values
+            .set(rest.ok_or_else(|| self.refuse::<D::Error>(Limit::Values))?);
         deserializer.deserialize_any(self)
     }
 }

@@ -9,11 +9,14 @@
 use super::build::{Builder, Member};
 use crate::source::{Tree, limits};
 use serde::de::DeserializeSeed as _;
+use std::thread;
 
 /// Entries are put together until they are so long.
 const LENGTH: usize = 64 << 10;
 /// Mappings within mappings that are cut.
 const DEEPEST: usize = 6;
+const MOST_THREADS: usize = 4;
+const STACK: usize = 8 << 20;
 
 /// The tree of `text`; `None` when it has to be parsed as a whole.
 pub fn build(builder: &Builder<'_>, text: &str) -> Option<Tree> {
@@ -31,33 +34,35 @@ fn in_pieces_of(length: usize, builder: &Builder<'_>, text: &str) -> Option<Tree
 fn mapping(length: usize, builder: &Builder<'_>, text: &str, depth: usize) -> Option<Tree> {
     let mut starts = starts(text)?;
     starts.push(text.len());
-    let mut members = Vec::new();
+    let (mut members, mut waiting) = (Vec::new(), Vec::new());
     let mut begin = 0;
     for pair in starts.windows(2) {
         let (start, end) = (pair[0], pair[1]);
         if end - begin <= length {
             continue;
         }
-        members.extend(piece(builder, &text[begin..start])?);
+        waiting.push(&text[begin..start]);
         begin = start;
         if end - start > length {
+            members.extend(pieces(builder, &std::mem::take(&mut waiting))?);
             members.extend(entry(length, builder, &text[start..end], depth)?);
             begin = end;
         }
     }
-    members.extend(piece(builder, &text[begin..])?);
+    waiting.push(&text[begin..]);
+    members.extend(pieces(builder, &waiting)?);
     Some(Tree::Object(builder.distinct(members)))
 }
 
 /// Where the entries of a block mapping begin; the first takes what stands before it.
-fn starts(text: &str) -> Option<Vec<usize>> {
+pub(in crate::source) fn starts(text: &str) -> Option<Vec<usize>> {
     let mut starts = Vec::new();
     let mut column = None;
     let mut offset = 0;
     for line in text.split_inclusive('\n') {
         let start = offset;
         offset += line.len();
-        let indent = line.len() - line.trim_start_matches(' ').len();
+        let indent = line.bytes().take_while(|byte| *byte == b' ').count();
         let Some(first) = line[indent..].chars().next() else {
             continue;
         };
@@ -119,6 +124,50 @@ fn deeper(head: &str, body: &str) -> bool {
     first.is_some_and(|line| indent(line) > indent(head))
 }
 
+/// If the threads fail for any reason, this one does it all, so the result never depends on their number.
+fn pieces(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
+    in_parallel(builder, texts).or_else(|| in_turn(builder, texts))
+}
+
+fn in_parallel(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
+    if texts.len() < MOST_THREADS || builder.exceeded().is_some() {
+        return None;
+    }
+    let count = thread::available_parallelism()
+        .ok()?
+        .get()
+        .min(MOST_THREADS);
+    let mut groups = texts.chunks(texts.len().div_ceil(count));
+    let (count, first) = (groups.len(), groups.next()?);
+    let job = |texts| {
+        let share = builder.share(count);
+        move || Some((in_turn(&share, texts)?, share))
+    };
+    let built = thread::scope(|scope| {
+        let start = |texts| {
+            thread::Builder::new()
+                .stack_size(STACK)
+                .spawn_scoped(scope, job(texts))
+        };
+        let threads = Vec::from_iter(groups.map(start));
+        let others = threads.into_iter().map(|one| one.ok()?.join().ok()?);
+        std::iter::once(job(first)())
+            .chain(others)
+            .collect::<Option<Vec<_>>>()
+    });
+    let (members, shares): (Vec<_>, Vec<_>) = built?.into_iter().unzip();
+    builder.reunite(shares);
+    Some(members.into_iter().flatten().collect())
+}
+
+fn in_turn(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
+    let mut members = Vec::new();
+    for text in texts {
+        members.extend(piece(builder, text)?);
+    }
+    Some(members)
+}
+
 /// Whole entries, in one go.
 fn piece(builder: &Builder<'_>, text: &str) -> Option<Vec<Member>> {
     if text.is_empty() {
@@ -172,6 +221,26 @@ mod tests {
         let built = cut(1, text).expect("nothing is odd");
         assert_eq!(Some(&built), whole(text).as_ref());
         assert_eq!(built.0.members().len(), 7);
+    }
+
+    #[test]
+    fn threads_together_spend_what_one_would() {
+        let text = String::from_iter((0..40).map(|number| format!("k{number}: {{a: 1, a: 2}}\n")));
+        check(&text);
+        let bomb = |number| {
+            format!(
+                "k{number}: [&a {}{}]\n",
+                "x".repeat(1000),
+                ",*a".repeat(200)
+            )
+        };
+        for (count, fits) in [(16, true), (24, false)] {
+            let text = String::from_iter((0..count).map(bomb));
+            let builder = Builder::new(0, MergeKeys::Apply);
+            assert_eq!(in_pieces_of(2000, &builder, &text).is_some(), fits);
+            assert_eq!(builder.exceeded().is_none(), fits);
+            assert_eq!(in_pieces_of(2000, &builder, &text), None);
+        }
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! Objects with very many members, by key. A document of 20,000 paths looks for each of them.
 
 use crate::source::{Text, Tree};
+use foldhash::HashMap;
 use std::cell::RefCell;
-use std::collections::HashMap;
 
 /// Fewer members are looked through from the first to the last.
 const FEW: usize = 32;
@@ -26,12 +26,17 @@ impl Crowds {
             return object.get(key);
         }
         let mut known = self.0.borrow_mut();
-        if !known.contains_key(place) {
-            let numbered = members.iter().enumerate();
-            let by_key = numbered.map(|(number, (key, _))| (Text::clone(key), number));
-            known.insert(place.into(), by_key.collect());
-        }
-        let number = known.get(place)?.get(key)?;
+        let number = match known.get(place) {
+            Some(by_key) => by_key.get(key)?,
+            None => {
+                let numbered = members.iter().enumerate();
+                let by_key = numbered.map(|(number, (key, _))| (Text::clone(key), number));
+                known
+                    .entry(place.into())
+                    .or_insert(by_key.collect())
+                    .get(key)?
+            }
+        };
         members.get(*number).map(|(_, value)| value)
     }
 }

@@ -51,18 +51,19 @@ fn rewrite_list(
     let tactic = list.place_last(&mut texts)?;
     let body = match tactic {
         Tactic::Horizontal => texts.join(", "),
-        Tactic::Vertical => texts.join(&format!(",{}", list.nested_shape.newline())) + ",",
+        Tactic::Vertical => {
+            let newline = list.nested_shape.newline();
+            let lines = texts.iter().flat_map(|text| [&*newline, text, ","]).skip(1);
+            Vec::from_iter(lines).concat()
+        }
         Tactic::Mixed => list.packed(&texts),
     };
     let room = shape.width.saturating_sub(columns(name));
     if tactic == Tactic::Horizontal && first_line_width(&body) < room {
         return Some([name, open, &body, close].concat());
     }
-    Some(format!(
-        "{name}{open}{}{body}{}{close}",
-        list.nested_shape.newline(),
-        newline(shape.indent)
-    ))
+    let (inner, outer) = (list.nested_shape.newline(), newline(shape.indent));
+    Some([name, open, &inner, &body, &outer, close].concat())
 }
 
 struct List<'a> {

@@ -67,9 +67,9 @@ impl Shape {
 }
 
 fn newline(indent: usize) -> String {
-    std::iter::once('\n')
-        .chain(std::iter::repeat_n(' ', indent))
-        .collect()
+    let mut text = " ".repeat(indent + 1);
+    text.replace_range(..1, "\n");
+    text
 }
 
 /// What follows `left =` in an item: a space or a line break, and the expression.
@@ -173,5 +173,5 @@ pub(super) fn columns(text: &str) -> usize {
 }
 
 fn newlines(text: &str) -> usize {
-    text.matches('\n').count()
+    text.bytes().filter(|byte| *byte == b'\n').count()
 }

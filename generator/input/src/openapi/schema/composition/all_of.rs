@@ -103,26 +103,34 @@ pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
             }
             schema
         }
-        How::One => parts
-            .into_iter()
-            .reduce(|one, other| either(api, one, other))
-            .unwrap_or_default(),
+        How::One => {
+            let values = values_of_any(&mut parts);
+            let any = parts
+                .into_iter()
+                .reduce(|one, other| either(api, one, other));
+            Schema {
+                values,
+                ..any.unwrap_or_default()
+            }
+        }
     }
 }
 
-/// What takes a value of both.
-fn either(api: &Api, one: Schema, other: Schema) -> Schema {
-    let mut values = Vec::new();
-    if !one.values.is_empty() && !other.values.is_empty() {
-        let known: HashSet<&Tree> = one.values.iter().collect();
-        values.clone_from(&one.values);
-        values.extend(
-            other
-                .values
-                .into_iter()
-                .filter(|value| !known.contains(value)),
-        );
+/// The values of all parts, unless one of them takes any.
+fn values_of_any(parts: &mut [Schema]) -> Vec<Tree> {
+    let (mut values, mut known) = (Vec::new(), HashSet::new());
+    if parts.iter().all(|part| !part.values.is_empty()) {
+        for part in parts {
+            let start = values.len();
+            values.extend(part.values.drain(..).filter(|one| !known.contains(one)));
+            known.extend(values[start..].iter().cloned());
+        }
     }
+    values
+}
+
+/// What takes a value of both, without their listed values.
+fn either(api: &Api, one: Schema, other: Schema) -> Schema {
     let scalars = Scalars::of(&one.shape).zip(Scalars::of(&other.shape));
     let shape = match (one.shape, other.shape) {
         (Shape::Object(a), Shape::Object(b)) => {
@@ -152,7 +160,6 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
     Schema {
         position: one.position,
         shape,
-        values,
         format: format_of_either(one.format, other.format),
         nullable: one.nullable || other.nullable,
         read_only: one.read_only && other.read_only,
@@ -370,8 +377,9 @@ fn chosen(api: &Api, mut object: Object, mut choice: Choice) -> Object {
         Some(own) if own.is(api, &choice) => {}
         Some(_) => {
             let own = std::mem::take(&mut object.properties);
+            let required: HashSet<&String> = object.required.iter().collect();
             let optional = choice.properties.into_iter().map(|property| Property {
-                required: property.required || object.required.contains(&property.name),
+                required: property.required || required.contains(&property.name),
                 ..property
             });
             object.properties = together(api, How::One, own, optional.collect());

@@ -43,8 +43,9 @@ pub fn read(api: &Api, whole: &mut Schema, node: &Tree, open: &mut Vec<Position>
     let known: HashSet<&str> = known.map(|property| property.name.as_str()).collect();
     found.retain(|property| !known.contains(property.name.as_str()));
     let mut found = all_of::gathered(api, How::One, found);
+    let required: HashSet<&String> = object.required.iter().collect();
     for property in &mut found {
-        property.required = object.required.contains(&property.name);
+        property.required = required.contains(&property.name);
     }
     object.properties.extend(found);
     object.properties.sort_by(|a, b| a.name.cmp(&b.name));

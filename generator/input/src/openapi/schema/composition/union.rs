@@ -151,14 +151,9 @@ fn read_into(
             {
                 return;
             }
-            let new = rest
-                .iter()
-                .flat_map(|Part { schema: branch, .. }| branch.properties());
-            let adds = new.clone().any(|new| {
-                let own = &object.properties;
-                !own.iter().any(|own| own.name == new.name)
-            });
-            if !adds {
+            let own: HashSet<&String> = object.properties.iter().map(|one| &one.name).collect();
+            let mut new = rest.iter().flat_map(|part| part.schema.properties());
+            if new.all(|new| own.contains(&new.name)) {
                 return;
             }
             let mut choice = choice(api, &owner, &rest, node);

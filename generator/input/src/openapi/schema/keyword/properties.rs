@@ -3,7 +3,7 @@
 use crate::diagnostic::Severity;
 use crate::openapi::{Api, Property, Schema, Shape, reference};
 use crate::source::{Position, Tree};
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 /// The properties in `node`, which is at `place`, sorted by name.
 pub fn read(place: &Position, node: Option<&Tree>, required: &[String]) -> Vec<Property> {

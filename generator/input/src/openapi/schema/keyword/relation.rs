@@ -60,10 +60,10 @@ pub fn understands(excluded: &Tree) -> bool {
 
 /// The one property that each branch requires, where that is all that the branches say.
 fn branches(list: &Tree) -> Option<Vec<String>> {
-    let mut names = Vec::new();
+    let (mut names, mut known) = (Vec::new(), std::collections::BTreeSet::new());
     for branch in list.elements() {
         match required(branch)?.as_slice() {
-            [only] if !names.contains(only) => names.push(only.clone()),
+            [only] if known.insert(only.clone()) => names.push(only.clone()),
             _ => return None,
         }
     }

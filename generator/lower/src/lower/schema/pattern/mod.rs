@@ -11,6 +11,8 @@ mod parse;
 mod slow;
 
 use parse::Walk;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 /// More pairs of steps are not looked at; a pattern with so many is taken when no loop is in another.
 const MOST: usize = 60_000;
@@ -28,6 +30,18 @@ pub enum Unfit {
 
 /// Why `pattern` is not to be matched with texts of up to `longest` characters, if so.
 pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
+    thread_local! {
+        /// A document has the same few patterns in hundreds of operations.
+        static KNOWN: RefCell<BTreeMap<(String, bool), Option<Unfit>>> = RefCell::default();
+    }
+    let is_long = longest.is_none_or(|longest| longest > slow::LONGEST);
+    KNOWN.with_borrow_mut(|known| {
+        let entry = known.entry((pattern.to_owned(), is_long));
+        *entry.or_insert_with(|| examine(pattern, is_long))
+    })
+}
+
+fn examine(pattern: &str, is_long: bool) -> Option<Unfit> {
     if regress::Regex::new(pattern).is_err() || is_of_another_dialect(pattern) {
         return Some(Unfit::Malformed);
     }
@@ -35,7 +49,6 @@ pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
     if walks.iter().any(is_ambiguous) {
         return Some(Unfit::Endless);
     }
-    let is_long = longest.is_none_or(|longest| longest > slow::LONGEST);
     let is_slow = |walk: &Walk| slow::power(walk, pattern) >= slow::TOO_MUCH;
     (is_long && walks.iter().any(is_slow)).then_some(Unfit::Slow)
 }
