@@ -1,16 +1,21 @@
 //! A server that answers like PowerDNS does for zones, in this process, so that its time counts for nobody.
 
 use anyhow::Result;
-use axum::extract::{DefaultBodyLimit, Path, Request, State};
-use axum::http::StatusCode;
+use axum::extract::{DefaultBodyLimit, Path, Query, Request, State};
+use axum::http::{HeaderName, StatusCode, header};
 use axum::middleware::{Next, from_fn};
-use axum::routing::{get, post};
+use axum::response::AppendHeaders;
+use axum::routing::get;
 use axum::{Json, Router};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use tokio::time::Instant;
+
+const ZONES: &str = "/api/v1/servers/localhost/zones";
+const PAGE: usize = 100;
 
 type Zones = Arc<Mutex<BTreeMap<String, Value>>>;
 /// How often each method was called.
@@ -21,6 +26,21 @@ pub struct Api {
     address: SocketAddr,
     zones: Zones,
     calls: Arc<Mutex<Calls>>,
+    limit: Arc<Mutex<Option<RateLimit>>>,
+}
+
+/// Requests wait for their turn.
+struct RateLimit {
+    interval: Duration,
+    next: Instant,
+}
+
+impl RateLimit {
+    fn take_turn(&mut self) -> Instant {
+        let turn = self.next.max(Instant::now());
+        self.next = turn + self.interval;
+        turn
+    }
 }
 
 impl Api {
@@ -33,12 +53,18 @@ impl Api {
     pub fn slow(latency: Duration) -> Result<Self> {
         let zones = Zones::default();
         let calls = Arc::<Mutex<Calls>>::default();
-        let counted = calls.clone();
+        let limit = Arc::<Mutex<Option<RateLimit>>>::default();
+        let (counted, limited) = (calls.clone(), limit.clone());
         let count = move |request: Request, next: Next| {
             let method = request.method().as_str().to_owned();
             let mut calls = counted.lock().unwrap_or_else(PoisonError::into_inner);
             *calls.entry(method).or_default() += 1;
+            let mut limit = limited.lock().unwrap_or_else(PoisonError::into_inner);
+            let turn = limit.as_mut().map(RateLimit::take_turn);
             async move {
+                if let Some(turn) = turn {
+                    tokio::time::sleep_until(turn).await;
+                }
                 if latency > Duration::ZERO {
                     tokio::time::sleep(latency).await;
                 }
@@ -51,7 +77,7 @@ impl Api {
         let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))?;
         let address = listener.local_addr()?;
         let router = Router::new()
-            .route("/api/v1/servers/localhost/zones", post(create))
+            .route(ZONES, get(list).post(create))
             .route(
                 "/api/v1/servers/localhost/zones/{id}",
                 get(read).delete(remove),
@@ -64,7 +90,16 @@ impl Api {
             address,
             zones,
             calls,
+            limit,
         })
+    }
+
+    /// From now on it serves at most so many requests a second.
+    pub fn limit_rate(&self, rate: u32) {
+        *self.limit.lock().unwrap_or_else(PoisonError::into_inner) = Some(RateLimit {
+            interval: Duration::from_secs(1) / rate,
+            next: Instant::now(),
+        });
     }
 
     /// Where it is, without the path.
@@ -84,6 +119,19 @@ impl Api {
             .unwrap_or_else(PoisonError::into_inner)
             .len()
     }
+}
+
+/// Unlike PowerDNS, it has pages.
+async fn list(
+    State(zones): State<Zones>,
+    Query(query): Query<BTreeMap<String, usize>>,
+) -> (AppendHeaders<Option<(HeaderName, String)>>, Json<Value>) {
+    let zones = zones.lock().unwrap_or_else(PoisonError::into_inner);
+    let skip = query.get("skip").copied().unwrap_or_default();
+    let next = format!("<{ZONES}?skip={}>; rel=\"next\"", skip + PAGE);
+    let link = (skip + PAGE < zones.len()).then_some((header::LINK, next));
+    let page = zones.values().skip(skip).take(PAGE).cloned().collect();
+    (AppendHeaders(link), Json(page))
 }
 
 async fn remove(State(zones): State<Zones>, Path(id): Path<String>) -> StatusCode {

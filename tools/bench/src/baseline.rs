@@ -22,7 +22,7 @@ pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
     let programs = [baseline.join("gen"), crate::build::generator(root)?];
     // Nothing is deleted between runs: ext4 is slow to reuse inodes that were just freed.
     let scratch = tempfile::tempdir()?;
-    println!("| Document | Baseline | This build | Ratio | With the lock | Ratio |");
+    println!("| Document | Baseline | This build | Ratios | With the lock | Ratio |");
     println!("| --- | ---: | ---: | ---: | ---: | ---: |");
     for (api, document) in documents
         .iter()
@@ -43,10 +43,11 @@ pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
         let [old, new, locked] = costs.map(|costs| medians(&costs));
         let cell = |cost: Cost| format!("{:.2} s, {:.0} MB", cost.wall, cost.memory);
         println!(
-            "| {api} | {} | {} | {:.2} | {} | {:.2} |",
+            "| {api} | {} | {} | {:.2}, {:.2} | {} | {:.2} |",
             cell(old),
             cell(new),
             new.wall / old.wall,
+            new.memory / old.memory,
             cell(locked),
             locked.wall / new.wall
         );
@@ -75,6 +76,32 @@ pub fn lifecycle(root: &Path, baseline: &Path) -> Result<()> {
             step.name,
             cell(old),
             cell(new),
+            new.0 / old.0
+        );
+    }
+    Ok(())
+}
+
+/// Cold release builds, beside those of the checkout `baseline`.
+pub fn build(root: &Path, baseline: &Path) -> Result<()> {
+    println!("| Package | Baseline | This build | Ratio of processor time |");
+    println!("| --- | ---: | ---: | ---: |");
+    for (package, program) in [(PROVIDER, PROVIDER), ("generator", "gen")] {
+        let measure = |checkout: &Path| -> Result<(f64, String)> {
+            let target = tempfile::tempdir()?;
+            let folder = target.path().to_string_lossy();
+            let environment = [("CARGO_TARGET_DIR", &*folder), ("CARGO_INCREMENTAL", "0")];
+            let command = ["cargo", "build", "--release", "--package", package];
+            let Cost { cpu, wall, .. } = run(1, checkout, &environment, &command)?;
+            let binary = target.path().join("release").join(program);
+            let size = binary.metadata()?.len() as f64 / 1e6;
+            Ok((cpu, format!("{cpu:.0} s cpu, {wall:.0} s, {size:.1} MB")))
+        };
+        let (old, new) = (measure(baseline)?, measure(root)?);
+        println!(
+            "| {package} | {} | {} | {:.2} |",
+            old.1,
+            new.1,
             new.0 / old.0
         );
     }

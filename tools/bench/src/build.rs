@@ -7,18 +7,29 @@ use std::process::Command;
 
 /// Builds a committed provider in the `dist` profile and returns its binary, unless the folder `PROGRAMS` has it.
 pub fn provider(root: &Path, package: &str) -> Result<PathBuf> {
+    built(root, "dist", package)
+}
+
+fn built(root: &Path, profile: &str, package: &str) -> Result<PathBuf> {
     if let Some(folder) = std::env::var_os("PROGRAMS") {
         return Ok(Path::new(&folder).join(package));
     }
     ensure!(
         Command::new("cargo")
-            .args(["build", "--profile=dist", "--quiet", "--package", package])
+            .args([
+                "build",
+                "--profile",
+                profile,
+                "--quiet",
+                "--package",
+                package
+            ])
             .current_dir(root)
             .status()?
             .success(),
         "{package} does not build"
     );
-    Ok(target(root).join("dist").join(package))
+    Ok(target(root).join(profile).join(package))
 }
 
 /// Where the workspace's builds are.
@@ -26,9 +37,9 @@ pub fn target(root: &Path) -> PathBuf {
     root.join(std::env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned()))
 }
 
-/// Builds the generator in the `dist` profile and returns its binary.
+/// Builds the generator as `cargo install` does, and returns its binary.
 pub fn generator(root: &Path) -> Result<PathBuf> {
-    let gen_binary = provider(root, "generator")?;
+    let gen_binary = built(root, "release", "generator")?;
     Ok(gen_binary.with_file_name("gen"))
 }
 

@@ -8,11 +8,11 @@ use std::path::Path;
 
 const TIMES: usize = 10;
 /// More than ten times as much, for what is sorted and for what a fuller memory costs.
-const MOST: f64 = 20.0;
+const MOST: f64 = 13.0;
 
 type Make = fn(usize) -> Json;
 
-const KINDS: [(&str, usize, Make); 9] = [
+const KINDS: [(&str, usize, Make); 13] = [
     ("resources alike", 400, |count| {
         resources(count, |_| thing(0))
     }),
@@ -22,6 +22,18 @@ const KINDS: [(&str, usize, Make); 9] = [
     ("paths that can only be read", 1_200, only_read),
     ("properties of one object", 2_000, |count| {
         one(object(count))
+    }),
+    ("names in one `required`", 4_000, |count| {
+        one(required(count))
+    }),
+    ("`required` lists of one `allOf`", 1_000, |count| {
+        one(required_by_members(count))
+    }),
+    ("variants of one `oneOf`", 200, |count| {
+        one(variants(count, false))
+    }),
+    ("variants with a discriminator", 200, |count| {
+        one(variants(count, true))
     }),
     ("values of one `enum`", 8_000, |count| one(listed(count))),
     ("members of one `allOf`", 200, |count| one(members(count))),
@@ -48,7 +60,7 @@ pub fn measure(root: &Path) -> Result<()> {
         let large = cost(root, &generator, &make(TIMES * count))?;
         let ratio = large / small;
         println!(
-            "{:>6} and {:>6} {name:<30} {small:>7.3} s, {large:>7.3} s of cpu: {ratio:.1} times",
+            "{:>6} and {:>6} {name:<32} {small:>7.3} s, {large:>7.3} s of cpu: {ratio:.1} times",
             count,
             TIMES * count
         );
@@ -149,6 +161,36 @@ fn object(count: usize) -> Json {
     let names: Vec<String> = (0..count).map(|number| format!("p{number}")).collect();
     let all = properties(count, |_| json!({"type": "string"}));
     json!({"type": "object", "properties": all, "required": names})
+}
+
+/// Half of the names are those of no property.
+fn required(count: usize) -> Json {
+    let mut schema = object(count / 2);
+    schema["required"] = (0..count).map(|number| format!("p{number}")).collect();
+    schema
+}
+
+fn required_by_members(count: usize) -> Json {
+    let member = |number| json!({"required": [format!("p{number}")]});
+    let all = properties(count, |_| json!({"type": "string"}));
+    json!({"type": "object", "properties": all, "allOf": Vec::from_iter((0..count).map(member))})
+}
+
+fn variants(count: usize, is_discriminated: bool) -> Json {
+    let variant = |number| {
+        let (own, kind) = (format!("p{number}"), json!({"const": format!("k{number}")}));
+        let mut variant =
+            json!({"type": "object", "required": [own], "properties": {&own: {"type": "string"}}});
+        if is_discriminated {
+            variant["properties"]["kind"] = kind;
+        }
+        variant
+    };
+    let mut union = json!({"oneOf": Vec::from_iter((0..count).map(variant))});
+    if is_discriminated {
+        union["discriminator"] = json!({"propertyName": "kind"});
+    }
+    json!({"type": "object", "properties": {"id": {"type": "string"}, "u": union}})
 }
 
 fn listed(count: usize) -> Json {

@@ -17,6 +17,7 @@ mod lifecycle;
 mod live;
 mod plan;
 mod process;
+mod refresh;
 mod session;
 mod share;
 mod start;
@@ -27,12 +28,13 @@ use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const ALL: [&str; 11] = [
+const ALL: [&str; 12] = [
     "generation",
     "growth",
     "start",
     "plan",
     "instances",
+    "refresh",
     "lifecycle",
     "set",
     "text",
@@ -67,11 +69,15 @@ fn bench() -> Result<()> {
                     "lifecycle" if let Some(other) = baseline::folder() => {
                         baseline::lifecycle(&root, &other)?
                     }
+                    "build" if let Some(other) = std::env::var_os("BASELINE_SOURCES") => {
+                        baseline::build(&root, Path::new(&other))?
+                    }
                     "generation" => generation::measure(&root)?,
                     "growth" => growth::measure(&root)?,
                     "start" => start::measure(&root)?,
                     "plan" => plan::measure(&root)?,
                     "instances" => plan::measure_instances(&root)?,
+                    "refresh" => refresh::measure(&root)?,
                     "lifecycle" => lifecycle::measure(&root)?,
                     "set" => large::measure_set()?,
                     "text" => large::measure_text()?,

@@ -19,6 +19,8 @@ struct Case {
     /// The resource that is planned, without the provider's prefix, and its arguments.
     resource: &'static str,
     body: &'static str,
+    /// Whether its list has whole objects.
+    lists_objects: bool,
 }
 
 const CASES: [Case; 2] = [
@@ -26,11 +28,13 @@ const CASES: [Case; 2] = [
         name: "vault",
         resource: "policy",
         body: "name = \"p${count.index}\"\npolicy = \"# a\"",
+        lists_objects: false,
     },
     Case {
         name: "kubernetes",
         resource: "config_map_v1",
         body: "metadata {\nname = \"c${count.index}\"\nnamespace = \"default\"\n}\ndata = { a = \"1\" }",
+        lists_objects: true,
     },
 ];
 
@@ -65,8 +69,13 @@ fn compare(root: &Path, case: &Case) -> Result<()> {
     let all = format!("generated, {} resources", resources.len());
     resources.retain(|name, _| name == case.resource);
     one["data_sources"] = json!({});
+    let mut mappings = vec![("generated, 1 resource", one), (&all, mapping.clone())];
+    if case.lists_objects {
+        mapping["resources"][case.resource]["refresh"] = "list".into();
+        mappings.push(("the same, refresh: list", mapping));
+    }
     let mut generated = Vec::new();
-    for (label, mapping) in [("generated, 1 resource", &one), (all.as_str(), &mapping)] {
+    for (label, mapping) in &mappings {
         let binary = build(
             root,
             case.name,
@@ -199,6 +208,7 @@ impl<'a> Contender<'a> {
                 name,
                 resource,
                 body,
+                ..
             },
             provider,
         ) = (self.case, &self.provider_block);
@@ -253,12 +263,13 @@ impl<'a> Contender<'a> {
 impl Figures {
     fn report(&self, name: &str, count: usize, label: &str, official: &Self) {
         println!(
-            "{name:<10} {count:>4} objects, {label:<24} {:>6.2} s cpu ({:.2}, aim 0.25) {:>6.1} MB ({:.2}, aim 0.25) {:>5} requests",
+            "{name:<10} {count:>4} objects, {label:<24} {:>6.2} s cpu ({:.2}) {:>6.1} MB ({:.2}) {:>5} requests ({:.3})",
             self.cpu,
             self.cpu / official.cpu,
             self.memory,
             self.memory / official.memory,
             self.requests,
+            self.requests as f64 / official.requests as f64,
         );
     }
 }
