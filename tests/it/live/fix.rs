@@ -132,17 +132,7 @@ fn a_dropped_value_that_other_objects_have_is_not_called_unreturned() {
     let report = shop.project.json("shelf --fix", 0);
     let why = report["resources"]["shop_shelf"]["unverified"]["admin"].to_string();
     assert!(why.contains("although other objects have it"), "{report}");
-    assert_only_refresh_is_mapped(&shop);
-}
-
-#[track_caller]
-fn assert_only_refresh_is_mapped(shop: &Shop) {
-    let mapping = shop.project.read("mapping.yaml").expect("a mapping");
-    let mapping: Json = serde_yaml::from_str(&mapping).expect("YAML");
-    assert_eq!(
-        mapping,
-        json!({"resources": {"shelf": {"refresh": "list"}}})
-    );
+    assert_eq!(shop.project.read("mapping.yaml"), None);
 }
 
 /// The report of a run without `--fix`, on a server that sets `flag` instead of deleting.
@@ -273,7 +263,7 @@ fn a_value_that_the_server_always_ignores_stays_a_failure() {
         (&json!("admin"), &json!("gen")),
         "{report}"
     );
-    assert_only_refresh_is_mapped(&shop);
+    assert_eq!(shop.project.read("mapping.yaml"), None);
     shop.assert_untouched();
 }
 

@@ -64,6 +64,29 @@ fn a_list_that_fails_proves_nothing() {
 }
 
 #[test]
+fn an_argument_that_was_not_tried_is_not_taken_on_trust() {
+    let flag = "is_default: {type: boolean}";
+    for property in [
+        flag,
+        &format!("config: {{type: object, properties: {{size: {{type: string}}, {flag}}}}}"),
+    ] {
+        let shop = Shop::start(|call| call.usual());
+        let document = include_str!("shop.yaml").replace("admin: {type: boolean}", property);
+        shop.project.write("openapi.yaml", &document);
+        assert_eq!(fixes(&shop), "[]", "{property}");
+    }
+}
+
+#[test]
+fn a_rename_counts_as_an_update() {
+    let shop = Shop::start(|call| call.usual());
+    let document = include_str!("shop.yaml").replace("admin: {type: boolean}", "");
+    let document = document.replace("description: {type: string}", "");
+    shop.project.write("openapi.yaml", &document);
+    assert!(fixes(&shop).contains("refresh: list"));
+}
+
+#[test]
 fn the_users_choice_stays() {
     for own in [
         "defaults: {refresh: read}\n",

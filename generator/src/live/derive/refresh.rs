@@ -1,9 +1,10 @@
 //! Whether the elements of the list can replace reads.
 
 use super::{Derived, Drafts, Facts, Fix};
+use crate::live::body;
 use crate::live::plan::Recipe;
 use crate::live::table::{Listed, Table};
-use crate::model::Fact;
+use crate::model::{AttributeMap, Fact, Kind, Presence};
 use crate::report::Analysis;
 use serde_json::Value as Json;
 use std::rc::Rc;
@@ -41,16 +42,47 @@ pub fn doubt_of_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> 
     ))
 }
 
-/// Whether the comparisons are enough. The document must vouch for an attribute that none of them had.
 fn is_covered(facts: &Facts) -> bool {
     let listed = &facts.table.listed;
     let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
-    let is_seen = |name: &str| reads.iter().any(|read| !read[name].is_null());
-    let attributes = facts.resource.attributes.iter();
-    let mut readable = attributes.filter(|(_, attribute)| attribute.is_readable());
+    let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
     listed.iter().any(|one| one.follows_update)
-        && (facts.analysis.lists_what_it_reads(facts.resource)
-            || readable.all(|(name, _)| is_seen(name)))
+        && are_seen(
+            &facts.resource.attributes,
+            &Vec::from_iter(&reads),
+            is_vouched_for,
+        )
+}
+
+/// Whether each attribute, at any depth, had a value in one of the `objects` that a list cannot have by omitting it.
+/// The test cannot bring about a computed one, so there the document may vouch for the list.
+fn are_seen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) -> bool {
+    let mut readable = attributes.iter().filter(|(_, one)| one.is_readable());
+    readable.all(|(name, attribute)| {
+        let values = objects.iter().map(|object| &object[name.as_str()]);
+        let mut values = values.filter(|value| !body::is_empty(value));
+        match attribute.kind.object() {
+            _ if attribute.presence == Presence::Computed && is_vouched_for => true,
+            Some(members) => {
+                let inner = values.flat_map(|value| objects_in(&attribute.kind, value));
+                are_seen(members, &Vec::from_iter(inner), is_vouched_for)
+            }
+            None => values.next().is_some(),
+        }
+    })
+}
+
+fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
+    let (element, all): (&Kind, Vec<_>) = match (kind, value) {
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            (element, all.iter().collect())
+        }
+        (Kind::Map(element), Json::Object(all)) => (element, all.values().collect()),
+        _ => return vec![value],
+    };
+    all.into_iter()
+        .flat_map(|one| objects_in(element, one))
+        .collect()
 }
 
 fn difference(facts: &Facts) -> Option<String> {

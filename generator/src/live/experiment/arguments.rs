@@ -314,7 +314,14 @@ impl Experiment<'_> {
                 .map(|one| format!("{} {}", one.method.as_str(), one.path)),
             ..Argument::default()
         };
+        let is_stored = argument
+            .update
+            .as_ref()
+            .is_some_and(|write| self.is_stored(path, &argument.value, write));
         self.table.arguments.insert(path.clone(), argument);
+        if is_stored {
+            self.compare_with_list(&self.subject.clone(), true).await;
+        }
     }
 }
 
