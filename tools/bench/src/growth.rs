@@ -78,7 +78,7 @@ fn cost(root: &Path, generator: &Path, document: &Json) -> Result<f64> {
     let file = folder.path().join("openapi.json");
     std::fs::write(&file, serde_json::to_vec(document)?)?;
     let command = format!(
-        "'{}' model --spec '{}' >/dev/null 2>&1 || true",
+        "'{}' provider --print --sdk 0.1 --spec '{}' >/dev/null 2>&1 || true",
         generator.display(),
         file.display()
     );

@@ -6,6 +6,7 @@ use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Kind, Literal, Presence, Reset, Returned, Sent, Validator,
 };
 use serde_json::{Value as Json, json};
+use std::collections::HashSet;
 
 /// How deep inside objects the value may be.
 const DEPTH: usize = 3;
@@ -72,11 +73,10 @@ fn is_default(attribute: &Attribute, value: &Json) -> bool {
 
 /// The attributes that can change in place, the least likely to be interpreted first.
 fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
+    let selectors = selectors(attributes);
     let mut candidates: Vec<_> = attributes
         .iter()
-        .filter(|(name, one)| {
-            can_change(one) && !selects_others(attributes, name) && !selects_variant(one)
-        })
+        .filter(|(name, one)| can_change(one) && !selectors.contains(name) && !selects_variant(one))
         .collect();
     candidates.sort_by_key(|(name, one)| {
         (
@@ -162,9 +162,14 @@ fn is_enum(attribute: &Attribute) -> bool {
     validators.any(|validator| matches!(validator, Validator::OneOf(_)))
 }
 
-/// Whether the value of `name` decides which other attributes are allowed.
-fn selects_others(attributes: &AttributeMap, name: &str) -> bool {
-    attributes.values().flat_map(|one| &one.validators).any(|validator| {
-        matches!(validator, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == name)
-    })
+/// The attributes whose values decide which others are allowed.
+fn selectors(attributes: &AttributeMap) -> HashSet<&String> {
+    let validators = attributes.values().flat_map(|one| &one.validators);
+    let selectors = validators.filter_map(|validator| match validator {
+        Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } => {
+            Some(attribute)
+        }
+        _ => None,
+    });
+    selectors.collect()
 }

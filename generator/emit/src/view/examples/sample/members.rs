@@ -2,7 +2,7 @@
 
 use super::{Sample, of};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 /// An attribute of an example.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,9 +21,14 @@ pub fn members(attributes: &AttributeMap, which: usize) -> Vec<Member> {
 pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Member> {
     let mut chosen = Chosen {
         attributes,
+        by_name: BTreeMap::new(),
         which,
         values: BTreeMap::new(),
+        excluded: HashSet::new(),
     };
+    chosen
+        .by_name
+        .extend(attributes.iter().map(|one| (one.0.as_str(), one)));
     for (name, attribute) in attributes {
         if attribute.presence == Presence::Required {
             chosen.take(name);
@@ -52,18 +57,26 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
 
 struct Chosen<'a> {
     attributes: &'a AttributeMap,
+    by_name: BTreeMap<&'a str, (&'a String, &'a Attribute)>,
     which: usize,
     values: BTreeMap<&'a String, Option<Sample>>,
+    /// What conflicts with those that were taken.
+    excluded: HashSet<&'a str>,
 }
 
 impl<'a> Chosen<'a> {
     fn take(&mut self, name: &str) -> bool {
-        let Some((name, attribute)) = self.attributes.iter().find(|(own, _)| *own == name) else {
+        let Some(&(name, attribute)) = self.by_name.get(name) else {
             return false;
         };
         let is_new = !self.values.contains_key(name);
         if is_new {
             self.values.insert(name, of(attribute, self.which));
+            for validator in &attribute.validators {
+                if let Validator::ConflictsWith(others) = validator {
+                    self.excluded.extend(others.iter().map(String::as_str));
+                }
+            }
         }
         is_new
     }
@@ -104,9 +117,8 @@ impl<'a> Chosen<'a> {
     }
 
     fn settable(&self) -> impl Iterator<Item = (&'a str, &'a Attribute)> + use<'a> {
-        let fixed = [Presence::Computed, Presence::Constant];
         let all = self.attributes.iter();
-        all.filter(move |(_, one)| !fixed.contains(&one.presence))
+        all.filter(|(_, one)| is_settable(one))
             .map(|(name, one)| (name.as_str(), one))
     }
 
@@ -118,17 +130,12 @@ impl<'a> Chosen<'a> {
         {
             return false;
         }
-        let open: Vec<&str> = self
-            .settable()
-            .filter(|(name, one)| names.contains(name) && self.is_free(name, one))
-            .map(|(name, _)| name)
-            .collect();
+        let is_open = |name: &&str| {
+            let attribute = self.attributes.get(*name);
+            attribute.is_some_and(|one| is_settable(one) && self.is_free(name, one))
+        };
         // In the order of the rule.
-        let mut open: Vec<&str> = names
-            .iter()
-            .copied()
-            .filter(|name| open.contains(name))
-            .collect();
+        let mut open: Vec<&str> = names.iter().copied().filter(is_open).collect();
         open.sort_by_key(|&name| {
             let one = &self.attributes[name];
             (
@@ -159,16 +166,16 @@ impl<'a> Chosen<'a> {
                     .is_none_or(|shown| values.contains(&shown)),
                 _ => true,
             });
-        own && self.values.keys().all(|other| {
-            self.attributes[*other].validators.iter().all(|validator| {
-                !matches!(validator, Validator::ConflictsWith(others) if others.iter().any(|one| one == name))
-            })
-        })
+        own && !self.excluded.contains(name)
     }
 
     fn single(&self, name: &String) -> Option<String> {
         self.values.get(name)?.as_ref()?.single()
     }
+}
+
+fn is_settable(attribute: &Attribute) -> bool {
+    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
 }
 
 /// The model lacks the limits of each type of such a value, so its sample is only a guess.
