@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub fn with_all_lists(model: &Provider) -> Provider {
     let mut model = model.clone();
     for resource in model.resources.values_mut() {
+        resource.operations.list = resource.queryable_list().cloned();
         let operations = &mut resource.operations;
         if operations.list.is_none() {
             let read = operations

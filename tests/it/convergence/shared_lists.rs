@@ -1,6 +1,6 @@
 //! `refresh: list`: few requests, and the plans of single reads.
 
-use super::api::{Api, Response, Store, api, document};
+use super::api::{Api, Response, Store, api, content, document};
 use super::mismatches::text;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
@@ -125,6 +125,70 @@ async fn a_list_that_fails_or_differs_from_the_reads_is_dropped() {
         run(&mut api, &all, true).await,
         (vec![Action::NoOp; 8], 1, 8)
     );
+}
+
+/// As in Kubernetes, `metadata` has the object's name and its parent's.
+#[tokio::test]
+async fn objects_with_nested_names_share_the_list_of_their_parent() {
+    let object = |properties: Json| json!({"type": "object", "properties": properties});
+    let metadata = object(json!({"name": text(), "namespace": text()}));
+    let widget = object(json!({"metadata": metadata, "note": text()}));
+    let parameter = |name| json!({"name": name, "in": "path", "required": true, "schema": text()});
+    let responses = |schema: &Json| json!({"responses": {"200": content(schema)}});
+    let write = json!({"requestBody": content(&widget), "responses": {"200": content(&widget)}});
+    let document = json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": {
+        "/namespaces/{namespace}/widgets": {"parameters": [parameter("namespace")], "post": write,
+            "get": responses(&json!({"type": "array", "items": widget}))},
+        "/namespaces/{namespace}/widgets/{name}": {"parameters": [parameter("namespace"), parameter("name")],
+            "put": write, "get": responses(&widget), "delete": responses(&widget)},
+    }});
+    let mapping = "resources: {widget: {at: '/namespaces/{namespace}/widgets', refresh: list, \
+        id: [metadata.namespace, metadata.name]}}";
+    let mut api = api(&document, mapping, |store, line, body| {
+        let (method, path) = line.split_once(' ').unwrap();
+        if method == "POST" {
+            let name = body["metadata"]["name"].as_str().unwrap();
+            store.widgets.insert(format!("{path}/{name}"), body.clone());
+            return (200, body.clone());
+        }
+        let below = store.widgets.iter().filter(|one| one.0.starts_with(path));
+        match store.widgets.get(path) {
+            _ if path.ends_with("widgets") => (200, below.map(|one| one.1.clone()).collect()),
+            Some(widget) => (200, widget.clone()),
+            None => (404, json!({"message": "no such widget"})),
+        }
+    })
+    .await;
+    let config = |index: usize| {
+        let (name, namespace) = (format!("n{}", index / 2), ["a", "b"][index % 2]);
+        json!({"metadata": {"name": name, "namespace": namespace}, "note": "mine"})
+    };
+    for index in 0..60 {
+        api.core
+            .apply(&address(index), config(index))
+            .await
+            .unwrap();
+    }
+    api.store()
+        .widgets
+        .get_mut("/namespaces/b/widgets/n20")
+        .unwrap()["note"] = json!("drift");
+    api.store().widgets.remove("/namespaces/a/widgets/n25");
+    let block = json!({"endpoint": api.server.url});
+    api.core.configure(block).await.unwrap();
+    api.lines();
+    for index in 0..60 {
+        let plan = api.core.plan(&address(index), config(index)).await.unwrap();
+        let action = match index {
+            41 => Action::Update,
+            50 => Action::Create,
+            _ => Action::NoOp,
+        };
+        assert_eq!(plan.action, action, "{index}");
+    }
+    let lines = api.lines();
+    assert!(lines.len() < 35, "{lines:?}");
+    assert!(api.core.schemas().lists.is_empty());
 }
 
 #[tokio::test]

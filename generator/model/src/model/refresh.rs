@@ -1,6 +1,6 @@
 //! Which resources are refreshed from their list.
 
-use super::{Fact, IfMatch, Method, Provider, Resource};
+use super::{Fact, IfMatch, Method, Operation, Provider, Resource};
 
 impl Provider {
     /// The resource types whose reads share their list.
@@ -12,6 +12,13 @@ impl Provider {
 }
 
 impl Resource {
+    /// The list, if a `list` block can state its parents. A nested one, such as `metadata.namespace`, it cannot.
+    pub fn queryable_list(&self) -> Option<&Operation> {
+        let list = self.operations.list.as_ref()?;
+        let mut parents = list.path_parameters.values();
+        parents.all(|name| !name.contains('.')).then_some(list)
+    }
+
     /// Why each object needs its own read, whatever its list returns.
     pub fn why_read_singly(&self) -> Option<&'static str> {
         let operations = &self.operations;

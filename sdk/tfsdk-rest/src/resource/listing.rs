@@ -36,6 +36,13 @@ impl RestListResourceType {
     /// What lists the objects that `declaration` describes, if something does.
     pub fn new(declaration: &'static declaration::Resource) -> Option<Self> {
         let list = declaration.binding.list.as_ref()?;
+        let bound = declaration.binding.path_parameters;
+        let mut parents = path::parameters(list.path)
+            .filter_map(|parameter| parameter_attribute(parameter, declaration.attributes, bound));
+        // A `list` block has no nested arguments.
+        if parents.any(|name| name.contains('.')) {
+            return None;
+        }
         super::named::schema(declaration).map(|_| Self {
             declaration,
             list,

@@ -12,7 +12,7 @@ pub struct Parents<'a>(BTreeMap<String, (&'a String, &'a Operation)>);
 impl<'a> Parents<'a> {
     pub fn of(provider: &'a Provider) -> Self {
         let listed = provider.resources.iter().filter_map(|(name, resource)| {
-            resource.operations.list.as_ref()?;
+            resource.queryable_list()?;
             let read = resource.operations.read.as_ref()?;
             Some((key(&read.path), (name, read)))
         });
@@ -20,7 +20,7 @@ impl<'a> Parents<'a> {
     }
 
     pub fn listing(&self, resource: &Resource) -> Option<Listing> {
-        let list = resource.operations.list.as_ref()?;
+        let list = resource.queryable_list()?;
         let mut listing = Listing {
             name: name(resource),
             ..Listing::default()

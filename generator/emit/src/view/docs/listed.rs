@@ -13,7 +13,7 @@ pub fn listed(
     file: &str,
     resource: &model::Resource,
 ) -> Option<PageView> {
-    let list = resource.operations.list.as_ref()?;
+    let list = resource.queryable_list()?;
     let parents = list.path_parameters.values();
     let parents = parents.map(|name| match resource.from_provider.contains_key(name) {
         true => (name, Presence::Optional),

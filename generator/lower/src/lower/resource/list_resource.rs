@@ -28,6 +28,23 @@ pub fn find(
     own: Option<&ResourceMapping>,
     resource: &Resource,
 ) -> Option<Listing> {
+    is_at_root(resource).then(|| find_anywhere(context, proposal, own, resource))?
+}
+
+/// Whether no nested attribute, such as `metadata.name`, names the object.
+fn is_at_root(resource: &Resource) -> bool {
+    resource
+        .import
+        .iter()
+        .all(|name| resource.attributes.contains_key(name))
+}
+
+fn find_anywhere(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    resource: &Resource,
+) -> Option<Listing> {
     let Context { api, servers, .. } = context;
     let list = &api.operations[proposal.list?];
     let own_list = own.and_then(|own| own.list.as_ref());
@@ -70,25 +87,34 @@ pub fn find(
         .iter()
         .filter(|name| !bound.values().any(|own| own == *name));
     let told = |name: &String| {
-        let attribute = resource.attributes.get(name)?;
-        (is_plain(attribute) && has(api, &element, attribute)).then_some(())
+        let (mut attributes, mut holder) = (&resource.attributes, element.clone());
+        let mut names = name.split('.');
+        let last = names.next_back()?;
+        for name in names {
+            let outer = attributes.get(name)?;
+            holder = json_pointer::schema_at(api, &holder, &json_pointer::normalize(&outer.wire))?;
+            attributes = outer.kind.object()?;
+        }
+        let attribute = attributes.get(last)?;
+        (is_plain(attribute) && has(api, &holder, attribute)).then_some(())
     };
     identity.map(told).collect::<Option<Vec<()>>>()?;
     Some(Listing { call, element })
 }
 
-/// Adds the list to a resource whose objects it can name.
+/// Adds the list to a resource whose objects it can name. Nested names count only for `refresh: list`.
 pub fn add(
     context: Context<'_>,
     proposal: &Proposal,
     own: Option<&ResourceMapping>,
     resource: &mut Resource,
 ) {
-    let plain = |name: &String| resource.attributes.get(name).is_some_and(is_scalar);
-    if resource.import.is_empty() || !resource.import.iter().all(plain) {
+    let plain = |name: &String| resource.attributes.find(name).is_some_and(is_scalar);
+    let is_wanted = is_at_root(resource) || super::refresh::is_wanted(context.mapping, own);
+    if resource.import.is_empty() || !resource.import.iter().all(plain) || !is_wanted {
         return;
     }
-    let Some(listing) = find(context, proposal, own, resource) else {
+    let Some(listing) = find_anywhere(context, proposal, own, resource) else {
         return;
     };
     resource.reasons.push(Fact::ListResource.because(format!(
@@ -122,7 +148,7 @@ fn parents(path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> 
         let name = read.path_parameters.get(own.get(position)?)?.clone();
         resource
             .attributes
-            .get(&name)
+            .find(&name)
             .filter(|attribute| is_scalar(attribute))?;
         Some((parameter, name))
     });

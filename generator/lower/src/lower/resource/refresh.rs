@@ -1,8 +1,13 @@
 //! `refresh: list`
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::mapping::{Mapping, Refresh, ResourceMapping};
+use crate::mapping::{Extent, Mapping, Refresh, ResourceMapping};
 use crate::model::{Fact, Resource};
+
+pub fn is_wanted(mapping: &Mapping, own: Option<&ResourceMapping>) -> bool {
+    let own = own.and_then(|own| own.parts.refresh.as_ref());
+    own.map_or(mapping.default_refresh(), |own| own.value) == Refresh::List
+}
 
 /// Follows the resource's list. The default applies only where it can; the resource's own key warns.
 pub fn decide(
@@ -11,11 +16,14 @@ pub fn decide(
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
-    let own = own.and_then(|own| own.parts.refresh.as_ref());
-    if own.map_or(mapping.default_refresh(), |own| own.value) != Refresh::List {
+    if !is_wanted(mapping, own) {
         return;
     }
-    match (resource.why_read_singly(), own) {
+    let is_off = (mapping.generate.list == Extent::None).then_some("`generate.list` is `none`");
+    match (
+        resource.why_read_singly().or(is_off),
+        own.and_then(|own| own.parts.refresh.as_ref()),
+    ) {
         (None, _) => (resource.reasons)
             .push(Fact::RefreshesFromList.because("the mapping has `refresh: list`")),
         (Some(why), Some(own)) => {
