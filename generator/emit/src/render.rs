@@ -128,6 +128,8 @@ fn text<View: Serialize>(template: &str, view: &View) -> Result<String, Problem>
 /// The template is only the head: what it prints would be copied four times.
 fn model_text(model: &Provider) -> Result<String, Problem> {
     let mut text = text("model.yaml", &())?;
+    // Room that stays untouched costs no memory, whereas growing would hold two copies.
+    text.reserve(32 << 20);
     source::write_yaml(model, &mut text).map_err(|error| Problem::bug(&error))?;
     text.push('\n');
     Ok(text)

@@ -190,7 +190,8 @@ fn variants(count: usize, is_discriminated: bool) -> Json {
     if is_discriminated {
         union["discriminator"] = json!({"propertyName": "kind"});
     }
-    json!({"type": "object", "properties": {"id": {"type": "string"}, "u": union}})
+    union["properties"] = json!({"id": {"type": "string"}});
+    union
 }
 
 fn listed(count: usize) -> Json {

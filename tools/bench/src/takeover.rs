@@ -19,8 +19,8 @@ struct Case {
     /// The resource that is planned, without the provider's prefix, and its arguments.
     resource: &'static str,
     body: &'static str,
-    /// Whether its list has whole objects.
-    lists_objects: bool,
+    /// Its list, if that has whole objects.
+    list: Option<&'static str>,
 }
 
 const CASES: [Case; 2] = [
@@ -28,13 +28,13 @@ const CASES: [Case; 2] = [
         name: "vault",
         resource: "policy",
         body: "name = \"p${count.index}\"\npolicy = \"# a\"",
-        lists_objects: false,
+        list: None,
     },
     Case {
         name: "kubernetes",
         resource: "config_map_v1",
         body: "metadata {\nname = \"c${count.index}\"\nnamespace = \"default\"\n}\ndata = { a = \"1\" }",
-        lists_objects: true,
+        list: Some("GET /api/v1/namespaces/{namespace}/configmaps"),
     },
 ];
 
@@ -70,8 +70,9 @@ fn compare(root: &Path, case: &Case) -> Result<()> {
     resources.retain(|name, _| name == case.resource);
     one["data_sources"] = json!({});
     let mut mappings = vec![("generated, 1 resource", one), (&all, mapping.clone())];
-    if case.lists_objects {
-        mapping["resources"][case.resource]["refresh"] = "list".into();
+    if let Some(list) = case.list {
+        let edits = json!({"list": list, "refresh": "list"});
+        merge(&mut mapping["resources"][case.resource], &edits);
         mappings.push(("the same, refresh: list", mapping));
     }
     let mut generated = Vec::new();
