@@ -1,6 +1,6 @@
 //! The binary `gen`.
 
-/// Documents are trees of small allocations, on which the system's allocator spends a third of the time.
+/// Documents are trees of small allocations, for which the system's allocator is slow.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -29,7 +29,9 @@ impl Job {
 }
 
 /// Does jobs until one fails. Dropping it waits for them.
-pub struct Writer(Option<(SyncSender<Job>, JoinHandle<Result<(), Problem>>)>);
+pub struct Writer(Option<(SyncSender<Job>, Thread)>);
+
+type Thread = JoinHandle<Result<(), Problem>>;
 
 impl Writer {
     /// `folder` is for the error.
