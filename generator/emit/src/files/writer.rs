@@ -1,6 +1,7 @@
 //! Writes files on a thread of its own: a large crate has thousands, which take the kernel as long as rendering them.
 
 use super::disk::{Problem, failed};
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::thread::{self, JoinHandle};
@@ -32,6 +33,10 @@ impl Job {
 pub struct Writer(Option<(SyncSender<Job>, Thread)>);
 
 type Thread = JoinHandle<Result<(), Problem>>;
+
+// `Writing` was released with both. A panic leaves no state half changed here: the thread is there or is gone.
+impl UnwindSafe for Writer {}
+impl RefUnwindSafe for Writer {}
 
 impl Writer {
     /// `folder` is for the error.
