@@ -3,7 +3,7 @@
 use crate::api::Api;
 use crate::judge::{self, Verdict};
 use crate::kind::{Fault, Moment, Operation};
-use crate::listen::{Place, listen};
+use crate::listen::listen;
 use crate::provider::PROVIDER;
 use crate::strike::Strike;
 use anyhow::{Context, Result, anyhow};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Instance};
-use tokio::runtime::{Builder, Handle};
+use tokio::runtime::Builder;
 
 /// What is struck, how and when.
 #[derive(Clone, Copy, Debug)]
@@ -41,27 +41,23 @@ pub fn wanted(operation: Operation) -> &'static str {
 }
 
 impl Cell {
-    /// Runs everything; the servers are on the runtime of `servers`.
+    /// Runs everything.
     ///
     /// # Errors
     /// When the harness itself does not work.
-    pub fn run(self, servers: &Handle) -> Result<Verdict> {
+    pub fn run(self) -> Result<Verdict> {
         let api = Arc::new(Api::default());
-        let well = servers.block_on(listen(api.clone(), None))?;
         let mut before = None;
         if self.operation.has_prior() {
-            let made = alone(run(self, Work::Prepare, &well, None, None))??;
+            let made = alone(run(self, Work::Prepare, &api, None, None))??;
             before = made.state;
         }
         let strike = Strike::new(self.operation, self.fault, self.moment);
         let strike = Arc::new(strike);
-        let struck = servers.block_on(listen(api.clone(), Some(strike.clone())))?;
-        let first = run(self, Work::Apply, &struck, Some(&strike), before.clone());
+        let first = run(self, Work::Apply, &api, Some(&strike), before.clone());
         let first = alone(first)??;
-        // What was carried out may only just be.
-        std::thread::sleep(Duration::from_millis(20));
         let after_first = api.names();
-        let second = run(self, Work::Again, &well, None, first.state.clone());
+        let second = run(self, Work::Again, &api, None, first.state.clone());
         let second = alone(second)??;
         Ok(judge::judge(
             self,
@@ -76,7 +72,8 @@ impl Cell {
 /// No run takes longer, also where other work leaves it little of the machine.
 const LONGEST: Duration = Duration::from_secs(300);
 
-/// A runtime of its own, so that everything a killed provider was about to do ends with it.
+/// A runtime of its own, so that everything a killed provider was about to do ends with it. The server shares its one
+/// thread, so a busy machine delays both alike and cannot reorder their steps.
 fn alone<T>(work: impl Future<Output = T>) -> Result<T> {
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let done = runtime.block_on(async { tokio::time::timeout(LONGEST, work).await });
@@ -94,10 +91,11 @@ enum Work {
 async fn run(
     cell: Cell,
     work: Work,
-    place: &Place,
-    strike: Option<&Strike>,
+    api: &Arc<Api>,
+    strike: Option<&Arc<Strike>>,
     state: Option<Instance>,
 ) -> Result<Run> {
+    let place = listen(api.clone(), strike.cloned()).await?;
     let wrong = |failure: Failure| anyhow!("{cell:?}: {failure}");
     let address = cell.operation.address();
     let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));

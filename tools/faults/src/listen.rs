@@ -34,6 +34,8 @@ pub async fn listen(api: Arc<Api>, strike: Option<Arc<Strike>>) -> Result<Place>
         authority,
     };
     tokio::spawn(serve(listener, address, api, strike, acceptor));
+    // A server that refuses from the start must not listen when the provider connects: that would be a reset.
+    tokio::task::yield_now().await;
     Ok(place)
 }
 

@@ -4,9 +4,8 @@ use crate::cell::Cell;
 use crate::judge::Verdict;
 use crate::kind::{Fault, Moment, Operation};
 use anyhow::{Context, Result, anyhow};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex};
-use tokio::sync::Notify;
 
 /// How many cells run at the same time; most of them sleep.
 const WORKERS: usize = 32;
@@ -39,13 +38,6 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
             }
         }
     }
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build()?;
-    let servers = runtime.handle().clone();
-    let done = Arc::new(Notify::new());
-    let end = done.clone();
-    std::thread::spawn(move || runtime.block_on(end.notified()));
     let (next, ended) = (AtomicUsize::new(0), AtomicUsize::new(0));
     let verdicts: Vec<_> = cells.iter().map(|_| Mutex::new(None)).collect();
     std::thread::scope(|scope| {
@@ -55,7 +47,7 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
                     let index = next.fetch_add(1, Ordering::Relaxed);
                     cells.get(index).zip(verdicts.get(index))
                 } {
-                    let verdict = cell.run(&servers);
+                    let verdict = cell.run();
                     if let Ok(mut place) = place.lock() {
                         *place = Some(verdict);
                     }
@@ -64,7 +56,6 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
             });
         }
     });
-    done.notify_one();
     let mut done = Vec::new();
     for (cell, verdict) in cells.iter().zip(verdicts) {
         let verdict = verdict.into_inner().ok().flatten();
