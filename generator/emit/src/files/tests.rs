@@ -353,3 +353,19 @@ fn text_in_another_encoding_is_not_rewritten() {
     let problem = write(out.path(), &set(&[(".gitignore", "/target")])).expect_err("refused");
     assert!(problem.sentence.ends_with("is not UTF-8"), "{problem}");
 }
+
+#[test]
+fn a_failure_among_the_renames_is_told_and_the_next_run_completes_the_crate() {
+    let folder = folder();
+    write(folder.path(), &set(&[("a.rs", "1"), ("b.rs", "1")])).expect("written");
+    let new = set(&[("a.rs", "2"), ("b.rs", "2")]);
+    let writing = Writing::new(folder.path()).and_then(|to| all_to(to, &new));
+    let obstacle = folder.path().join("b.rs");
+    std::fs::remove_file(&obstacle).expect("removed");
+    std::fs::create_dir(&obstacle).expect("made");
+    let problem = writing.expect("staged").finish().expect_err("a problem");
+    assert!(problem.help.contains("both old and new files"), "{problem}");
+    std::fs::remove_dir(&obstacle).expect("removed");
+    write(folder.path(), &new).expect("written");
+    assert!(compare(folder.path(), &new).expect("compared").is_empty());
+}

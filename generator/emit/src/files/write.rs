@@ -4,7 +4,7 @@ use super::Destination;
 use super::beside::{Beside, remove_abandoned};
 use super::disk::{Present, Problem, failed};
 use super::plan::{Plan, Update};
-use super::writer::{Job, Writer};
+use super::writer::{Folders, Job, Writer, parent};
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -77,7 +77,7 @@ impl Writing {
         remove_abandoned(&present.folder);
         remove_abandoned(above(&present.folder));
         for path in &stale {
-            remove(&present.folder, path)?;
+            remove(&present.folder, path).map_err(midway)?;
         }
         if let Some(staging) = self.staging
             && staging.settle(present, &written.changed)? == Done::ByAnother
@@ -147,21 +147,25 @@ impl Staging {
         };
         std::fs::create_dir_all(around).map_err(|error| failed("make", around, &error))?;
         let beside = Beside::new(around).map_err(|error| failed("write to", around, &error))?;
+        let whole = beside.path().join("whole");
         Ok(Self {
-            writer: Writer::start(around)?,
-            whole: beside.path().join("whole"),
+            writer: Writer::start(Folders {
+                staging: whole.clone(),
+                target: present.folder.clone(),
+            })?,
+            whole,
             _beside: beside,
             made: BTreeSet::new(),
         })
     }
 
     fn add(&mut self, path: &str, text: String) -> Result<(), Problem> {
-        let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
+        let parent = parent(path);
         if !self.made.contains(parent) {
-            self.writer.add(Job::Folder(self.whole.join(parent)))?;
+            self.writer.add(Job::Folder(parent.to_owned()))?;
             self.made.insert(parent.to_owned());
         }
-        self.writer.add(Job::File(self.whole.join(path), text))
+        self.writer.add(Job::File(path.to_owned(), text))
     }
 
     /// Moves the files to their places.
@@ -173,6 +177,11 @@ impl Staging {
                 Err(error) => self.overtaken(folder, paths, &error),
             };
         }
+        self.replace(folder, paths).map_err(midway)?;
+        Ok(Done::ByUs)
+    }
+
+    fn replace(&self, folder: &Path, paths: &[String]) -> Result<(), Problem> {
         for part in &self.made {
             let parent = folder.join(part);
             std::fs::create_dir_all(&parent).map_err(|error| failed("make", &parent, &error))?;
@@ -182,7 +191,7 @@ impl Staging {
             std::fs::rename(self.whole.join(path), &target)
                 .map_err(|error| failed("write", &target, &error))?;
         }
-        Ok(Done::ByUs)
+        Ok(())
     }
 
     /// A new folder could not be put in its place: another run may have done so first.
@@ -211,6 +220,12 @@ impl Staging {
         }
         Ok(Done::ByAnother)
     }
+}
+
+/// A failure after the first file may have been replaced or removed.
+fn midway(mut problem: Problem) -> Problem {
+    problem.help += "; until then the crate may have both old and new files";
+    problem
 }
 
 fn above(folder: &Path) -> &Path {

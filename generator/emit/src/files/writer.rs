@@ -2,7 +2,7 @@
 
 use super::disk::{Problem, failed};
 use std::panic::{RefUnwindSafe, UnwindSafe};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::thread::{self, JoinHandle};
 
@@ -11,26 +11,43 @@ const AHEAD: usize = 32;
 /// The caller itself writes a longer file.
 const LARGE: usize = 32 << 10;
 
+/// Paths are relative to the crate.
 pub enum Job {
-    Folder(PathBuf),
-    File(PathBuf, String),
+    Folder(String),
+    File(String, String),
 }
 
-impl Job {
-    fn run(self) -> Result<(), Problem> {
-        match self {
-            Self::Folder(path) => {
-                std::fs::create_dir_all(&path).map_err(|error| failed("make", &path, &error))
-            }
-            Self::File(path, text) => {
-                std::fs::write(&path, text).map_err(|error| failed("write", &path, &error))
-            }
-        }
+#[derive(Clone)]
+pub struct Folders {
+    /// Where the jobs write.
+    pub staging: PathBuf,
+    /// What errors name: the other is temporary.
+    pub target: PathBuf,
+}
+
+impl Folders {
+    fn run(&self, job: Job) -> Result<(), Problem> {
+        let (what, path, done) = match &job {
+            Job::Folder(path) => (
+                "make",
+                path,
+                std::fs::create_dir_all(self.staging.join(path)),
+            ),
+            Job::File(path, text) => ("write", path, std::fs::write(self.staging.join(path), text)),
+        };
+        done.map_err(|error| failed(what, &self.target.join(path), &error))
     }
 }
 
+pub fn parent(path: &str) -> &str {
+    path.rsplit_once('/').map_or("", |(parent, _)| parent)
+}
+
 /// Does jobs until one fails. Dropping it waits for them.
-pub struct Writer(Option<(SyncSender<Job>, Thread)>);
+pub struct Writer {
+    folders: Folders,
+    running: Option<(SyncSender<Job>, Thread)>,
+}
 
 type Thread = JoinHandle<Result<(), Problem>>;
 
@@ -39,12 +56,14 @@ impl UnwindSafe for Writer {}
 impl RefUnwindSafe for Writer {}
 
 impl Writer {
-    /// `folder` is for the error.
-    pub fn start(folder: &Path) -> Result<Self, Problem> {
+    pub fn start(folders: Folders) -> Result<Self, Problem> {
         let (queue, jobs) = sync_channel(AHEAD);
-        let thread = thread::Builder::new().spawn(move || jobs.iter().try_for_each(Job::run));
-        let thread = thread.map_err(|error| failed("write to", folder, &error))?;
-        Ok(Self(Some((queue, thread))))
+        let own = folders.clone();
+        let work = move || jobs.iter().try_for_each(|job| own.run(job));
+        let thread = thread::Builder::new().spawn(work);
+        let thread = thread.map_err(|error| failed("write to", &folders.target, &error))?;
+        let running = Some((queue, thread));
+        Ok(Self { folders, running })
     }
 
     /// The error may be that of an earlier job.
@@ -53,10 +72,10 @@ impl Writer {
             && text.len() > LARGE
         {
             // Its folder may still be in the queue.
-            Job::Folder(path.with_file_name("")).run()?;
-            return job.run();
+            self.folders.run(Job::Folder(parent(path).to_owned()))?;
+            return self.folders.run(job);
         }
-        match &self.0 {
+        match &self.running {
             Some((queue, _)) if queue.send(job).is_ok() => Ok(()),
             _ => self.finish(),
         }
@@ -65,7 +84,7 @@ impl Writer {
     /// Waits for all jobs. After a failure it keeps failing, so that no incomplete crate is put in place.
     pub fn finish(&mut self) -> Result<(), Problem> {
         let ended = || Problem::bug("the thread that writes files has ended");
-        let (queue, thread) = self.0.take().ok_or_else(ended)?;
+        let (queue, thread) = self.running.take().ok_or_else(ended)?;
         drop(queue);
         thread.join().map_err(|_| ended())?
     }
@@ -84,12 +103,14 @@ mod tests {
     #[test]
     fn a_failure_is_reported_and_ends_the_writing() {
         let folder = tempfile::tempdir().expect("a folder");
-        let file = |name: &str| Job::File(folder.path().join(name), String::new());
-        let mut writer = Writer::start(folder.path()).expect("a thread");
+        let file = |name: &str| Job::File(name.to_owned(), String::new());
+        let (staging, target) = (folder.path().to_owned(), "crate".into());
+        let mut writer = Writer::start(Folders { staging, target }).expect("a thread");
         let added = ["first", "missing/second", "third"].map(|name| writer.add(file(name)));
         let mut all = added.into_iter().chain([writer.finish()]);
         let problem = all.find_map(Result::err).expect("a problem");
-        assert!(problem.sentence.contains("second"), "{}", problem.sentence);
+        let start = "cannot write `crate/missing/second`";
+        assert!(problem.sentence.starts_with(start), "{problem}");
         assert!(writer.finish().is_err() && writer.add(file("fourth")).is_err());
         assert_eq!(folder.path().read_dir().expect("readable").count(), 1);
     }
