@@ -234,6 +234,10 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
             "it has no list operation; if the API has one, name it under the resource's `list` \
              in the mapping",
         )
+    } else if resource.operations.list.is_some() && resource.queryable_list().is_none() {
+        Some(
+            "its parent is a nested attribute, so it cannot be listed; write `import` blocks for it",
+        )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
         Some("its ID is a secret or not a scalar")
     } else if resource.import.iter().any(|id| is_suspect(resource, id)) {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub fn with_all_lists(model: &Provider) -> Provider {
     let mut model = model.clone();
     for resource in model.resources.values_mut() {
+        let mapped = resource.operations.list.clone();
         resource.operations.list = resource.queryable_list().cloned();
         let operations = &mut resource.operations;
         if operations.list.is_none() {
@@ -19,6 +20,10 @@ pub fn with_all_lists(model: &Provider) -> Provider {
                 among: BTreeMap::new(),
                 ..list.clone()
             });
+        }
+        if request(resource).is_none() {
+            // It cannot be queried, which the user is then told.
+            resource.operations.list = mapped;
         }
     }
     model
@@ -120,7 +125,7 @@ impl<'m> Routes<'m> {
         let listed = model
             .resources
             .iter()
-            .filter(|(_, one)| one.operations.list.is_some());
+            .filter(|(_, one)| one.queryable_list().is_some());
         let items = listed.filter_map(|(name, resource)| {
             let path = item(resource)?;
             Some((path.shape, (name.as_str(), path.attributes)))

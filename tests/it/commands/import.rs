@@ -438,3 +438,19 @@ fn a_short_credential_is_masked_without_garbling_other_words() {
         r"*** refused the key '***': Bearer%20***, key=***&a\n***\u0020***, key_***"
     );
 }
+
+#[tokio::test]
+async fn a_list_with_a_nested_parent_is_not_said_to_be_missing() {
+    let project = Project::new(&crate::convergence::shared_lists::nested_names().to_string());
+    project.write(
+        "mapping.yaml",
+        crate::convergence::shared_lists::NESTED_NAMES,
+    );
+    let api = Scripted::start(|_, _| (200, json!([]))).await;
+    for words in ["import", "import --set metadata.namespace=a"] {
+        let mut command = project.command(words);
+        let output = command.env("ACME_ENDPOINT", &api.url).output();
+        let text = String::from_utf8(output.expect("gen runs").stdout).expect("UTF-8");
+        assert!(text.contains("its parent is a nested attribute"), "{text}");
+    }
+}

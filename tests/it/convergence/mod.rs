@@ -15,7 +15,7 @@ mod origins;
 mod refusals;
 mod replacing;
 pub(crate) mod sequences;
-mod shared_lists;
+pub(crate) mod shared_lists;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

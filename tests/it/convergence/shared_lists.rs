@@ -128,23 +128,27 @@ async fn a_list_that_fails_or_differs_from_the_reads_is_dropped() {
 }
 
 /// As in Kubernetes, `metadata` has the object's name and its parent's.
-#[tokio::test]
-async fn objects_with_nested_names_share_the_list_of_their_parent() {
+pub(crate) fn nested_names() -> Json {
     let object = |properties: Json| json!({"type": "object", "properties": properties});
     let metadata = object(json!({"name": text(), "namespace": text()}));
     let widget = object(json!({"metadata": metadata, "note": text()}));
     let parameter = |name| json!({"name": name, "in": "path", "required": true, "schema": text()});
     let responses = |schema: &Json| json!({"responses": {"200": content(schema)}});
     let write = json!({"requestBody": content(&widget), "responses": {"200": content(&widget)}});
-    let document = json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": {
+    json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": {
         "/namespaces/{namespace}/widgets": {"parameters": [parameter("namespace")], "post": write,
             "get": responses(&json!({"type": "array", "items": widget}))},
         "/namespaces/{namespace}/widgets/{name}": {"parameters": [parameter("namespace"), parameter("name")],
             "put": write, "get": responses(&widget), "delete": responses(&widget)},
-    }});
-    let mapping = "resources: {widget: {at: '/namespaces/{namespace}/widgets', refresh: list, \
-        id: [metadata.namespace, metadata.name]}}";
-    let mut api = api(&document, mapping, |store, line, body| {
+    }})
+}
+
+pub(crate) const NESTED_NAMES: &str = "resources: {widget: {at: '/namespaces/{namespace}/widgets', \
+    refresh: list, id: [metadata.namespace, metadata.name]}}";
+
+#[tokio::test]
+async fn objects_with_nested_names_share_the_list_of_their_parent() {
+    let mut api = api(&nested_names(), NESTED_NAMES, |store, line, body| {
         let (method, path) = line.split_once(' ').unwrap();
         if method == "POST" {
             let name = body["metadata"]["name"].as_str().unwrap();
