@@ -381,3 +381,22 @@ fn a_mapping_keeps_its_encoding() {
         "{fixed}"
     );
 }
+
+#[test]
+fn a_boolean_that_null_clears_is_not_left_false() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if call.method == "POST" {
+            body["admin"] = call.body["admin"].clone();
+            let path = format!("{}/{}", call.path, body["id"]);
+            call.objects.insert(path, body.clone());
+        }
+        (status, body)
+    });
+    // The test imports again when it changes a later argument.
+    let properties = "admin: {type: boolean}\n        size: {type: integer}";
+    let document = include_str!("shop.yaml").replace("admin: {type: boolean}", properties);
+    shop.project.write("openapi.yaml", &document);
+    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
+    assert!(fixes.contains("admin: {clear: send_null}"), "{fixes}");
+}

@@ -188,7 +188,7 @@ impl Experiment<'_> {
         );
         let usual = Removal::usual(self.recipe, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
-        for removal in removals(attribute, usual, initial.as_ref()) {
+        for removal in removals(attribute, usual, initial.as_ref(), self.style()) {
             let variant = Variant {
                 removal: Some(removal),
                 ..variant.clone()
@@ -326,7 +326,12 @@ impl Experiment<'_> {
 }
 
 /// The ways that apply, `usual` first.
-fn removals(attribute: &Attribute, usual: Option<Removal>, initial: Option<&Json>) -> Vec<Removal> {
+fn removals(
+    attribute: &Attribute,
+    usual: Option<Removal>,
+    initial: Option<&Json>,
+    style: Option<Style>,
+) -> Vec<Removal> {
     let has_empty = matches!(
         attribute.kind,
         Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
@@ -348,6 +353,10 @@ fn removals(attribute: &Attribute, usual: Option<Removal>, initial: Option<&Json
         Removal::Empty => has_empty,
         Removal::Plain | Removal::Null => true,
     });
-    all.sort_by_key(|removal| Some(*removal) != usual);
+    // A partial update clears an optional boolean with `false`, so the mapping must name a null that works.
+    let prefers_null = attribute.kind == Kind::Boolean
+        && style == Some(Style::Changed)
+        && initial.is_some_and(Json::is_null);
+    all.sort_by_key(|one| (Some(*one) != usual, prefers_null && *one != Removal::Null));
     all
 }
