@@ -169,8 +169,8 @@ async fn verify(
         standings.unwrap_or_default(),
     ))
     .await?;
-    let doubt = |own| derive::doubt_of_refresh(table, &analysis, own);
-    outcome.notes.extend(recipes.last().and_then(doubt));
+    let note = |own| derive::note_on_refresh(table, &analysis, own);
+    outcome.notes.extend(recipes.last().and_then(note));
     Ok(outcome)
 }
 

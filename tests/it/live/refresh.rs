@@ -7,6 +7,14 @@ fn fixes(shop: &Shop) -> String {
     shop.project.json("shelf --fix", 0)["fixes"].to_string()
 }
 
+#[track_caller]
+fn assert_withheld(shop: &Shop, reason: &str) {
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(report["fixes"], json!([]));
+    let note = format!("keeps its own read, because {reason}");
+    assert!(report.to_string().contains(&note), "{report}");
+}
+
 /// The list never shows that `admin` is set, so it equals the read of a new object.
 fn hides_flag(call: &mut Call) -> Response {
     let (status, mut body) = call.usual();
@@ -29,7 +37,8 @@ fn a_faithful_list_is_used_but_never_suggested() {
 
 #[test]
 fn a_list_that_differs_only_in_a_set_argument_is_not_used() {
-    assert_eq!(fixes(&Shop::start(hides_flag)), "[]");
+    let reason = "the list and the read differed in `admin`";
+    assert_withheld(&Shop::start(hides_flag), reason);
 }
 
 #[test]
@@ -43,7 +52,7 @@ fn a_list_that_lags_behind_updates_is_not_used() {
         }
         (status, body)
     });
-    assert_eq!(fixes(&shop), "[]");
+    assert_withheld(&shop, "the list and the read differed in `description`");
 }
 
 #[test]
@@ -66,14 +75,13 @@ fn a_list_that_fails_proves_nothing() {
 #[test]
 fn an_argument_that_was_not_tried_is_not_taken_on_trust() {
     let flag = "is_default: {type: boolean}";
-    for property in [
-        flag,
-        &format!("config: {{type: object, properties: {{size: {{type: string}}, {flag}}}}}"),
-    ] {
+    let nested =
+        format!("config: {{type: object, properties: {{size: {{type: string}}, {flag}}}}}");
+    for (property, path) in [(flag, "is_default"), (&nested, "config.is_default")] {
         let shop = Shop::start(|call| call.usual());
         let document = include_str!("shop.yaml").replace("admin: {type: boolean}", property);
         shop.project.write("openapi.yaml", &document);
-        assert_eq!(fixes(&shop), "[]", "{property}");
+        assert_withheld(&shop, &format!("`{path}` never had a value"));
     }
 }
 

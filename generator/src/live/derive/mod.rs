@@ -16,7 +16,7 @@ mod update;
 mod values;
 mod waits;
 
-pub use refresh::{add_refresh, doubt_of_refresh};
+pub use refresh::{add_refresh, note_on_refresh};
 pub use standing::{Standing, standings};
 
 use super::plan::Recipe;

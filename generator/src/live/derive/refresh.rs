@@ -15,12 +15,7 @@ pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
         return;
     };
     let facts = Facts::new(table, &derived.analysis, &recipe);
-    if derived.analysis.mapping.states_default_refresh()
-        || Fact::RefreshesFromList.is_among(&facts.resource.reasons)
-        || facts.resource.why_read_singly().is_some()
-        || !is_covered(&facts)
-        || difference(&facts).is_some()
-    {
+    if !is_open(&derived.analysis, &recipe) || objection(&facts).is_some() {
         return;
     }
     let evidence = "after each write that was compared, the list showed the object as its read did";
@@ -31,43 +26,58 @@ pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
     }
 }
 
-/// What speaks against a `refresh: list` that the mapping has.
-pub fn doubt_of_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Option<String> {
-    if !Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
-        return None;
+/// What speaks against a `refresh: list` that the mapping has, or that `--fix` would have written.
+pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Option<String> {
+    let facts = Facts::new(table, analysis, recipe);
+    if Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
+        let why = difference(&facts)?;
+        return Some(format!(
+            "`refresh: list` may hide drift, because {why}; set `refresh: read`"
+        ));
     }
-    let difference = difference(&Facts::new(table, analysis, recipe))?;
+    let was_compared = is_open(analysis, recipe) && !table.listed.is_empty();
+    let why = objection(&facts).filter(|_| was_compared)?;
+    Some(format!("each object keeps its own read, because {why}"))
+}
+
+/// Whether the list could serve, and the mapping leaves the choice to the test.
+fn is_open(analysis: &Analysis, recipe: &Recipe) -> bool {
+    let short = analysis.short(&recipe.type_name);
+    !analysis.mapping.states_refresh(short) && recipe.resource.why_read_singly().is_none()
+}
+
+fn objection(facts: &Facts) -> Option<String> {
+    if let Some(difference) = difference(facts) {
+        return Some(difference);
+    }
+    let listed = &facts.table.listed;
+    if !listed.iter().any(|one| one.follows_update) {
+        return Some("the list was not compared with a read after an update".to_owned());
+    }
+    let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
+    let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
+    let attributes = &facts.resource.attributes;
+    let path = unseen(attributes, &Vec::from_iter(&reads), is_vouched_for)?;
     Some(format!(
-        "`refresh: list` may hide drift, because {difference}; set `refresh: read`"
+        "`{path}` never had a value, so the list may omit it"
     ))
 }
 
-fn is_covered(facts: &Facts) -> bool {
-    let listed = &facts.table.listed;
-    let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
-    let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
-    listed.iter().any(|one| one.follows_update)
-        && are_seen(
-            &facts.resource.attributes,
-            &Vec::from_iter(&reads),
-            is_vouched_for,
-        )
-}
-
-/// Whether each attribute, at any depth, had a value in one of the `objects` that a list cannot have by omitting it.
+/// An attribute, at any depth, that had only values in `objects` that a list can have by omitting it.
 /// The test cannot bring about a computed one, so there the document may vouch for the list.
-fn are_seen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) -> bool {
+fn unseen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) -> Option<String> {
     let mut readable = attributes.iter().filter(|(_, one)| one.is_readable());
-    readable.all(|(name, attribute)| {
+    readable.find_map(|(name, attribute)| {
         let values = objects.iter().map(|object| &object[name.as_str()]);
         let mut values = values.filter(|value| !body::is_empty(value));
         match attribute.kind.object() {
-            _ if attribute.presence == Presence::Computed && is_vouched_for => true,
+            _ if attribute.presence == Presence::Computed && is_vouched_for => None,
             Some(members) => {
                 let inner = values.flat_map(|value| objects_in(&attribute.kind, value));
-                are_seen(members, &Vec::from_iter(inner), is_vouched_for)
+                let member = unseen(members, &Vec::from_iter(inner), is_vouched_for)?;
+                Some(format!("{name}.{member}"))
             }
-            None => values.next().is_some(),
+            None => values.next().is_none().then(|| name.to_string()),
         }
     })
 }

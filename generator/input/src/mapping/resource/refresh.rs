@@ -18,9 +18,11 @@ impl Mapping {
         self.provider.hooks.default_refresh.unwrap_or_default()
     }
 
-    /// Whether the mapping has `defaults.refresh`.
-    pub fn states_default_refresh(&self) -> bool {
+    /// Whether the entry of `resource`, or `defaults`, has a `refresh`.
+    pub fn states_refresh(&self, resource: &str) -> bool {
+        let own = self.resources.get(resource);
         self.provider.hooks.default_refresh.is_some()
+            || own.is_some_and(|own| own.parts.refresh.is_some())
     }
 }
 
