@@ -12,8 +12,14 @@ pub trait DataSourceType<Data>: Send + Sync {
     /// The full name, with the provider's prefix.
     fn type_name(&self) -> &str;
 
-    /// The schema of the `data` block. Called at most once per process.
+    /// The schema of the `data` block. Called at most once per process, unless
+    /// [`can_rebuild_schema`](Self::can_rebuild_schema) is true.
     fn schema(&self) -> Schema;
+
+    /// As [`ResourceType::can_rebuild_schema`](crate::resource::ResourceType::can_rebuild_schema).
+    fn can_rebuild_schema(&self) -> bool {
+        false
+    }
 
     /// Creates the data source. `data` is `None` during validation, before the provider is
     /// configured, and for reads [without the provider](DataSource::without_provider).

@@ -62,6 +62,10 @@ impl DataSourceType<Client> for RestDataSourceType {
         self.declaration.type_name
     }
 
+    fn can_rebuild_schema(&self) -> bool {
+        true
+    }
+
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
         let found = schema::attributes(declaration.attributes, Sets::Computed);

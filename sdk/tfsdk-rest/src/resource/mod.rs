@@ -102,6 +102,10 @@ impl ResourceType<Client> for RestResourceType {
         self.declaration.type_name
     }
 
+    fn can_rebuild_schema(&self) -> bool {
+        true
+    }
+
     fn schema(&self) -> Schema {
         schema::of_resource(self.declaration)
     }

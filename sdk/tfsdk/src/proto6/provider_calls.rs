@@ -117,9 +117,9 @@ fn schemas<I: ?Sized + 'static>(kinds: &Kinds<I>) -> Answer<BTreeMap<String, pro
     let mut found = BTreeMap::new();
     let mut faults = kinds.faults();
     for name in kinds.names() {
-        match kinds.schema(name) {
-            Ok(checked) => {
-                found.insert(name.to_owned(), schema::schema(&checked.schema));
+        match kinds.with_schema(name, schema::schema) {
+            Ok(message) => {
+                found.insert(name.to_owned(), message);
             }
             Err(diagnostics) => faults.extend(diagnostics),
         }

@@ -31,8 +31,15 @@ pub trait ResourceType<Data>: Send + Sync {
     /// The full name, with the provider's prefix: `kiosk_drink`.
     fn type_name(&self) -> &str;
 
-    /// The schema of the `resource` block. Called at most once per process.
+    /// The schema of the `resource` block. Called at most once per process, unless
+    /// [`can_rebuild_schema`](Self::can_rebuild_schema) is true.
     fn schema(&self) -> Schema;
+
+    /// Whether [`schema`](Self::schema) is cheap and always returns the same. Terraform asks for
+    /// the schemas of all types; this one then stays in memory only if the type is used.
+    fn can_rebuild_schema(&self) -> bool {
+        false
+    }
 
     /// The identity schema; `None` if the resource type has no identity. Called at most once per
     /// process, by Terraform 1.12 and later.

@@ -54,6 +54,10 @@ impl ResourceType<Client> for LaidOutType {
         self.inner.type_name()
     }
 
+    fn can_rebuild_schema(&self) -> bool {
+        self.inner.can_rebuild_schema()
+    }
+
     fn schema(&self) -> Schema {
         self.translator().schema(self.inner.schema())
     }

@@ -1,4 +1,4 @@
-//! All kinds of one sort, by name: schemas built once and when first asked for, instances made for each call.
+//! All kinds of one sort, by name: schemas built when first asked for, instances made for each call.
 
 use super::slot::Slot;
 use crate::engine::faults::BUG;
@@ -11,6 +11,8 @@ use crate::{Diagnostics, Type};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
+
+const BUILDING: &str = "building its schema";
 
 /// A schema that was found good, and the type of its values.
 pub(crate) struct Checked {
@@ -34,6 +36,7 @@ pub(super) type Cell = OnceLock<Result<Checked, Diagnostics>>;
 /// What an author says about one kind, whatever the provider's data.
 trait Author<I: ?Sized>: Send + Sync {
     fn schema(&self) -> Schema;
+    fn can_rebuild_schema(&self) -> bool;
     fn identity_schema(&self) -> Option<IdentitySchema>;
     fn instance(&self) -> Box<I>;
 }
@@ -49,6 +52,7 @@ struct Bound<T: ?Sized, I: ?Sized, Data> {
 pub(super) struct Calls<T: ?Sized, I: ?Sized, Data> {
     pub(super) name: fn(&T) -> &str,
     pub(super) schema: fn(&T) -> Schema,
+    pub(super) can_rebuild_schema: fn(&T) -> bool,
     pub(super) identity_schema: fn(&T) -> Option<IdentitySchema>,
     pub(super) instance: fn(&T, Option<Arc<Data>>) -> Box<I>,
 }
@@ -69,6 +73,10 @@ where
 {
     fn schema(&self) -> Schema {
         (self.how.schema)(&self.kind)
+    }
+
+    fn can_rebuild_schema(&self) -> bool {
+        (self.how.can_rebuild_schema)(&self.kind)
     }
 
     fn identity_schema(&self) -> Option<IdentitySchema> {
@@ -159,6 +167,21 @@ impl<I: ?Sized + 'static> Kinds<I> {
         built(&kind.schema, &owner, self.sort, || kind.author.schema())
     }
 
+    /// The schema of a kind that may never be used: it is kept only if it cannot be built again.
+    pub(crate) fn with_schema<T>(
+        &self,
+        name: &str,
+        look: fn(&Schema) -> T,
+    ) -> Result<T, Diagnostics> {
+        let kind = self.kind(name)?;
+        let owner = format!("{} {name}", self.noun());
+        let can_rebuild = || kind.author.can_rebuild_schema();
+        if kind.schema.get().is_none() && guard::run_now(&owner, BUILDING, can_rebuild)? {
+            return Ok(look(&valid(&owner, self.sort, || kind.author.schema())?));
+        }
+        Ok(look(&self.schema(name)?.schema))
+    }
+
     /// The identity schema of one kind, if it has one.
     pub(crate) fn identity_schema(
         &self,
@@ -229,13 +252,19 @@ pub(super) fn built<'a>(
     sort: SchemaKind,
     build: impl FnOnce() -> Schema,
 ) -> Result<&'a Checked, Diagnostics> {
-    let outcome = cell.get_or_init(|| {
-        let schema = guard::run_now(owner, "building its schema", build)?;
-        let faults = check(owner, sort, &schema);
-        if faults.has_errors() {
-            return Err(faults);
-        }
-        Ok(Checked::new(schema))
-    });
+    let outcome = cell.get_or_init(|| valid(owner, sort, build).map(Checked::new));
     outcome.as_ref().map_err(Clone::clone)
+}
+
+fn valid(
+    owner: &str,
+    sort: SchemaKind,
+    build: impl FnOnce() -> Schema,
+) -> Result<Schema, Diagnostics> {
+    let schema = guard::run_now(owner, BUILDING, build)?;
+    let faults = check(owner, sort, &schema);
+    if faults.has_errors() {
+        return Err(faults);
+    }
+    Ok(schema)
 }

@@ -58,6 +58,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |kind| kind.can_rebuild_schema(),
                     identity_schema: |kind| kind.identity_schema(),
                     instance: |kind, data| kind.resource(data),
                 },
@@ -70,6 +71,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |kind| kind.can_rebuild_schema(),
                     identity_schema: |_| None,
                     instance: |kind, data| kind.data_source(data),
                 },
@@ -84,6 +86,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |_| false,
                     identity_schema: |_| None,
                     instance: |kind, data| kind.ephemeral_resource(data),
                 },
@@ -96,6 +99,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |_| false,
                     identity_schema: |_| None,
                     instance: |kind, data| kind.list_resource(data),
                 },
@@ -108,6 +112,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |_| false,
                     identity_schema: |_| None,
                     instance: |kind, data| kind.action(data),
                 },
@@ -120,6 +125,7 @@ impl Registry {
                 Calls {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
+                    can_rebuild_schema: |_| false,
                     identity_schema: |_| None,
                     instance: |kind, data| kind.state_store(data),
                 },

@@ -59,6 +59,10 @@ impl ResourceType<()> for OneOfMany {
         thing()
     }
 
+    fn can_rebuild_schema(&self) -> bool {
+        self.name == "crowd_7"
+    }
+
     fn resource(&self, _: Option<Arc<()>>) -> Box<dyn Resource> {
         Box::new(Instance)
     }
@@ -99,4 +103,21 @@ async fn a_process_that_uses_one_type_builds_one_schema() {
         assert_eq!(planned, value("tea", Value::unknown()));
     }
     assert_eq!(built.load(Ordering::SeqCst), 1);
+}
+
+#[tokio::test]
+async fn a_schema_that_can_be_rebuilt_is_kept_only_once_its_type_is_used() {
+    let built = Arc::new(AtomicUsize::new(0));
+    let service = Service::new(Crowd {
+        built: Arc::clone(&built),
+    });
+    let all = async || {
+        let response = Calls::get_provider_schema(&service, Request::new(Default::default())).await;
+        let schemas = response.unwrap().into_inner().resource_schemas;
+        assert_eq!(schemas["crowd_7"], schemas["crowd_8"]);
+        built.load(Ordering::SeqCst)
+    };
+    assert_eq!([all().await, all().await], [TYPES, TYPES + 1]);
+    assert!(service.registry.resources.schema("crowd_7").is_ok());
+    assert_eq!([all().await, all().await], [TYPES + 2; 2]);
 }
