@@ -27,6 +27,8 @@ pub struct Table {
     pub listing: Option<Listing>,
     /// An object after each write that stored a new value.
     pub listed: Vec<Listed>,
+    /// The comparison of the list with reads was given up.
+    pub is_list_incomparable: bool,
     pub dialect: Dialect,
     /// The body of an update's response.
     pub updated: Option<Json>,

@@ -11,7 +11,7 @@ fn fixes(shop: &Shop) -> String {
 fn assert_withheld(shop: &Shop, reason: &str) {
     let report = shop.project.json("shelf --fix", 0);
     assert_eq!(report["fixes"], json!([]));
-    let note = format!("keeps its own read, because {reason}");
+    let note = format!("was not added, because {reason}");
     assert!(report.to_string().contains(&note), "{report}");
 }
 
@@ -42,6 +42,26 @@ fn a_list_that_differs_only_in_a_set_argument_is_not_used() {
 }
 
 #[test]
+fn a_list_that_never_shows_false_is_not_used() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if call.method == "POST" {
+            body["admin"] = call.body["admin"].clone();
+            let path = format!("{}/{}", call.path, body["id"]);
+            call.objects.insert(path, body.clone());
+        }
+        let elements = body.as_array_mut().into_iter().flatten();
+        for element in elements.filter(|one| one["admin"] == false) {
+            element["admin"] = true.into();
+        }
+        (status, body)
+    });
+    let report = shop.project.json("shelf --fix", 0).to_string();
+    let note = "was not added, because the list and the read differed in `admin`";
+    assert!(report.contains(note), "{report}");
+}
+
+#[test]
 fn a_list_that_lags_behind_updates_is_not_used() {
     let mut first_seen = std::collections::BTreeMap::<String, Json>::new();
     let shop = Shop::start(move |call| {
@@ -65,7 +85,9 @@ fn a_list_that_fails_proves_nothing() {
             false => call.usual(),
         }
     });
-    assert_eq!(shop.project.json("shelf --fix", 1)["fixes"], json!([]));
+    let report = shop.project.json("shelf --fix", 1);
+    assert_eq!(report["fixes"], json!([]));
+    assert!(report.to_string().contains("the list failed"), "{report}");
     let mapping = "defaults: {refresh: list}\n";
     shop.project.write("mapping.yaml", mapping);
     let report = shop.project.json("shelf", 1).to_string();

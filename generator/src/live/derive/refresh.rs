@@ -35,9 +35,9 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> O
             "`refresh: list` may hide drift, because {why}; set `refresh: read`"
         ));
     }
-    let was_compared = is_open(analysis, recipe) && !table.listed.is_empty();
-    let why = objection(&facts).filter(|_| was_compared)?;
-    Some(format!("each object keeps its own read, because {why}"))
+    let was_tried = table.is_list_incomparable || !table.listed.is_empty();
+    let why = objection(&facts).filter(|_| was_tried && is_open(analysis, recipe))?;
+    Some(format!("`refresh: list` was not added, because {why}"))
 }
 
 /// Whether the list could serve, and the mapping leaves the choice to the test.
@@ -49,6 +49,10 @@ fn is_open(analysis: &Analysis, recipe: &Recipe) -> bool {
 fn objection(facts: &Facts) -> Option<String> {
     if let Some(difference) = difference(facts) {
         return Some(difference);
+    }
+    if facts.table.is_list_incomparable {
+        let why = "the list failed, had too many pages, or did not single out the test's object";
+        return Some(why.to_owned());
     }
     let listed = &facts.table.listed;
     if !listed.iter().any(|one| one.follows_update) {

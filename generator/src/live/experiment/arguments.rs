@@ -142,6 +142,7 @@ impl Experiment<'_> {
                     operation,
                     ..self.variant()
                 };
+                self.compare_opposite(&variant, path, &argument.value).await;
                 self.measure_removals(path, &configured, &mut argument, &variant)
                     .await;
                 if !configured.is_null() {

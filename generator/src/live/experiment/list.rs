@@ -1,5 +1,6 @@
 //! Reads the list, and finds the parameter that leads to its next page.
 
+use super::requests::Variant;
 use super::{Experiment, Subject};
 use crate::live::body::{self, members, normalised};
 use crate::live::plan::candidates;
@@ -82,6 +83,7 @@ impl Experiment<'_> {
         {
             // Some of the comparisons would prove nothing.
             self.compares_list = false;
+            self.table.is_list_incomparable = true;
             return self.table.listed.clear();
         }
         self.compares_list = !own.is_empty();
@@ -90,6 +92,27 @@ impl Experiment<'_> {
             element: own.pop().unwrap_or_default(),
             follows_update,
         });
+    }
+
+    /// Compares the list for the other value of a boolean too, unless an earlier comparison had it.
+    pub(super) async fn compare_opposite(
+        &mut self,
+        variant: &Variant,
+        path: &str,
+        value: &Json,
+    ) -> Option<()> {
+        let opposite = Json::Bool(!value.as_bool().filter(|_| self.compares_list)?);
+        let keys = self.tracer(path, value).own_keys(&self.subject.read);
+        let has_it = |one: &Listed| {
+            keys.as_ref()
+                .is_some_and(|keys| select(&one.read, keys) == opposite)
+        };
+        if !self.table.listed.iter().any(has_it) {
+            self.update(variant, path, &opposite).await.reads()?;
+            self.compare_with_list(&self.subject.clone(), true).await;
+            self.update(variant, path, value).await;
+        }
+        Some(())
     }
 
     /// Spares each flag that exactly one other object has, such as that of the base currency.
