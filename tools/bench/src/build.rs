@@ -32,6 +32,19 @@ fn built(root: &Path, profile: &str, package: &str) -> Result<PathBuf> {
     Ok(target(root).join(profile).join(package))
 }
 
+/// Compiles the generated crate in `folder` beside the workspace's builds. The next one of this name replaces the binary.
+pub fn standalone(root: &Path, folder: &Path, name: &str) -> Result<PathBuf> {
+    let package = format!("terraform-provider-{name}");
+    // Cargo would take the build of another crate of this name for fresh.
+    for step in ["clean", "build"] {
+        let mut cargo = Command::new("cargo");
+        cargo.args([step, "--release", "--package", &package]);
+        cargo.env("CARGO_TARGET_DIR", target(root));
+        crate::takeover::server::output(cargo.current_dir(folder))?;
+    }
+    Ok(target(root).join("release").join(package))
+}
+
 /// Where the workspace's builds are.
 pub fn target(root: &Path) -> PathBuf {
     root.join(std::env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned()))

@@ -119,10 +119,7 @@ fn compile(root: &Path, name: &str, mut generate: Command) -> Result<PathBuf> {
             .arg("--out")
             .arg(&folder),
     )?;
-    let mut cargo = Command::new("cargo");
-    cargo.args(["build", "--release"]).current_dir(&folder);
-    output(cargo.env("CARGO_TARGET_DIR", &target))?;
-    Ok(target.join(format!("release/terraform-provider-{name}")))
+    crate::build::standalone(root, &folder, name)
 }
 
 /// What `provider` uses in `times` runs of Terraform in `folder`.

@@ -132,7 +132,7 @@ fn merge(base: &mut Json, edits: &Json) {
     }
 }
 
-/// Generates and compiles a provider. The next one of this name replaces the binary.
+/// Generates and compiles a provider.
 fn build(root: &Path, name: &str, document: &Path, mapping: &Json) -> Result<PathBuf> {
     let (target, file) = (
         crate::build::target(root),
@@ -155,12 +155,7 @@ fn build(root: &Path, name: &str, document: &Path, mapping: &Json) -> Result<Pat
         .arg("--mapping")
         .arg(file);
     output(generate.arg("--out").arg(folder.join(name)))?;
-    let mut cargo = Command::new("cargo");
-    cargo
-        .args(["build", "--release", "--manifest-path"])
-        .arg(folder.join(name).join("Cargo.toml"));
-    output(cargo.env("CARGO_TARGET_DIR", &target).current_dir(root))?;
-    Ok(target.join(format!("release/terraform-provider-{name}")))
+    crate::build::standalone(root, &folder.join(name), name)
 }
 
 /// A provider with a workspace of its own. Both have the official address, so that they can read the same state.
