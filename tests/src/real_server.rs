@@ -161,7 +161,18 @@ impl RealServer {
             .expect("curl runs");
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
         let (body, status) = text.rsplit_once('\n').expect("a status");
-        (status.parse().expect("a number"), body.to_owned())
+        let status = status.parse().expect("a number");
+        if status == 0 {
+            let why = String::from_utf8_lossy(&output.stderr);
+            eprintln!("{method} {path}: {why}{}", self.end_of_log());
+        }
+        (status, body.to_owned())
+    }
+
+    fn end_of_log(&self) -> String {
+        let log = std::fs::read_to_string(self.folder().join("server.log")).unwrap_or_default();
+        let lines = Vec::from_iter(log.lines());
+        lines[lines.len().saturating_sub(40)..].join("\n")
     }
 }
 

@@ -26,7 +26,11 @@ unleash.start({
   enableOAS: true, versionCheck: { enable: false }, telemetry: false, checkVersion: false,
   authentication: { type: 'open-source', createAdminUser: true, initialAdminUser: { username: 'admin', password: 'unleash4all' },
     initApiTokens: [{ environment: '*', project: '*', secret: '$token', type: 'admin', tokenName: 'terraform' }] },
-}).then(() => console.log('ready'), e => { console.error(e); process.exit(1); });
+}).then(() => {
+  // db-migrate leaves a listener that exits, and a background job fails if its flag has just been deleted.
+  process.removeAllListeners('unhandledRejection').on('unhandledRejection', console.error);
+  console.log('ready');
+}, e => { console.error(e); process.exit(1); });
 JS
 spawn server env NODE_ENV=production LOG_LEVEL=warn SEND_TELEMETRY=false CHECK_VERSION=false node "$DATA/server.mjs"
 wait_http "$URL/health"
