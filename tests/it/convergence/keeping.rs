@@ -33,14 +33,19 @@ async fn undocumented_members_survive_at_any_depth() {
 }
 
 #[tokio::test]
-async fn an_update_reads_first_only_if_reads_have_shown_such_members() {
-    let mut api = api(&document("put", json!({})), "", Store::respond).await;
-    api.apply(&json!({"name": "a"})).await;
-    api.apply(&json!({"name": "b"})).await;
-    assert_eq!(
-        api.lines(),
-        ["POST /widgets", "GET /widgets/w1", "PUT /widgets/w1"]
-    );
+async fn an_update_reads_first_only_if_it_could_erase_such_members() {
+    for (update, expected) in [
+        ("put", &["GET /widgets/w1", "PUT /widgets/w1"][..]),
+        ("patch", &["PATCH /widgets/w1"]),
+    ] {
+        let mut api = api(&document(update, json!({})), "", Store::respond).await;
+        api.apply(&json!({"name": "a"})).await;
+        api.apply(&json!({"name": "b"})).await;
+        assert_eq!(
+            api.lines(),
+            [&["POST /widgets", "GET /widgets/w1"], expected].concat()
+        );
+    }
 }
 
 #[tokio::test]

@@ -12,6 +12,7 @@ mod learning;
 mod mismatches;
 mod observed;
 mod origins;
+mod refreshing;
 mod refusals;
 mod replacing;
 pub(crate) mod sequences;
@@ -22,7 +23,7 @@ use generator::{Inputs, declared};
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::Core;
+use tfsdk_testing::{Core, Instance};
 
 const WIDGET: &str = "acme_widget.w";
 
@@ -47,4 +48,19 @@ pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": url})).await.unwrap();
     core
+}
+
+/// What `terraform plan -refresh-only` compares: the attributes, the private data and the identity.
+fn snapshot(core: &Core, address: &str) -> (Option<Instance>, Option<Json>) {
+    (core.state(address).cloned(), core.identity(address))
+}
+
+pub(crate) async fn expect_no_drift(core: &mut Core, address: &str) {
+    let before = snapshot(core, address);
+    core.refresh(address).await.unwrap();
+    assert_eq!(
+        snapshot(core, address),
+        before,
+        "a refresh changed {address}"
+    );
 }

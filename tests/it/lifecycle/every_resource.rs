@@ -1,8 +1,10 @@
 //! Every resource of the kiosk with everything that it takes: made, changed, imported, deleted.
 
 use super::{api, core, workspace};
+use crate::convergence::expect_no_drift;
 use serde_json::{Map, Value as Json, json};
 use tests::mock_api::MockApi;
+use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Failure};
 
 /// The life of one object.
@@ -227,14 +229,17 @@ async fn in_the_small_core() -> Result<(), Failure> {
         let address = &life.address();
         let made = core.apply(address, life.config.clone()).await?;
         made.expect(Action::Create);
+        expect_no_drift(&mut core, address).await;
         let plan = core.plan(address, life.config.clone()).await?;
         plan.expect_empty();
         let changed = core.apply(address, life.changed()).await?;
         changed.expect(Action::Update);
+        expect_no_drift(&mut core, address).await;
         let plan = core.plan(address, life.changed()).await?;
         plan.expect_empty();
         core.set_state(address, None);
         core.import(address, life.import).await?;
+        expect_no_drift(&mut core, address).await;
         let plan = core.plan(address, life.changed()).await?;
         // Of what it owns in part, nothing is Terraform's before it is applied.
         match life.kind {
@@ -368,6 +373,13 @@ fn configuration(lives: &[Life], config: impl Fn(&Life) -> Json, imports: &[Json
     .to_string()
 }
 
+fn expect_no_diff_or_drift(workspace: &Workspace) {
+    workspace.expect_empty_plan();
+    workspace
+        .run(&["plan", "-no-color", "-refresh-only", "-detailed-exitcode"])
+        .success();
+}
+
 #[test]
 #[ignore = "needs Terraform"]
 fn in_terraform() -> Result<(), std::io::Error> {
@@ -392,7 +404,7 @@ fn in_terraform() -> Result<(), std::io::Error> {
         ];
         workspace.run(&arguments).success();
     }
-    workspace.expect_empty_plan();
+    expect_no_diff_or_drift(&workspace);
     workspace.write("main.tf.json", &configuration(&lives, Life::changed, &[]));
     let plan = workspace.plan_json();
     let changes = plan["resource_changes"].as_array().expect("changes");
@@ -402,7 +414,7 @@ fn in_terraform() -> Result<(), std::io::Error> {
         assert_eq!(*actions, json!(["update"]), "{}", change["address"]);
     }
     workspace.apply().success();
-    workspace.expect_empty_plan();
+    expect_no_diff_or_drift(&workspace);
 
     let addresses: Vec<String> = lives.iter().map(Life::address).collect();
     let mut forget = vec!["state", "rm"];
@@ -428,7 +440,7 @@ fn in_terraform() -> Result<(), std::io::Error> {
         assert!(change["importing"].is_object(), "{address} is not imported");
     }
     workspace.apply().success();
-    workspace.expect_empty_plan();
+    expect_no_diff_or_drift(&workspace);
     workspace.destroy().success();
     assert_eq!(api.object("/stands/east"), None);
     Ok(())

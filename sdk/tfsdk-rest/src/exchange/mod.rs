@@ -128,8 +128,8 @@ impl<'a> Exchange<'a> {
     ) -> Result<Decoded, Failure> {
         let understood = self.understood(object)?;
         let object = understood.as_ref().unwrap_or(object);
-        let mut decoded = response::decode(attributes, object, base);
-        self.inspect(object, &mut decoded);
+        let decoded = response::decode(attributes, object, base);
+        self.inspect(object);
         if let Ok(mut misfits) = self.misfits.lock() {
             misfits.clone_from(&decoded.misfits);
         }

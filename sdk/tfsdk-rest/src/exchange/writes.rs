@@ -3,10 +3,9 @@
 use super::{Exchange, Reply, Retries};
 use crate::declaration::{Method, Operation};
 use crate::failure::Failure;
-use crate::value::undocumented;
 use crate::wire::request::Request;
 use crate::wire::request::kept::Kept;
-use crate::wire::response::{Decoded, Response};
+use crate::wire::response::Response;
 use std::collections::BTreeSet;
 use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
@@ -75,13 +74,10 @@ impl Exchange<'_> {
         self.writes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Looks at the JSON of a resource's object for members that a write could erase.
-    pub(crate) fn inspect(&self, object: &Json, decoded: &mut Decoded) {
-        if self.object.is_some() {
-            decoded.has_undocumented = undocumented::has_any(self.attributes, object);
-            if let Some(wanted) = &mut self.writes().object {
-                wanted.clone_from(object);
-            }
+    /// Keeps the JSON of a resource's object, if a write has asked for it.
+    pub(crate) fn inspect(&self, object: &Json) {
+        if let Some(wanted) = &mut self.writes().object {
+            wanted.clone_from(object);
         }
     }
 

@@ -22,7 +22,7 @@ pub(crate) struct Record {
     /// Terraform created the object, so an unreturned attribute that is null is not set. Creates are marked and not
     /// imports, so that a state of unknown origin is never replaced for this.
     pub created: bool,
-    /// A digest of the base URL at which the object was last seen.
+    /// A digest of the base URL at which the object was last written, imported or found changed.
     pub endpoint: Option<String>,
     pub etag: Option<String>,
     /// The differences that remained after the last write.
@@ -36,9 +36,7 @@ pub(crate) struct Record {
     pub singleton: bool,
     /// What an interrupted run was waiting for.
     pub underway: Option<Underway>,
-    /// The last read had members that no attribute stands for.
-    pub undocumented: bool,
-    /// The Unix time of the create in microseconds, until a refresh has found the object.
+    /// The Unix time of the create in microseconds, until an update or a refresh that finds a change.
     pub unread_since: Option<u64>,
     /// Digests of the write-only values that were last sent, by address.
     pub write_only: BTreeMap<String, String>,
@@ -58,7 +56,6 @@ impl Record {
             open: json("open"),
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
-            undocumented: json("undocumented").is_some(),
             unread_since: string("unread_since").and_then(|time| time.parse().ok()),
             write_only: json("write_only").map(digests).unwrap_or_default(),
         }
@@ -77,7 +74,6 @@ impl Record {
             ("created", self.created, loaded.created),
             ("imported", self.imported, loaded.imported),
             ("singleton", self.singleton, loaded.singleton),
-            ("undocumented", self.undocumented, loaded.undocumented),
         ] {
             if flag != before {
                 set(key, flag.then_some(Json::Bool(true)));
@@ -123,6 +119,15 @@ impl Record {
                 ),
             );
         }
+    }
+
+    /// Takes back what a refresh of an unchanged object has noted, because Terraform counts any change of the private
+    /// state as drift. Only the end of an operation is news. A write must find out the rest by itself.
+    pub(crate) fn revert_to(&mut self, loaded: Self) {
+        *self = Self {
+            underway: self.underway.take(),
+            ..loaded
+        };
     }
 
     /// Whether the object was imported and has not been read yet.

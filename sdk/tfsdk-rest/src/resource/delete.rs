@@ -62,6 +62,7 @@ impl RestResource {
                 let Some(known) = self.known_to_delete(&exchange, &request).await? else {
                     return Ok(());
                 };
+                self.renew_tag(&exchange, &known, content).await?;
                 self.before_delete(&exchange, &known, content).await?;
                 let send = || self.send_write(&exchange, Write::Delete(delete), &known, content);
                 let mut reply = send().await?;
@@ -145,6 +146,7 @@ impl RestResource {
             plan: &plan,
             prior,
         };
+        self.renew_tag(exchange, prior, content).await?;
         let mut main = Main::NotNeeded;
         if let Some(update) = self.update_to_send(content)? {
             match self.send_update(exchange, update, prior, content).await? {

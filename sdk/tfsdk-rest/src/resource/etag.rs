@@ -120,7 +120,12 @@ impl RestResource {
         let is_update = matches!(write, Write::Update(_));
         let is_stale = match operation.if_match {
             Some(IfMatch::Field(_)) => matches!(refusal, Refusal::Stale | Refusal::Conflict),
-            condition => condition.is_some() && refusal == Refusal::Stale,
+            // Not every server rejects an old tag with 412.
+            Some(_) => {
+                matches!(refusal, Refusal::Stale | Refusal::Conflict)
+                    || failure.is_invalid_request()
+            }
+            None => false,
         };
         // The retry of an applied write fails its own `If-Match`, or a JSON Patch `remove` or `test`.
         let may_be_applied = is_update && exchange.is_doubtful() && refusal != Refusal::Fault;
@@ -165,7 +170,43 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<(), Failure> {
         let planned = self.private.etag();
-        let checked = self.current(exchange, arguments).await.and_then(|current| {
+        let current = self.current(exchange, arguments).await;
+        self.accept_tag(planned, content, current)
+    }
+
+    /// A refresh stores no tag for an unchanged object. So an RPC reads it before its first write if there is none, or
+    /// if a request that is not retried would fail with an old one.
+    pub(super) async fn renew_tag(
+        &self,
+        exchange: &Exchange<'_>,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<(), Failure> {
+        let (binding, planned) = (self.declaration.binding, self.private.etag());
+        let has_tags =
+            etag::is_used(binding) && binding.read.is_some_and(|read| read.among.is_empty());
+        let is_retried = binding
+            .then
+            .iter()
+            .all(|then| then.operation.if_match.is_none());
+        if !has_tags || planned.is_some() && is_retried {
+            return Ok(());
+        }
+        match Box::pin(self.current(exchange, arguments)).await {
+            // The response to the write shows whether this means that the object is gone.
+            Err(failure) if failure.is_forbidden() => Ok(()),
+            current => self.accept_tag(planned, content, current),
+        }
+    }
+
+    /// Keeps the tag that came with `current` only if no managed attribute has changed since the plan.
+    fn accept_tag(
+        &self,
+        planned: Option<String>,
+        content: Content<'_>,
+        current: Result<Option<Value>, Failure>,
+    ) -> Result<(), Failure> {
+        let checked = current.and_then(|current| {
             let moved = current.filter(|_| self.private.etag() != planned);
             let changes = moved.and_then(|current| self.concurrent_changes(content, &current));
             changes.map_or(Ok(()), |changes| {

@@ -130,8 +130,8 @@ impl RestResource {
         }
         match found.as_slice() {
             [only] => {
-                let mut decoded = response::decode(attributes, &only.json, &only.at);
-                exchange.inspect(&only.json, &mut decoded);
+                let decoded = response::decode(attributes, &only.json, &only.at);
+                exchange.inspect(&only.json);
                 Ok(Lookup::Found(decoded))
             }
             [] => match elements.unread() {

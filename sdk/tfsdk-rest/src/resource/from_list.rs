@@ -70,8 +70,6 @@ impl RestResource {
             return own;
         }
         shared.count_saved();
-        // The read may have members that the element lacks, so an update must look for them.
-        listed.has_undocumented = true;
         Some(listed)
     }
 
@@ -117,8 +115,7 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let stored = self.own_part(prior, listed.value.clone());
         let state = compare_read(attributes, &self.memory(), prior, &stored);
-        listed.misfits.is_empty()
-            && (attributes.iter()).all(|one| at(&state, one.name) == at(prior, one.name))
+        listed.misfits.is_empty() && self.is_same_state(&state, prior)
     }
 }
 

@@ -7,8 +7,18 @@ use crate::declaration::{Method, Presence};
 use crate::exchange::Exchange;
 use crate::value::time::creation_time;
 use crate::value::{at, declared, untyped};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
+
+/// The times of the creates whose objects this process has found. A refresh cannot store that, and a process that serves
+/// many runs, as in `gen test`, would wait for each deleted object as if its reads lagged.
+fn found() -> MutexGuard<'static, BTreeSet<u64>> {
+    static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
+    FOUND.lock().unwrap_or_else(PoisonError::into_inner)
+}
 
 impl RestResource {
     /// The values by which the read addresses the object; `None` if they may address several.
@@ -33,9 +43,19 @@ impl RestResource {
         self.private.get().unread_since = Some(client.recent.add(self.object_key(state)));
     }
 
-    pub(super) fn note_read(&self, client: &Client, state: &Value) {
+    /// Records that a refresh or an update has found the object, which is therefore no longer new.
+    pub(super) fn note_found(&self, client: &Client, state: &Value) {
+        self.remember_endpoint();
         client.recent.take(|| self.object_key(state));
-        self.private.get().unread_since = None;
+        if let Some(created) = self.private.get().unread_since.take() {
+            found().insert(created);
+        }
+    }
+
+    /// The time of the create, unless the object has been found since.
+    pub(super) fn unread_since(&self) -> Option<SystemTime> {
+        let created = self.private.get().unread_since?;
+        (!found().contains(&created)).then(|| UNIX_EPOCH + Duration::from_micros(created))
     }
 
     /// Whether another instance has taken the object over in this run, as the replacement does under
@@ -67,12 +87,12 @@ impl RestResource {
     ) -> bool {
         let attributes = self.declaration.attributes;
         let times = creation_time(prior).and_then(|own| Some((own, creation_time(found)?)));
-        let is_successor = times.is_some_and(|(own, other)| {
-            own.is_before(other.time, std::time::Duration::from_secs(1))
-        }) && self.identity().last().is_some_and(|id| {
-            declared(attributes, id).is_some_and(|one| one.presence == Presence::Computed)
-                && Likeness::of(attributes, id, prior, found).is_another()
-        });
+        let is_successor = times
+            .is_some_and(|(own, other)| own.is_before(other.time, Duration::from_secs(1)))
+            && self.identity().last().is_some_and(|id| {
+                declared(attributes, id).is_some_and(|one| one.presence == Presence::Computed)
+                    && Likeness::of(attributes, id, prior, found).is_another()
+            });
         if is_successor {
             diagnostics.warning(
                 format!("{} counts as deleted", self.declaration.type_name),

@@ -7,22 +7,10 @@ use crate::failure::Failure;
 use crate::value::{changed, decode_quietly, is_zero, member};
 use crate::wire::request::kept::{self, Kept};
 use crate::wire::request::{Content, carries, is_json_object, kind};
-use crate::wire::response::Decoded;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Records whether the next update must read first.
-    pub(super) fn note_undocumented(&self, read: &Decoded) {
-        let may_erase = self
-            .declaration
-            .binding
-            .update
-            .as_ref()
-            .is_some_and(is_json_object);
-        self.private.get().undocumented = may_erase && read.has_undocumented;
-    }
-
     /// Gives `exchange` the members to send back, if `write` could erase any. Returns the object if it was read.
     pub(super) async fn read_before_write(
         &self,

@@ -6,15 +6,15 @@ use crate::convergence::{compare_read, order, substitutes};
 use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::nothing;
+use crate::value::{at, nothing};
 use crate::wire::response::{self, Decoded, is_disguised};
 use std::borrow::Cow;
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
 
-/// Two shuffled elements keep their order over this many further reads once in 256 times.
-const SHUFFLE_READS: usize = 8;
+/// Two shuffled elements keep their order over this many further reads once in 65,536 times.
+const SHUFFLE_READS: usize = 16;
 
 /// The result of looking for an object.
 #[derive(Debug)]
@@ -46,6 +46,7 @@ impl RestResource {
         if self.declaration.binding.read.is_none() {
             return Ok(());
         }
+        let loaded = self.private.get().clone();
         let known = Known::nothing().prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
         let Some(resumed) = self.go_on(&exchange, request.prior, response).await? else {
@@ -76,9 +77,7 @@ impl RestResource {
                 return Ok(());
             }
         };
-        self.remember_endpoint();
-        self.note_read(exchange.client, prior);
-        self.note_undocumented(&decoded);
+        self.note_found(exchange.client, prior);
         fitting(&exchange, &decoded)?;
         other_forms(&exchange, &decoded, &mut response.diagnostics);
         self.keep_identity(&mut decoded.value, prior);
@@ -91,6 +90,10 @@ impl RestResource {
         {
             state = compare_read(attributes, &self.memory(), prior, &stored);
         }
+        let is_first = loaded.is_being_imported() || self.has_predecessor && loaded.is_foreign();
+        if !is_first && self.is_same_state(&state, request.prior) {
+            self.private.get().revert_to(loaded);
+        }
         if let Some(memory) =
             substitutes::without_outdated(attributes, &self.memory(), [prior, &stored])
         {
@@ -98,6 +101,12 @@ impl RestResource {
         }
         response.state = Some(state);
         Ok(())
+    }
+
+    /// Ignores `timeouts`, which no response has.
+    pub(super) fn is_same_state(&self, one: &Value, other: &Value) -> bool {
+        let mut names = self.declaration.attributes.iter().map(|one| one.name);
+        names.all(|name| at(one, name) == at(other, name))
     }
 
     /// If `read`, the state for `stored`, has a list in another order than `state`, reads again to see whether the
@@ -221,7 +230,6 @@ impl RestResource {
                 value: nothing(attributes),
                 misfits: Vec::new(),
                 lacks: Vec::new(),
-                has_undocumented: false,
             }));
         }
         match exchange.object(read, &accepted)? {

@@ -2,7 +2,6 @@
 
 use super::pointer;
 use crate::declaration::{Attribute, Kind, Wire};
-use tfsdk::value::json::Json;
 
 /// What the declaration makes of a member, in ascending order of detail.
 #[derive(Clone, Copy)]
@@ -65,42 +64,4 @@ fn rest(attribute: &Attribute, wire: &'static str, path: &[&str]) -> Option<&'st
         rest = after;
     }
     Some(rest)
-}
-
-/// Whether `object` has such a member that is not null, at any depth of its arguments.
-pub(crate) fn has_any(attributes: &'static [Attribute], object: &Json) -> bool {
-    has_any_at(attributes, object, &mut Vec::new())
-}
-
-fn has_any_at<'a>(
-    attributes: &'static [Attribute],
-    object: &'a Json,
-    path: &mut Vec<&'a str>,
-) -> bool {
-    let mut members = object.as_object().into_iter().flatten();
-    members.any(|(name, member)| {
-        path.push(name);
-        let has_any = !member.is_null()
-            && match claim(attributes, path) {
-                Claim::Undocumented => true,
-                Claim::Converted => false,
-                Claim::Around => has_any_at(attributes, member, path),
-                Claim::Attribute(attribute) => {
-                    attribute.is_argument() && is_inside(&attribute.kind, member)
-                }
-            };
-        path.pop();
-        has_any
-    })
-}
-
-fn is_inside(kind: &Kind, json: &Json) -> bool {
-    match (kind, json) {
-        (Kind::Object(attributes), _) => has_any(attributes, json),
-        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
-            all.iter().any(|one| is_inside(element, one))
-        }
-        (Kind::Map(element), Json::Object(all)) => all.values().any(|one| is_inside(element, one)),
-        _ => false,
-    }
 }

@@ -146,7 +146,6 @@ impl RestResource {
             Some(found)
         };
         if let Some(last) = &last {
-            self.note_undocumented(last);
             other_forms(exchange, last, diagnostics);
         }
         Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))

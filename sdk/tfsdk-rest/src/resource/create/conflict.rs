@@ -172,7 +172,6 @@ impl RestResource {
             return Ok(Making::Left);
         };
         fitting(exchange, &decoded)?;
-        self.note_undocumented(&decoded);
         self.take_foreign(request.plan, &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
         let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);

@@ -57,10 +57,7 @@ impl RestResource {
         else {
             return Ok(());
         };
-        let whole = found
-            .has_undocumented
-            .then(|| creation.whole_response())
-            .flatten();
+        let whole = creation.whole_response();
         let dated = [&found.value]
             .into_iter()
             .chain(&whole)

@@ -146,3 +146,24 @@ async fn a_rejected_retry_of_a_json_patch_succeeds_if_the_first_attempt_was_appl
         assert_eq!(errors.is_empty(), note.is_none(), "{errors}");
     }
 }
+
+#[tokio::test]
+async fn a_tag_that_no_refresh_has_stored_still_guards_the_write() {
+    for (name, sent) in [("Tea", &["\"1\""][..]), ("Coffee", &[])] {
+        let mock = Mock::start(move |call| match (&call.line[..3], call.before) {
+            ("GET", 0) => stored("Tea", None, 0),
+            ("GET", _) => stored(name, None, 1),
+            _ => answer(204, ""),
+        })
+        .await;
+        let front = Front::new(&TAGGED, &mock).await;
+        let prior = front.object(&[
+            ("id", "7".into()),
+            ("name", "Tea".into()),
+            ("revision", 0.into()),
+        ]);
+        assert!(front.read(&prior).await.private.is_empty());
+        assert_eq!(front.delete(&prior).await.has_errors(), sent.is_empty());
+        assert_eq!(conditions(&mock), sent);
+    }
+}

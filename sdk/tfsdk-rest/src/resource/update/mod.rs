@@ -41,7 +41,9 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let objects = [request.prior, request.plan];
         let _locks = self.lock(request.context, &objects).await?;
-        self.update_locked(request, response).await
+        self.update_locked(request, response).await?;
+        self.note_found(self.client()?, &response.state);
+        Ok(())
     }
 
     /// The update, for a caller that holds the lock.
@@ -102,6 +104,8 @@ impl RestResource {
         };
 
         self.finish_earlier(&exchange, request.prior).await?;
+        self.renew_tag(&exchange, &progress.arguments, content)
+            .await?;
         self.check_new_name(&exchange, &request).await?;
         if let Some(update) = sending.operation {
             let accepted = self

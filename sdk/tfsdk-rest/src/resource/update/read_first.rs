@@ -1,4 +1,4 @@
-//! The read before an update. Most updates need none.
+//! The read before an update. Most partial updates need none.
 
 use crate::declaration::{Attribute, Kind, Operation};
 use crate::exchange::Exchange;
@@ -18,12 +18,9 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<(), Failure> {
-        let mut current = None;
-        if self.private.get().undocumented {
-            current = self
-                .read_before_write(exchange, update, arguments, content)
-                .await?;
-        }
+        let mut current = self
+            .read_before_write(exchange, update, arguments, content)
+            .await?;
         // A conditional update notices other changes by itself.
         let attributes = self
             .declaration

@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::in_list::Listed;
 use crate::wire::response::Decoded;
-use std::time::{Duration, Instant, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 use tfsdk::Value;
 
 /// How long reads may differ before the last one is taken as it is.
@@ -98,7 +98,7 @@ impl RestResource {
 
     /// The rest of that time, for an object that no refresh has found yet.
     pub(in crate::resource) fn lag_left(&self, exchange: &Exchange<'_>) -> Option<Duration> {
-        let created = UNIX_EPOCH + Duration::from_micros(self.private.get().unread_since?);
+        let created = self.unread_since()?;
         self.lag(exchange).checked_sub(created.elapsed().ok()?)
     }
 

@@ -25,8 +25,6 @@ pub(crate) struct Decoded {
     pub misfits: Vec<Misfit>,
     /// Attributes of the read schema that the response does not have at all.
     pub lacks: Vec<&'static str>,
-    /// Whether it has members that no attribute stands for. Only the RPCs of a resource look for them.
-    pub has_undocumented: bool,
 }
 
 /// The JSON of a body; `None` when there is none.
@@ -212,7 +210,6 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
         value,
         misfits,
         lacks,
-        has_undocumented: false,
     }
 }
 
