@@ -3,7 +3,7 @@
 use crate::Value;
 use crate::log::Logger;
 use crate::timeouts::Limit;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -19,6 +19,8 @@ pub struct Context {
     deferral_allowed: bool,
     deadline: Option<Instant>,
     limit: Option<Limit>,
+    /// How long a stop is ignored, and when it was first noticed.
+    grace: Option<Arc<(Duration, OnceLock<Instant>)>>,
     pub(crate) added_attributes: Vec<String>,
 }
 
@@ -57,11 +59,29 @@ impl Context {
     /// progress; see [`CreateResponse`](crate::resource::CreateResponse).
     pub async fn cancelled(&self) {
         self.cancellation.cancelled().await;
+        if let Some(end) = self.end_of_grace() {
+            tokio::time::sleep_until(end).await;
+        }
     }
 
     /// Whether Terraform has asked providers to stop, or the operation has timed out.
     pub fn is_cancelled(&self) -> bool {
         self.cancellation.is_cancelled()
+            && self.end_of_grace().is_none_or(|end| end <= Instant::now())
+    }
+
+    /// The same context, cancelled only `grace` after it notices a stop: for the reads that confirm an accepted write.
+    /// A timeout still cancels it at once.
+    #[must_use]
+    pub fn with_grace(mut self, grace: Duration) -> Self {
+        self.grace = Some(Arc::new((grace, OnceLock::new())));
+        self
+    }
+
+    /// Starts the grace period, so the cancellation must have happened.
+    fn end_of_grace(&self) -> Option<Instant> {
+        let (grace, noticed) = self.grace.as_deref().filter(|_| !self.is_overdue())?;
+        noticed.get_or_init(Instant::now).checked_add(*grace)
     }
 
     /// Whether the operation was cancelled by its timeout.

@@ -216,6 +216,11 @@ impl Client {
         self.settings.limits.pause
     }
 
+    /// How long reads may confirm a write after a stop. With the write's own grace, that stays within the engine's.
+    pub(crate) fn confirming_grace(&self) -> Duration {
+        self.settings.limits.grace * 2 / 5
+    }
+
     /// Waits, but not longer than Terraform lets it.
     pub(crate) async fn pause_for(&self, context: &Context, pause: Duration) {
         tokio::select! {

@@ -1,6 +1,7 @@
 //! The requests of one RPC for one object: builds each, runs its hooks, sends it and classifies the response.
 
 mod conditional;
+mod confirming;
 pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
@@ -19,7 +20,7 @@ pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
 use crate::client::Client;
-use crate::declaration::{Attribute, Binding, Kind, Operation, Whole};
+use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Whole};
 use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
@@ -29,7 +30,7 @@ use crate::wire::request::{Content, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::not_the_version;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Value};
@@ -52,6 +53,8 @@ pub(crate) struct Exchange<'a> {
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
     writes: Arc<Mutex<writes::Writes>>,
+    /// The context of reads, once a write was accepted.
+    after_write: Arc<OnceLock<Context>>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Private)>,
 }
@@ -86,6 +89,7 @@ impl<'a> Exchange<'a> {
             not_found: Arc::default(),
             misfits: Arc::default(),
             writes: Arc::default(),
+            after_write: Arc::default(),
             object: None,
         }
     }
@@ -282,10 +286,14 @@ impl<'a> Exchange<'a> {
 
     /// Sends `request` and returns the response, whatever its status.
     pub(crate) async fn response(&self, request: &Request) -> Result<Response, Failure> {
-        let response = self
-            .client
-            .send(self.context, request, &self.secrets)
-            .await?;
+        let context = match request.method {
+            Method::Get => self.read_context(),
+            _ => self.context,
+        };
+        let response = self.client.send(context, request, &self.secrets).await?;
+        if self.object.is_some() && request.method != Method::Get && response.is_success() {
+            self.note_accepted_write();
+        }
         let asked = response.asked_pause().unwrap_or_default();
         let milliseconds = u64::try_from(asked.as_millis()).unwrap_or(u64::MAX);
         self.asked.store(milliseconds, Ordering::Relaxed);

@@ -34,9 +34,7 @@ impl<'a> Retries<'a> {
 
     /// Waits before the next request; false if there is to be none.
     pub(crate) async fn pause(&mut self) -> bool {
-        let Exchange {
-            client, context, ..
-        } = self.exchange;
+        let (client, context) = (self.exchange.client, self.exchange.read_context());
         let left = self
             .limit
             .map(|limit| limit.saturating_sub(self.started.elapsed()));

@@ -3,6 +3,7 @@
 use super::RestResource;
 use super::absence::Existence;
 use crate::convergence::{compare_read, order, substitutes};
+use crate::declaration::Method;
 use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -196,6 +197,8 @@ impl RestResource {
         let Some(read) = &self.declaration.binding.read else {
             return Ok(Lookup::Absent);
         };
+        let confirming = (read.method != Method::Get).then(|| exchange.confirming());
+        let exchange = confirming.as_deref().unwrap_or(exchange);
         if !read.among.is_empty() {
             return self.search(exchange, read, known, None).await;
         }

@@ -1,15 +1,63 @@
-//! Waits that Terraform stops before the calls that follow them. The next run goes on with a wait, but
-//! has no configuration to make calls from, so the state must not say that they were made.
+//! Writes that Ctrl-C ends early. The next run resumes a wait and reads the object, but has no configuration to build
+//! requests from. So a write fails only if requests were still to come.
 
 use super::RestResource;
+use crate::convergence::{Carried, Leniency, Memory, compare_write};
 use crate::declaration::{Sent, When};
 use crate::failure::Failure;
-use crate::value::{configured, put};
+use crate::value::{configured, member, put};
 use crate::wire::request::Content;
-use tfsdk::Value;
+use crate::wire::response::Decoded;
+use std::sync::Arc;
 use tfsdk::resource::CreateResponse;
+use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
+    /// Learns the server's spellings from what was `seen` of a new object: the next plan would take them for changes.
+    pub(super) fn learn_unconfirmed(
+        &self,
+        content: Content<'_>,
+        state: &Value,
+        seen: Option<&Decoded>,
+    ) {
+        let (attributes, mut stored) = (self.declaration.attributes, state.clone());
+        let seen = seen.map_or(&Value::Null, |seen| &seen.value);
+        for name in attributes.iter().map(|one| one.name) {
+            if !member(seen, name).is_null() {
+                put(&mut stored, name, member(seen, name).clone());
+            }
+        }
+        self.keep_identity(&mut stored, state);
+        let values = [
+            content.config,
+            content.plan,
+            content.prior,
+            &self.own_part(state, stored),
+        ];
+        let mut memory = compare_write(
+            attributes,
+            &Memory::default(),
+            values,
+            &Carried::Everything,
+            Leniency::Usual,
+        )
+        .learned;
+        memory.mark_missed_write();
+        self.private.get().memory = memory.into();
+    }
+
+    pub(super) fn warn_of_unconfirmed(&self, done: &str, diagnostics: &mut Diagnostics) {
+        Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
+        diagnostics.warning(
+            format!(
+                "{} was {done}, but not read back",
+                self.declaration.type_name
+            ),
+            "Terraform was interrupted after the API had accepted every request. The state has the \
+             planned values, and the next plan reads the object and shows any difference.",
+        );
+    }
+
     /// Fails, so that the object is tainted, where calls were to follow its create.
     pub(super) fn stopped_create(
         &self,

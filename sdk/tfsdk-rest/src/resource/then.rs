@@ -53,7 +53,9 @@ impl RestResource {
         known: &Value,
     ) -> Result<(), Failure> {
         let underway = self.underway(step, exchange, &reply.accepted()?, known);
-        let waited = self.wait_for_operations(exchange, &underway).await;
+        let waited = self
+            .wait_for_operations(&exchange.confirming(), &underway)
+            .await;
         waited.map(|_| ()).map_err(WaitFailure::failure)
     }
 

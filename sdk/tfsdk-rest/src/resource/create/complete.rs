@@ -90,7 +90,9 @@ impl RestResource {
         };
         let accepted = reply.accepted().map_err(unset)?;
         let underway = self.underway(Step::Update, exchange, &accepted, created);
-        let waited = self.wait(exchange, &underway, created, &Value::Null).await;
+        let waited = self
+            .wait(&exchange.confirming(), &underway, created, &Value::Null)
+            .await;
         waited.map_err(|error| unset(error.failure()))?;
         Ok(true)
     }
@@ -128,7 +130,7 @@ impl RestResource {
             .is_some_and(|one| one.lacks.is_empty())
             && !object.underway.has_operations()
             && !self.reads_must_agree();
-        let returned = object.returned.take();
+        let returned = object.returned.clone();
         let is_stale = followed || self.has_further_reads();
         let read = object.read.take().filter(|_| !is_stale);
         let last = if self.declaration.binding.read.is_none()

@@ -98,6 +98,8 @@ impl RestResource {
             .waits
             .iter()
             .any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
+        // A taint would not make an unproven id safer: the next apply would delete by it.
+        let is_undisputed = || exchange.is_cut_short() && link.is_none();
         let mut retries = self.read_retries(exchange);
         loop {
             let mut read = self.fetch_main(exchange, &object.state).await;
@@ -137,6 +139,7 @@ impl RestResource {
                 }
                 // The wait has more patience.
                 _ if waits => return Ok(()),
+                _ if is_undisputed() => return Ok(()),
                 Err(failure) if is_trusted => return Err(failure),
                 Err(failure) => {
                     return Err(failure
@@ -150,6 +153,7 @@ impl RestResource {
                     if self
                         .pause_for_new(exchange, &mut retries, &object.state)
                         .await => {}
+                Ok(None) if is_undisputed() => return Ok(()),
                 Ok(None) => {
                     let failure = self.not_read_back(creation, &object.state, Some(evidence));
                     return self

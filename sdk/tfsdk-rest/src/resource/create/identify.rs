@@ -29,6 +29,17 @@ pub(super) struct NewObject {
     pub underway: Underway,
 }
 
+impl NewObject {
+    /// The latest response that had the object, and not its operation.
+    pub(super) fn last_seen(&self) -> Option<&Decoded> {
+        let returned = self
+            .returned
+            .as_ref()
+            .filter(|_| !self.underway.has_operations());
+        self.read.as_ref().or(returned)
+    }
+}
+
 impl RestResource {
     /// Finds the id of the new object and records the object under it.
     pub(super) async fn identify_created(

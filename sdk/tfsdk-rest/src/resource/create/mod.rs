@@ -103,6 +103,7 @@ impl RestResource {
         };
         let mut object = self.identify_created(&creation, response).await?;
         let Some(waited) = self.await_created(&creation, &object, response).await? else {
+            self.learn_unconfirmed(content, &object.state, object.last_seen());
             return self.stopped_create(request.config, object.state, response);
         };
         object.read = waited.object.or(object.read);
@@ -111,12 +112,20 @@ impl RestResource {
                 .then_after_create(&exchange, content, &object.state)
                 .await?
             | self.add_members(&creation, &object.state, response).await?;
-        if let Some(last) = self
+        match self
             .read_back(&creation, &mut object, followed, &mut response.diagnostics)
-            .await?
+            .await
         {
-            self.store_created(&creation, &object.state, last, followed, response)
-                .await;
+            Ok(Some(last)) => {
+                self.store_created(&creation, &object.state, last, followed, response)
+                    .await
+            }
+            Ok(None) => {}
+            Err(_) if exchange.is_cut_short() => {
+                self.learn_unconfirmed(content, &object.state, object.last_seen());
+                self.warn_of_unconfirmed("created", &mut response.diagnostics);
+            }
+            Err(failure) => return Err(failure),
         }
         self.warn_of_erased(&exchange, &object.state, content, &mut response.diagnostics)
             .await;

@@ -10,6 +10,7 @@ mod foreign;
 mod forms;
 mod hostile;
 mod identified;
+mod interrupted;
 mod logging;
 mod open;
 mod planning;

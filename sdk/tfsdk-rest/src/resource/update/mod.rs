@@ -147,7 +147,7 @@ impl RestResource {
         let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
         let is_stale = has_members || self.has_further_reads();
         let returned = progress.returned.filter(|_| !is_stale);
-        let Some(mut stored) = self
+        let read = self
             .read_updated(
                 &exchange,
                 (planned, &known),
@@ -155,8 +155,13 @@ impl RestResource {
                 main,
                 &mut response.state,
             )
-            .await?
-        else {
+            .await;
+        if read.is_err() && exchange.is_cut_short() {
+            response.state = settled(attributes, &known, request.prior);
+            self.warn_of_unconfirmed("updated", &mut response.diagnostics);
+            return Ok(());
+        }
+        let Some(mut stored) = read? else {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };

@@ -51,9 +51,10 @@ impl RestResource {
         loop {
             let found = match sought {
                 Sought::ByItsId => self.fetch(exchange, known).await?,
-                Sought::In { list, except } => {
-                    self.search(exchange, list, known, except).await?.found()
-                }
+                Sought::In { list, except } => self
+                    .search(&exchange.confirming(), list, known, except)
+                    .await?
+                    .found(),
             };
             if found.is_some() || !self.pause_for_new(exchange, &mut retries, known).await {
                 return Ok(found);
@@ -129,10 +130,13 @@ impl RestResource {
         let mut alike = 1;
         while alike < consistency.alike
             && started.elapsed() < PATIENCE
-            && !exchange.context.is_cancelled()
+            && !exchange.read_context().is_cancelled()
         {
             let pause = exchange.client.first_pause();
-            exchange.client.pause_for(exchange.context, pause).await;
+            exchange
+                .client
+                .pause_for(exchange.read_context(), pause)
+                .await;
             match self.fetch(exchange, known).await? {
                 Some(next) if next.value == last.value => alike += 1,
                 Some(next) => {

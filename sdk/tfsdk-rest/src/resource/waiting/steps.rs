@@ -34,7 +34,10 @@ impl RestResource {
         first: &mut Value,
         response: &mut CreateResponse,
     ) -> Result<Vec<Json>, Failure> {
-        match self.wait_for_operations(exchange, underway).await {
+        match self
+            .wait_for_operations(&exchange.confirming(), underway)
+            .await
+        {
             Ok(done) => {
                 self.take_told(first, &done.told);
                 underway.operations.clear();

@@ -1,0 +1,31 @@
+//! After Ctrl-C no further write is sent, but the reads that confirm an accepted one go on for a few seconds.
+
+use super::Exchange;
+use tfsdk::Context;
+
+impl Exchange<'_> {
+    pub(super) fn note_accepted_write(&self) {
+        let grace = self.client.confirming_grace();
+        self.after_write
+            .get_or_init(|| self.context.clone().with_grace(grace));
+    }
+
+    pub(crate) fn read_context(&self) -> &Context {
+        self.after_write.get().unwrap_or(self.context)
+    }
+
+    /// For reads of any method, and for waits that the next run could not resume.
+    pub(crate) fn confirming(&self) -> Box<Exchange<'_>> {
+        Box::new(Exchange {
+            context: self.read_context(),
+            ..self.clone()
+        })
+    }
+
+    /// Whether Ctrl-C has ended those reads too.
+    pub(crate) fn is_cut_short(&self) -> bool {
+        self.after_write
+            .get()
+            .is_some_and(|context| context.is_cancelled() && !context.is_overdue())
+    }
+}
