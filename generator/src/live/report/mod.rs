@@ -161,7 +161,7 @@ impl Report {
     ) -> Self {
         let mut report = Self::empty(context, leftovers);
         let skipped = |reason: &str| ResourceReport {
-            skipped: Some(reason.to_owned()),
+            skipped: Some(context.server.mask(reason)),
             ..ResourceReport::default()
         };
         report.resources.extend(
@@ -285,7 +285,9 @@ impl Writer<'_> {
         let problems: Vec<_> = failures.map(|(_, one)| self.problem(step, one)).collect();
         match (problems.is_empty(), outcome.passed.is_empty()) {
             (true, false) => Verdict::Passed,
-            (true, true) => Verdict::NotApplicable(outcome.reason.clone().unwrap_or_default()),
+            (true, true) => {
+                Verdict::NotApplicable(self.clean(outcome.reason.as_deref().unwrap_or_default()))
+            }
             (false, _) => Verdict::Failed(problems),
         }
     }

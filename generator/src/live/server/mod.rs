@@ -262,9 +262,7 @@ impl Server {
     }
 
     pub fn mask(&self, text: &str) -> String {
-        let client = self.lane().client.clone();
-        let masked = client.map(|client| client.mask_credentials(text));
-        self.state().secrets.mask(masked.as_deref().unwrap_or(text))
+        self.state().secrets.mask(text)
     }
 
     /// A body as text for the report.
@@ -428,6 +426,7 @@ struct LaneObserver(Weak<Server>);
 impl Observer for LaneObserver {
     fn configured(&self, client: &Arc<Client>) {
         if let Some(server) = self.0.upgrade() {
+            server.state().secrets.credentials.add(client);
             server.lane().client = Some(client.clone());
         }
     }

@@ -7,6 +7,7 @@ use crate::model::AttributeMap;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_conventions::secret;
+use tfsdk_rest::observe::CredentialMask;
 
 pub const MASK: &str = "(sensitive)";
 
@@ -29,6 +30,8 @@ pub struct Secrets {
     /// Normalised property names of attributes that are or may be secrets.
     names: BTreeSet<String>,
     values: BTreeSet<String>,
+    /// Of every provider that the run has configured, because each obtains its own tokens.
+    pub credentials: CredentialMask,
 }
 
 impl Secrets {
@@ -174,7 +177,8 @@ impl Secrets {
     }
 
     pub fn mask(&self, text: &str) -> String {
-        let text = self.assigned(text).fold(text.to_owned(), |text, secret| {
+        let text = self.credentials.apply(text);
+        let text = self.assigned(&text).fold(text.clone(), |text, secret| {
             (text.replace(&format!("={secret}"), &format!("={MASK}")))
                 .replace(&format!("\n{secret}\r"), &format!("\n{MASK}\r"))
         });

@@ -61,6 +61,22 @@ pub struct HttpResponse {
     pub body: Vec<u8>,
 }
 
+/// The credentials of several clients. It outlives them, and keeps none of their connections open.
+#[derive(Clone, Debug, Default)]
+pub struct CredentialMask(Secrets);
+
+impl CredentialMask {
+    /// Adds the credentials of `client`, including the tokens that it obtains later.
+    pub fn add(&mut self, client: &Client) {
+        self.0.extend(&client.secrets(&Secrets::default()));
+    }
+
+    /// `text` without any of the credentials.
+    pub fn apply(&self, text: &str) -> String {
+        self.0.mask(text)
+    }
+}
+
 /// Whether a property or header of this name is masked in logs.
 pub fn is_secret_name(name: &str) -> bool {
     tfsdk_conventions::secret::is_masked(name)

@@ -142,6 +142,16 @@ mod tests {
     }
 
     #[test]
+    fn a_secret_with_a_quote_is_masked_in_a_quoted_request() {
+        let mut secrets = secrets();
+        secrets.add("open\"sesame");
+        assert_eq!(
+            body(br#"{"message":"bad {\"a\":\"open\\\"sesame\"}"}"#, &secrets),
+            r#"{"message":"bad {\"a\":\"(sensitive)\"}"}"#
+        );
+    }
+
+    #[test]
     fn what_cannot_be_taken_apart_is_not_shown() {
         assert_eq!(body(b"", &secrets()), "");
         assert_eq!(

@@ -3,6 +3,7 @@
 use super::Credentials;
 use crate::declaration::{Authentication, Placement};
 use crate::failure::Failure;
+use crate::value::secrets::SHORTEST_KEY;
 use base64::Engine;
 use http::header::{AUTHORIZATION, COOKIE, HeaderName, HeaderValue};
 
@@ -83,6 +84,10 @@ fn basic(
     }
     let mut credentials = Credentials::default();
     credentials.secrets.add(password);
+    // Some APIs take their key as the username, with an empty password or `X`.
+    if password.len() <= 1 && user.len() >= SHORTEST_KEY {
+        credentials.secrets.add(user);
+    }
     let pair = base64::prelude::BASE64_STANDARD.encode(format!("{user}:{password}"));
     credentials.secrets.add(&pair);
     let value = secret(attributes.1, &format!("Basic {pair}"))?;

@@ -1,5 +1,6 @@
 //! Collects the secret values of a request, and masks them in messages.
 
+mod escapes;
 mod learned;
 pub(crate) mod mask;
 mod sought;
@@ -28,6 +29,9 @@ pub(crate) const MASK: &str = "(sensitive)";
 
 /// How much more of a text is searched than is shown: markup and white space are left out.
 pub(crate) const SPACE: usize = 64 << 10;
+
+/// A word of this length in a credential is taken for a key, and not for a name.
+pub(crate) const SHORTEST_KEY: usize = 12;
 
 /// What RFC 3986 leaves as it is.
 pub(crate) const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
@@ -186,18 +190,13 @@ impl Secrets {
 
     /// The first `most` bytes or so of the masked text. It never ends inside a secret.
     pub(crate) fn mask_start(&self, text: &str, ending: Ending, most: usize) -> String {
-        let learned: Vec<String> = self.learned.iter().flat_map(Learned::texts).collect();
-        let texts = self.texts.iter().chain(&learned);
-        let sought: Vec<_> = texts.map(|text| Sought::new(text)).collect();
+        let all = self.all();
+        let sought = Sought::new(&all);
         let mut masked = String::with_capacity(text.len().min(most));
         let mut rest = text;
         let mut before = None;
         while let Some(first) = rest.chars().next().filter(|_| masked.len() < most) {
-            let found = sought
-                .iter()
-                .filter_map(|sought| sought.length_at(rest, before, ending))
-                .max();
-            let length = match found {
+            let length = match sought.length_at(rest, before, ending) {
                 Some(length) => {
                     masked.push_str(MASK);
                     length
@@ -224,6 +223,15 @@ fn spelled(secret: &str, texts: &mut BTreeSet<String>) {
     texts.extend(engines.iter().map(|engine| engine.encode(secret)));
     let engines = [&BASE64_URL_SAFE, &BASE64_URL_SAFE_NO_PAD];
     texts.extend(engines.iter().map(|engine| engine.encode(secret)));
+    // A server quotes `Bearer KEY` or `Token token=KEY` without its scheme.
+    if let Some((scheme, key)) = secret.split_once(' ')
+        && scheme.chars().all(char::is_alphabetic)
+        && !key.contains(char::is_whitespace)
+    {
+        let keys = [key, key.split_once('=').map_or(key, |(_, value)| value)];
+        let keys = keys.into_iter().filter(|key| key.len() >= SHORTEST_KEY);
+        texts.extend(keys.map(str::to_owned));
+    }
     if secret.contains('\n') {
         let lines = secret.lines().map(str::trim);
         texts.extend(lines.filter(|line| line.len() >= 8).map(str::to_owned));

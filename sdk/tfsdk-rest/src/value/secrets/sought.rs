@@ -1,4 +1,7 @@
-//! Finds one secret in a text, also where it is percent-encoded, escaped for JSON or HTML, or has other white space.
+//! Finds secrets in a text, also where they are escaped or have other white space.
+
+use super::escapes::spellings;
+use std::collections::BTreeMap;
 
 /// Whether a text is known to go on where it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,59 +15,73 @@ pub(crate) enum Ending {
 /// readable.
 const SHORT: usize = 4;
 
+/// Secrets by their first character.
 #[derive(Debug)]
-pub(super) struct Sought {
-    /// A run of white space is one space.
-    characters: Vec<char>,
-}
+pub(super) struct Sought<'a>(BTreeMap<char, Vec<&'a str>>);
 
-impl Sought {
-    pub(super) fn new(secret: &str) -> Self {
-        let words: Vec<&str> = secret.split_whitespace().collect();
-        Self {
-            characters: words.join(" ").chars().collect(),
+impl<'a> Sought<'a> {
+    pub(super) fn new(secrets: impl IntoIterator<Item = &'a String>) -> Self {
+        let mut all = BTreeMap::<_, Vec<_>>::new();
+        for secret in secrets {
+            if let Some(first) = characters(secret).next() {
+                all.entry(first).or_default().push(secret.as_str());
+            }
         }
+        Self(all)
     }
 
-    /// The length of the secret at the start of `text`, which stands after `before`.
+    /// The length of the longest secret at the start of `text`, which follows `before`.
     pub(super) fn length_at(
         &self,
         text: &str,
         before: Option<char>,
         ending: Ending,
     ) -> Option<usize> {
-        let first = *self.characters.first()?;
-        let is_possible = match text.as_bytes().first()? {
-            b'%' | b'\\' | b'&' => true,
-            _ => text.starts_with(first) || text.starts_with(char::REPLACEMENT_CHARACTER),
-        };
-        if !is_possible {
+        let starts = spellings(text);
+        (self.0.iter())
+            .filter(|(first, _)| starts.iter().any(|(found, _)| is_same(**first, *found)))
+            .flat_map(|(_, secrets)| secrets)
+            .filter_map(|secret| length_at(secret, text, before, ending))
+            .max()
+    }
+}
+
+/// A run of white space is one space.
+fn characters(secret: &str) -> impl Iterator<Item = char> {
+    let mut was_space = true;
+    secret.chars().filter_map(move |one| {
+        let follows_space = std::mem::replace(&mut was_space, one.is_whitespace());
+        match one.is_whitespace() {
+            true => (!follows_space).then_some(' '),
+            false => Some(one),
+        }
+    })
+}
+
+fn length_at(secret: &str, text: &str, before: Option<char>, ending: Ending) -> Option<usize> {
+    // A character may be meant as it is or as an escape, so more than one end is possible.
+    let mut ends = vec![0];
+    for (nth, character) in characters(secret).enumerate() {
+        if ending == Ending::Cut && nth > 1 && ends.contains(&text.len()) {
+            return Some(text.len());
+        }
+        let mut next = Vec::new();
+        for end in ends {
+            after(character, &text[end..], end, &mut next);
+        }
+        next.sort_unstable();
+        next.dedup();
+        if next.is_empty() {
             return None;
         }
-        // A character may be meant as it is or as an escape, so more than one end is possible.
-        let mut ends = vec![0];
-        for (character, nth) in self.characters.iter().zip(0..) {
-            if ending == Ending::Cut && nth > 1 && ends.contains(&text.len()) {
-                return Some(text.len());
-            }
-            let mut next = Vec::new();
-            for end in ends {
-                after(*character, &text[end..], end, &mut next);
-            }
-            next.sort_unstable();
-            next.dedup();
-            if next.is_empty() {
-                return None;
-            }
-            ends = next;
-        }
-        let end = ends.into_iter().max()?;
-        let is_alone = || {
-            !before.is_some_and(char::is_alphanumeric)
-                && !text[end..].starts_with(char::is_alphanumeric)
-        };
-        (self.characters.len() >= SHORT || is_alone()).then_some(end)
+        ends = next;
     }
+    let end = ends.into_iter().max()?;
+    let is_alone = || {
+        !before.is_some_and(char::is_alphanumeric)
+            && !text[end..].starts_with(char::is_alphanumeric)
+    };
+    (characters(secret).count() >= SHORT || is_alone()).then_some(end)
 }
 
 /// Where `text`, which starts at `start`, goes on after `character`.
@@ -72,6 +89,7 @@ fn after(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
     if character != ' ' {
         ends.extend(
             spellings(text)
+                .into_iter()
                 .filter(|(found, _)| is_same(character, *found))
                 .map(|(_, length)| start + length),
         );
@@ -90,90 +108,6 @@ fn is_same(wanted: char, found: char) -> bool {
 }
 
 fn space(text: &str) -> Option<(char, usize)> {
-    let plus = text.starts_with('+').then_some((' ', 1));
-    spellings(text)
-        .find(|(found, _)| found.is_whitespace())
-        .or(plus)
-}
-
-/// The characters that may be meant at the start of `text`, and how long each is there.
-fn spellings(text: &str) -> impl Iterator<Item = (char, usize)> {
-    let plain = text.chars().next().map(|c| (c, c.len_utf8()));
-    let escaped = match text.as_bytes().first() {
-        Some(b'%') => of_percent(text),
-        Some(b'\\') => of_json(text),
-        Some(b'&') => of_html(text),
-        _ => None,
-    };
-    plain.into_iter().chain(escaped)
-}
-
-fn of_percent(text: &str) -> Option<(char, usize)> {
-    let byte = |nth: usize| -> Option<u8> {
-        let digits = text.get(3 * nth..)?.strip_prefix('%')?.get(..2)?;
-        hexadecimal(digits).and_then(|code| u8::try_from(code).ok())
-    };
-    let mut bytes = Vec::new();
-    while bytes.len() < 4 {
-        bytes.push(byte(bytes.len())?);
-        if let Ok(decoded) = std::str::from_utf8(&bytes) {
-            return Some((decoded.chars().next()?, 3 * bytes.len()));
-        }
-    }
-    None
-}
-
-fn of_json(text: &str) -> Option<(char, usize)> {
-    let escape = text[1..].chars().next()?;
-    let single = match escape {
-        'n' => '\n',
-        't' => '\t',
-        'r' => '\r',
-        'b' => '\u{8}',
-        'f' => '\u{c}',
-        '"' | '\\' | '/' | '\'' => escape,
-        'u' => return of_utf16(text),
-        _ => return None,
-    };
-    Some((single, 2))
-}
-
-fn of_utf16(text: &str) -> Option<(char, usize)> {
-    let unit = |from: usize| -> Option<u16> {
-        let digits = text.get(from..)?.strip_prefix("\\u")?.get(..4)?;
-        hexadecimal(digits).and_then(|code| u16::try_from(code).ok())
-    };
-    let first = unit(0)?;
-    if let Some(character) = char::from_u32(first.into()) {
-        return Some((character, 6));
-    }
-    let decoded = char::decode_utf16([first, unit(6)?]).next()?.ok()?;
-    Some((decoded, 12))
-}
-
-fn of_html(text: &str) -> Option<(char, usize)> {
-    let end = text.bytes().take(10).position(|byte| byte == b';')?;
-    let name = text.get(1..end)?;
-    let character = match name {
-        "amp" => '&',
-        "lt" => '<',
-        "gt" => '>',
-        "quot" => '"',
-        "apos" => '\'',
-        "nbsp" => ' ',
-        name => {
-            let code = name.strip_prefix('#')?;
-            let code = match code.strip_prefix(['x', 'X']) {
-                Some(digits) => hexadecimal(digits)?,
-                None => code.parse().ok()?,
-            };
-            char::from_u32(code)?
-        }
-    };
-    Some((character, end + 1))
-}
-
-fn hexadecimal(digits: &str) -> Option<u32> {
-    let is_plain = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
-    u32::from_str_radix(digits, 16).ok().filter(|_| is_plain)
+    let mut all = spellings(text).into_iter();
+    all.find(|(found, _)| found.is_whitespace() || *found == '+')
 }

@@ -26,6 +26,43 @@ fn every_spelling_is_masked() {
 }
 
 #[test]
+fn a_secret_is_masked_under_three_encodings() {
+    let encodings: [fn(&str) -> String; 4] = [
+        |text| spelled(text, 1),
+        |text| spelled(text, 2),
+        |text| text.replace('\\', "\\\\").replace('"', "\\\""),
+        |text| {
+            text.replace('\\', "\\\\")
+                .replace('&', "\\u0026")
+                .replace('🦀', "\\ud83e\\udd80")
+        },
+    ];
+    let secret = "\"p&ss %41\\n é🦀\"";
+    let mut texts = vec![secret.to_owned()];
+    for _ in 0..3 {
+        texts = Vec::from_iter(
+            texts
+                .iter()
+                .flat_map(|text| encodings.map(|encode| encode(text))),
+        );
+        for text in &texts {
+            assert_eq!(
+                masked(secret, &format!("[{text}]")),
+                "[(sensitive)]",
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_key_is_masked_without_its_scheme() {
+    for secret in ["Bearer made-up-key-1", "Token token=made-up-key-1"] {
+        assert_eq!(masked(secret, "bad made-up-key-1"), "bad (sensitive)");
+    }
+}
+
+#[test]
 fn short_secrets_are_masked_as_words_only() {
     assert_eq!(
         masked("a", "a bad 'a' at a."),
