@@ -4,6 +4,7 @@ mod changes;
 mod command;
 mod losses;
 mod names;
+mod plans;
 mod properties;
 mod replay;
 mod requests;
@@ -46,6 +47,15 @@ fn attempt(
     document: &str,
     resources: &str,
 ) -> Result<Provider, String> {
+    attempt_in(1, previous, document, resources)
+}
+
+fn attempt_in(
+    version: u8,
+    previous: Option<&Provider>,
+    document: &str,
+    resources: &str,
+) -> Result<Provider, String> {
     let sources = Sources::default();
     let add = |name, text| sources.add(Path::new(name), text).expect("YAML");
     let folder = tempfile::tempdir().expect("a folder");
@@ -57,7 +67,7 @@ fn attempt(
         document: add("openapi.json", document.to_owned()),
         mapping: Some(add(
             "mapping.yaml",
-            format!("version: 1\nresources: {{{resources}}}"),
+            format!("version: {version}\nresources: {{{resources}}}"),
         )),
         lock: Lock::in_crate(folder.path()),
         ..Inputs::default()

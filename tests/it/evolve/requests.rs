@@ -144,6 +144,7 @@ fn requests_of_all_other_types_are_compared() {
 #[test]
 fn an_unset_attribute_that_now_plans_a_change_is_breaking() {
     const DEFAULTED: &str = "optional_computed, default: {string: south}";
+    const REPLACING: &str = "optional_computed, default: {string: south}, replaces: true";
     let base = drinks(
         None,
         "cup: {type: object, properties: {lid: {type: string}}}",
@@ -159,8 +160,9 @@ fn an_unset_attribute_that_now_plans_a_change_is_breaking() {
             ),
         };
         for (old, new, expected) in [
-            ("", "optional, replaces: true", Some(Rule::Replace)),
-            ("", "optional", Some(Rule::Default)),
+            ("", "optional, replaces: true", None),
+            ("", "optional", None),
+            ("", REPLACING, Some(Rule::Replace)),
             ("", DEFAULTED, Some(Rule::Default)),
             ("", "optional, returned: never", None),
             ("", "optional_computed, replaces: true", None),

@@ -1,5 +1,6 @@
 //! Changes of attributes, at any depth.
 
+use super::validation::Siblings;
 use super::{Log, Rule, code, request, validation};
 use crate::diagnostic::surely;
 use crate::evolve::{equivalence, pairs, type_name};
@@ -49,23 +50,35 @@ pub(super) fn compare(
             change.hint = hint.unwrap_or_default();
         }
     }
+    let siblings = Siblings {
+        old: &old,
+        added: pairs.added.keys().copied().collect(),
+    };
     for (name, one) in pairs.added {
-        added(one, &format!("{at}{name}"), usage, log);
+        let path = format!("{at}{name}");
+        let is_in_states = old.contains_key(name) || log.renames.contains_key(&path);
+        added(one, &path, usage, is_in_states, log);
     }
     for ((from, old), (to, new)) in pairs.kept {
         let path = format!("{at}{to}");
         log.renamed(&format!("{at}{from}"), &path);
-        kept(old, new, &path, usage, log);
+        kept(old, new, &siblings, &path, usage, log);
     }
 }
 
-/// No existing configuration sets a new attribute, so existing objects get what is planned in its absence.
-fn added(attribute: &Attribute, path: &str, usage: Usage, log: &mut Log) {
+/// No existing configuration sets a new attribute. The runtime's `hide_added` keeps the values of existing objects,
+/// unless their states have the name already. It remembers no secret as a default.
+fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, log: &mut Log) {
+    let is_secret = log.in_secret || has_secret(attribute);
+    let keeps_value = !is_in_states
+        && attribute.default.is_none()
+        && (attribute.presence == Presence::Optional || !is_secret);
     let what = match attribute.presence {
         Presence::Required if usage != Usage::Output => return newly_required(path, log),
         Presence::Computed => return log.added(path),
         // Existing objects are of another variant.
         _ if usage != Usage::Managed || attribute.is_form() => return log.added(path),
+        _ if keeps_value => return log.added(path),
         _ if attribute.default.is_some()
             || attribute.is_enforced() && !attribute.replaces && attribute.is_readable() =>
         {
@@ -84,7 +97,14 @@ fn added(attribute: &Attribute, path: &str, usage: Usage, log: &mut Log) {
     log.breaking(path, rule, &format!("{what} {effect}"), advice);
 }
 
-fn kept(old: &Attribute, new: &Attribute, path: &str, usage: Usage, log: &mut Log) {
+fn kept(
+    old: &Attribute,
+    new: &Attribute,
+    siblings: &Siblings<'_>,
+    path: &str,
+    usage: Usage,
+    log: &mut Log,
+) {
     value(old, new, path, log);
     if usage != Usage::Output {
         presence(old.presence, new.presence, path, log);
@@ -96,7 +116,9 @@ fn kept(old: &Attribute, new: &Attribute, path: &str, usage: Usage, log: &mut Lo
     let is_computed = [old.presence, new.presence].contains(&Presence::Computed);
     let usage = if is_computed { Usage::Output } else { usage };
     if usage != Usage::Output {
-        validation::compare(&old.validators, &new.validators, path, log);
+        let was_required = old.presence == Presence::Required;
+        let [old, new] = [old, new].map(|one| siblings.effective(&one.validators, was_required));
+        validation::compare(&old, &new, path, log);
     }
     if usage == Usage::Managed {
         replacement(old, new, path, log);

@@ -109,6 +109,8 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
         "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
         "returned" => one.new == "never",
         "equality" => one.old == "exact",
+        // Every existing configuration sets it.
+        "reset" | "clear" if old.presence == Presence::Required => true,
         "reset" => !new.is_enforced() || new.replaces,
         "clear" => one.new != "always_null",
         _ => false,

@@ -1,8 +1,49 @@
 //! Whether validation became tighter. What cannot be shown to be as loose as before counts as tighter.
 
 use super::{Log, Rule, code};
-use crate::model::{Form, Validator};
+use crate::model::{AttributeMap, Form, Validator};
 use std::cmp::Ordering;
+
+/// The attributes of the object around a validated one.
+pub(super) struct Siblings<'a> {
+    pub(super) old: &'a AttributeMap,
+    pub(super) added: Vec<&'a str>,
+}
+
+impl Siblings<'_> {
+    /// What `checks` demand of existing configurations, which have no new attribute and no new value of an enum.
+    pub(super) fn effective(&self, checks: &[Validator], was_required: bool) -> Vec<Validator> {
+        let is_old = |name: &String| !self.added.contains(&name.as_str());
+        let mut checks = checks.to_vec();
+        checks.retain_mut(|check| match check {
+            Validator::LengthAtLeast(0) | Validator::SizeAtLeast(0) => false,
+            Validator::ConflictsWith(names) => {
+                names.retain(is_old);
+                !names.is_empty()
+            }
+            Validator::ExactlyOneOf(names) => {
+                names.retain(is_old);
+                !(was_required && names.is_empty())
+            }
+            Validator::AtLeastOneOf(_) => !was_required,
+            Validator::NeededWith { attribute, values } => {
+                values.retain(|value| self.accepted(attribute, value));
+                !values.is_empty()
+            }
+            _ => true,
+        });
+        checks
+    }
+
+    fn accepted(&self, name: &str, value: &String) -> bool {
+        let mut checks = self
+            .old
+            .get(name)
+            .into_iter()
+            .flat_map(|one| one.validators.iter());
+        !checks.any(|check| matches!(check, Validator::OneOf(values) if !values.contains(value)))
+    }
+}
 
 pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut Log) {
     let follows =
@@ -80,6 +121,16 @@ fn implies(one: &Validator, other: &Validator) -> bool {
                 values: a,
             },
         ) => x == y && within(a, b),
+        (V::OneOf(values), _) => values.iter().all(|value| {
+            let length = value.chars().count() as u64;
+            let bounds = [
+                V::LengthAtLeast(length),
+                V::LengthAtMost(length),
+                V::AtLeast(value.clone()),
+                V::AtMost(value.clone()),
+            ];
+            bounds.iter().any(|bound| implies(bound, other))
+        }),
         (V::Keys(a), V::Keys(b)) => implies(a, b),
         (V::Form(a), V::Form(b)) => matches!(
             (a, b),
