@@ -4,6 +4,7 @@ mod cookbook;
 mod coverage;
 mod explain;
 mod import;
+mod import_keys;
 mod init;
 mod install;
 mod likely_secrets;

@@ -4,13 +4,16 @@ use super::route::{self, Routes};
 use super::{Adoption, Names, Severity, one_line, reason};
 use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::address::Address;
 use tfsdk_conventions::id;
 use tfsdk_testing::{Core, Listed, Objects, Value};
 
 const TOO_LONG: &str = "so this type and its children are not imported; raise `--limit`, or correct \
     `pagination` in the mapping";
+
+const NO_LIST: &str = "it has no list operation; if the API has one, name it under the resource's `list` \
+    in the mapping";
 
 /// Values of attributes that locate an object or a list.
 type Keys = BTreeMap<String, String>;
@@ -37,6 +40,8 @@ pub struct Inventory {
     found: BTreeMap<String, Vec<Found>>,
     /// The `--set` options without which a type could not be listed.
     needed: BTreeMap<String, Vec<String>>,
+    /// The types of which a list has failed.
+    incomplete: BTreeSet<String>,
     limit: u32,
 }
 
@@ -45,6 +50,7 @@ impl Inventory {
         Self {
             found: BTreeMap::new(),
             needed: BTreeMap::new(),
+            incomplete: BTreeSet::new(),
             limit,
         }
     }
@@ -61,6 +67,15 @@ impl Inventory {
         if let Some(obstacle) = obstacle(core, type_name, resource) {
             return Err(obstacle.to_owned());
         }
+        let mut keys = route::unlisted_keys(resource);
+        keys.retain(|name| !routes.given.contains_key(name));
+        if !keys.is_empty() {
+            let options = keys.join("=VALUE --set ");
+            return Err(format!(
+                "{NO_LIST}, or name its objects with `--set {options}=VALUE`"
+            ));
+        }
+        let earlier_notes = adoption.notes.len();
         // Sorted by identity, so that names do not depend on the order of responses.
         let mut all = BTreeMap::new();
         for scope in self.scopes(routes, type_name)? {
@@ -95,6 +110,9 @@ impl Inventory {
                 all.entry(one.identity)
                     .or_insert((one.display_name, scope.clone()));
             }
+        }
+        if adoption.notes.len() > earlier_notes {
+            self.incomplete.insert(type_name.to_owned());
         }
         let mut names = Names::default();
         let found = all
@@ -165,6 +183,12 @@ impl Inventory {
                 .map(inside)
                 .filter(|scope| scope.keys.iter().all(is_wanted))
                 .collect();
+            if scopes.is_empty() && self.incomplete.contains(parent.type_name) {
+                return Err(format!(
+                    "its parent `{}` could not be listed",
+                    parent.type_name
+                ));
+            }
         }
         if scopes.is_empty() && missing.is_empty() {
             return Ok(scopes);
@@ -230,10 +254,7 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
     } else if resource.operations.read.is_none() {
         Some("it has no read operation")
     } else if route::request(resource).is_none() {
-        Some(
-            "it has no list operation; if the API has one, name it under the resource's `list` \
-             in the mapping",
-        )
+        Some(NO_LIST)
     } else if resource.operations.list.is_some() && resource.queryable_list().is_none() {
         Some(
             "its parent is a nested attribute, so it cannot be listed; write `import` blocks for it",

@@ -1,7 +1,7 @@
 //! How the objects of each type are reached: by which request, and through which parent.
 
 use crate::files::Problem;
-use crate::model::{Operation, Provider, Resource};
+use crate::model::{Fact, Operation, Provider, Resource};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The model in which a list that only serves to read or find an object also lists the type.
@@ -25,8 +25,25 @@ pub fn with_all_lists(model: &Provider) -> Provider {
             // It cannot be queried, which the user is then told.
             resource.operations.list = mapped;
         }
+        mark_parents_in_query(resource);
     }
     model
+}
+
+/// The runtime completes a listed object only with the parents that are in a path or are keys.
+fn mark_parents_in_query(resource: &mut Resource) {
+    let Some(list) = &resource.operations.list else {
+        return;
+    };
+    for (parameter, name) in &list.path_parameters {
+        if list.query.contains_key(parameter)
+            && let Some(attribute) = resource.attributes.get_mut(name)
+        {
+            attribute
+                .reasons
+                .push(Fact::Key.because("the list requires it"));
+        }
+    }
 }
 
 /// A path up to one of its parameters: `/projects/{}/keys/{}`, and the attributes that fill it.
@@ -77,7 +94,7 @@ pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
     is_own.then_some(path)
 }
 
-/// The list, or the read of an object that exists once for each parent.
+/// The list, or a read whose path does not end in an id.
 pub fn request(resource: &Resource) -> Option<&Operation> {
     let operations = &resource.operations;
     let single = operations
@@ -87,10 +104,29 @@ pub fn request(resource: &Resource) -> Option<&Operation> {
     operations.list.as_ref().or(single)
 }
 
-/// The attributes in the path of [`request`].
+/// The attributes that [`request`] needs: those in its path, then those in its query or body.
 pub fn scope(resource: &Resource) -> Vec<&str> {
-    let whole = request(resource).and_then(|request| prefixes(request).pop());
-    whole.unwrap_or_default().attributes
+    let Some(request) = request(resource) else {
+        return Vec::new();
+    };
+    let mut scope = prefixes(request).pop().unwrap_or_default().attributes;
+    let parents = request.path_parameters.values().map(String::as_str);
+    for name in parents.chain(unlisted_keys(resource)) {
+        if !scope.contains(&name) {
+            scope.push(name);
+        }
+    }
+    scope
+}
+
+/// The ids that neither a list nor a parent supplies. With any, a read at a fixed path is not that of a singleton.
+pub fn unlisted_keys(resource: &Resource) -> Vec<&str> {
+    let Some(read) = request(resource).filter(|_| resource.operations.list.is_none()) else {
+        return Vec::new();
+    };
+    let in_path = prefixes(read).pop().unwrap_or_default().attributes;
+    let ids = resource.import.iter().map(String::as_str);
+    ids.filter(|name| !in_path.contains(name)).collect()
 }
 
 pub struct Parent<'m> {

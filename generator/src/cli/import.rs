@@ -51,7 +51,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     let Some((analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
-    let adoption = match import(arguments, &analysis.model) {
+    let adoption = match import(arguments, &analysis.model_for_import()) {
         Ok(adoption) => adoption,
         Err(problem) => return report::problem(&problem, input.format),
     };

@@ -63,6 +63,7 @@ use crate::openapi::Api;
 use crate::source::{Pointer, Position};
 use std::rc::Rc;
 
+pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub use self::reference::operation_index::spelled;

@@ -54,6 +54,14 @@ impl Analysis {
             .map(|index| &self.api.operations[*index])
     }
 
+    /// The model with the further lists by which `gen import` finds objects.
+    pub fn model_for_import(&self) -> Provider {
+        let mut model = self.model.clone();
+        let documented = |call: &model::Operation| self.documented(call);
+        crate::lower::add_import_lists(&self.api, &self.mapping, &mut model, documented);
+        model
+    }
+
     /// Whether the document gives the elements of the list the schema of the read.
     pub fn lists_what_it_reads(&self, resource: &model::Resource) -> bool {
         use crate::infer::json_pointer::{normalize, schema_at};

@@ -9,6 +9,7 @@ mod choice;
 mod family;
 pub mod fields;
 mod fill;
+pub mod lists;
 mod meaning;
 pub mod miss;
 mod steps;

@@ -1,6 +1,7 @@
 //! Fills the provider with its resources, data sources, actions and ephemeral resources.
 
 pub mod custom;
+pub mod import_lists;
 mod proposals;
 mod same_schema;
 mod split;

@@ -6,6 +6,8 @@ use crate::lower::body::list_response;
 use crate::lower::context::Context;
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
+use crate::lower::provider::server::Servers;
+use crate::mapping::version::Version;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
 use crate::naming;
@@ -45,8 +47,46 @@ fn find_anywhere(
     own: Option<&ResourceMapping>,
     resource: &Resource,
 ) -> Option<Listing> {
-    let Context { api, servers, .. } = context;
-    let list = &api.operations[proposal.list?];
+    let binder = Binder {
+        api: context.api,
+        servers: context.servers,
+        version: context.mapping.version.unwrap_or_default(),
+        own,
+        keys: &BTreeMap::new(),
+    };
+    bind(
+        binder,
+        &context.api.operations[proposal.list?],
+        &proposal.noun,
+        resource,
+    )
+}
+
+/// What fills the parameters of a list.
+#[derive(Clone, Copy)]
+pub struct Binder<'a> {
+    pub api: &'a Api,
+    pub servers: &'a Servers<'a>,
+    pub version: Version,
+    pub own: Option<&'a ResourceMapping>,
+    /// Required query parameters that name a parent, with their attributes. They count as further path parameters.
+    pub keys: &'a BTreeMap<String, String>,
+}
+
+/// `list` as the resource's list, if its elements have their ids.
+pub fn bind(
+    binder: Binder<'_>,
+    list: &openapi::Operation,
+    noun: &str,
+    resource: &Resource,
+) -> Option<Listing> {
+    let Binder {
+        api,
+        servers,
+        version,
+        own,
+        keys,
+    } = binder;
     let own_list = own.and_then(|own| own.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
     let bound = parents(&list.path, resource)?;
@@ -55,7 +95,6 @@ fn find_anywhere(
     searches(list, own_list, &mut call);
     // The data source of all objects has told what is wrong.
     let mut told = Sink::default();
-    let version = context.mapping.version.unwrap_or_default();
     pagination::decide(api, version, list, own_list, &mut call, &mut told);
     for wanted in &list.parameters {
         let pages = call
@@ -66,15 +105,16 @@ fn find_anywhere(
         if wanted.location == Location::Path || pages || parameter::is_ours(api, wanted) {
             continue;
         }
-        let name = naming::root_property(&wanted.name, &proposal.noun)
-            .ok()?
-            .name;
+        let name = naming::root_property(&wanted.name, noun).ok()?.name;
         let name = renaming::renamed(own, &name);
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
         let constant = parameter::constant(api, wanted).filter(|_| wanted.required);
         let argument = match constant {
             Some(text) => Argument::Constant(text),
+            None if keys.contains_key(&wanted.name) => {
+                Argument::Attribute(keys[&wanted.name].clone())
+            }
             None if filters && !wanted.required => Argument::Attribute(name.to_owned()),
             None if wanted.required => return None,
             None => continue,
@@ -82,10 +122,11 @@ fn find_anywhere(
         let filled = parameter::arguments(&mut call, wanted)?;
         filled.entry(wanted.name.clone()).or_insert(argument);
     }
+    call.path_parameters.extend(keys.clone());
     let identity = resource
         .import
         .iter()
-        .filter(|name| !bound.values().any(|own| own == *name));
+        .filter(|name| !bound.values().chain(keys.values()).any(|own| own == *name));
     let told = |name: &String| {
         let (mut attributes, mut holder) = (&resource.attributes, element.clone());
         let mut names = name.split('.');

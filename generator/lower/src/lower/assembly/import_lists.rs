@@ -1,0 +1,77 @@
+//! Lists that only `gen import` uses. In the provider they would add types to a released schema.
+
+use crate::diagnostic::Sink;
+use crate::infer::evidence::lists::Lists;
+use crate::lower::provider::authentication;
+use crate::lower::provider::server::Servers;
+use crate::lower::reference::lookup;
+use crate::lower::resource::list_resource::{self, Binder};
+use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
+use crate::model::{self, Provider, Resource};
+use crate::openapi::{Api, Location, Method, Operation};
+use std::collections::BTreeMap;
+
+/// Gives resources the lists that are a POST, or have a parent in their query.
+pub(crate) fn add<'a>(
+    api: &'a Api,
+    mapping: &Mapping,
+    provider: &mut Provider,
+    documented: impl Fn(&model::Operation) -> Option<&'a Operation>,
+) {
+    let access = authentication::lower(api, mapping, &provider.name, &mut Sink::default());
+    let servers = Servers::new(api, &mapping.provider, &provider.name, &access)
+        .with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
+    let lists = Lists::among(api, |operation| {
+        let mut ignored = mapping.ignore.iter();
+        !ignored.any(|entry| lookup::means(&entry.value, operation))
+    });
+    let prefix = format!("{}_", provider.name);
+    let find = |type_name: &str, resource: &Resource| {
+        let read = resource
+            .operations
+            .read
+            .as_ref()
+            .filter(|read| read.among.is_empty())?;
+        let own = mapping.resources.get(type_name.strip_prefix(&prefix)?);
+        let candidates = lists.beside(documented(read)?);
+        candidates.into_iter().find_map(|(list, noun)| {
+            let binder = Binder {
+                api,
+                servers: &servers,
+                version: mapping.version.unwrap_or_default(),
+                own,
+                keys: &parents_in_query(list, read, resource),
+            };
+            // Lowering has judged the others.
+            if list.method == Method::Get && binder.keys.is_empty() {
+                return None;
+            }
+            let call = list_resource::bind(binder, list, &noun, resource)?.call;
+            let has_own_id = resource.import.len() > call.path_parameters.len();
+            (has_own_id && call.server == read.server).then_some(call)
+        })
+    };
+    for (type_name, resource) in &mut provider.resources {
+        if resource.operations.list.is_none() {
+            resource.operations.list = find(type_name, resource);
+        }
+    }
+}
+
+fn parents_in_query(
+    list: &Operation,
+    read: &model::Operation,
+    resource: &Resource,
+) -> BTreeMap<String, String> {
+    (list.parameters.iter())
+        .filter(|one| one.required && one.location == Location::Query)
+        .filter_map(|one| {
+            Some((
+                one.name.clone(),
+                read.query.get(&one.name)?.attribute()?.clone(),
+            ))
+        })
+        .filter(|(_, name)| resource.import.contains(name))
+        .collect()
+}
