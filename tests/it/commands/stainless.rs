@@ -3,7 +3,7 @@
 use super::{Project, assert_has, elements};
 use serde_json::json;
 
-const DOCUMENT: &str = r##"
+pub(super) const DOCUMENT: &str = r##"
 openapi: 3.0.3
 info: {title: Bakery API, version: "1"}
 servers: [{url: "http://127.0.0.1:1"}]
@@ -188,6 +188,19 @@ fn a_configuration_for_client_libraries_enables_every_resource() {
     let config = "resources: {ovens: {methods: {add: post /ovens, get: 'get /ovens/{oven}'}}}";
     let result = project(config).json("init --from stainless");
     assert_eq!(result["resources"], json!(["bakery_oven"]));
+}
+
+#[test]
+fn a_resource_that_is_switched_off_keeps_its_data_sources() {
+    let project = project(&CONFIG.replace("{name: kiln}", "{resource: false}"));
+    let result = project.json("init --from stainless");
+    assert_eq!(result["resources"], json!(["bakery_oven_rack"]));
+    let model = project.json("model");
+    let sources = model["data_sources"].as_object().expect("a map");
+    assert_eq!(
+        Vec::from_iter(sources.keys()),
+        ["bakery_oven", "bakery_ovens", "bakery_showroom"]
+    );
 }
 
 #[test]

@@ -48,6 +48,7 @@ pub(super) fn add_types(
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);
     }
+    extent::free_names(provider, mapping, &of_forms);
     named_sources::add(context, provider, &named, &mut used, sink);
     let is_ignored = |index: usize| {
         let mut entries = mapping.ignore.iter();

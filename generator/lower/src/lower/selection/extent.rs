@@ -8,13 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Takes away what the mapping's `generate` leaves out. `of_forms` are resources for single forms of
 /// listed objects.
 pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<String>) {
-    let mut listed: BTreeSet<String> = mapping
-        .resources
-        .keys()
-        .chain(of_forms)
-        .flat_map(|name| [name.clone(), naming::plural(name), format!("{name}_list")])
-        .map(|name| format!("{}_{name}", provider.name))
-        .collect();
+    let mut listed = of_resources(provider, mapping, of_forms);
     let generate = mapping.generate;
     for (name, resource) in &mut provider.resources {
         if generate.list == Extent::None
@@ -45,6 +39,35 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<Str
         "data source",
         skipped,
     );
+}
+
+/// The names that the types of listed resources may have.
+fn of_resources(
+    provider: &Provider,
+    mapping: &Mapping,
+    of_forms: &BTreeSet<String>,
+) -> BTreeSet<String> {
+    mapping
+        .resources
+        .keys()
+        .chain(of_forms)
+        .flat_map(|name| [name.clone(), naming::plural(name), format!("{name}_list")])
+        .map(|name| format!("{}_{name}", provider.name))
+        .collect()
+}
+
+/// An inferred data source that is not generated gives up its name to an entry of `data_sources`.
+pub fn free_names(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<String>) {
+    if mapping.generate.data_sources != Extent::Listed {
+        return;
+    }
+    let listed = of_resources(provider, mapping, of_forms);
+    for name in mapping.data_sources.keys() {
+        let type_name = format!("{}_{name}", provider.name);
+        if !listed.contains(&type_name) {
+            provider.data_sources.remove(&type_name);
+        }
+    }
 }
 
 /// Whether nothing is generated that the mapping does not list.
