@@ -13,6 +13,7 @@ mod preview;
 mod speakeasy;
 mod speakeasy_shapes;
 mod stainless;
+mod stainless_security;
 mod test;
 mod watch;
 

@@ -3,8 +3,8 @@
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, regenerate, report};
-use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
-use crate::draft::{self, Draft, Origin, SCHEMA_FILE, Stainless};
+use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
+use crate::draft::{self, Draft, OVERLAY_FILE, Origin, SCHEMA_FILE, Stainless};
 use crate::files::Problem;
 use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
@@ -68,14 +68,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         }
         _ => "mapping.yaml".into(),
     });
-    if !arguments.print && !arguments.force && path.symlink_metadata().is_ok() {
-        return Err(Problem {
-            sentence: format!("`{}` exists already", path.display()),
-            help: "pass `--force` to replace the file, or `--print` to see a new draft without \
-                writing it"
-                .to_owned(),
-        });
-    }
+    check_absent(arguments, &path)?;
     let config;
     let (mut predecessor, mut stainless) = (None, None);
     let fail = |diagnostic: Box<Diagnostic>| {
@@ -121,9 +114,15 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     };
     let mut draft = match (&predecessor, &stainless) {
         (Some(old), _) => Draft::succeeding(old),
-        (_, Some(config)) => config.start(),
+        (_, Some(config)) => config.start(&sources.file(inputs.document).tree),
         _ => Draft::start(origin),
     };
+    let overlay_path = path.with_file_name(OVERLAY_FILE);
+    if let Some(overlay) = &draft.overlay {
+        check_absent(arguments, &overlay_path)?;
+        let added = sources.add_unwritten(&overlay_path, overlay.clone());
+        added.map_err(|error| Problem::bug(&error.message))?;
+    }
     if let Some(version) = inputs.lock.mapping_version(&regenerate::likely_name(input)) {
         draft.keep_version(version);
     }
@@ -159,11 +158,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         draft.add_remaining_changes(old, &analysis.model);
     }
     if !arguments.print {
-        write(&path, &draft.text())?;
-        write(
-            &path.with_file_name(SCHEMA_FILE),
-            &super::print::schema_text(),
-        )?;
+        save(&draft, &path)?;
     }
     // The draft has its own comments on deletes and secrets.
     let mut warnings = Sink::default();
@@ -267,6 +262,29 @@ impl Trial<'_> {
     }
 }
 
+fn check_absent(arguments: &Arguments, path: &Path) -> Result<(), Problem> {
+    if arguments.print || arguments.force || path.symlink_metadata().is_err() {
+        return Ok(());
+    }
+    Err(Problem {
+        sentence: format!("`{}` exists already", path.display()),
+        help: "pass `--force` to replace the file, or `--print` to see a new draft without \
+            writing it"
+            .to_owned(),
+    })
+}
+
+fn save(draft: &Draft, path: &Path) -> Result<(), Problem> {
+    write(path, &draft.text())?;
+    if let Some(overlay) = &draft.overlay {
+        write(&path.with_file_name(OVERLAY_FILE), overlay)?;
+    }
+    write(
+        &path.with_file_name(SCHEMA_FILE),
+        &super::print::schema_text(),
+    )
+}
+
 fn write(path: &Path, text: &str) -> Result<(), Problem> {
     let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
     folder
@@ -283,6 +301,7 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         return report::json(&serde_json::json!({
             "file": (!arguments.print).then(|| path.display().to_string()),
             "mapping": draft.text(),
+            "overlay": draft.overlay,
             "resources": model.resources.keys().collect::<Vec<_>>(),
             "not_carried_over": draft.not_carried,
         }));
@@ -291,6 +310,17 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         report::err(&format!(
             "note: the document has annotations that `--from {tool}` carries over\n"
         ));
+    }
+    if let Some(overlay) = &draft.overlay {
+        report::err(&match arguments.print {
+            true => format!(
+                "note: save this as `{OVERLAY_FILE}` beside the mapping:\n{}",
+                harmless(overlay)
+            ),
+            false => {
+                format!("note: the mapping needs `{OVERLAY_FILE}`, which is written beside it\n")
+            }
+        });
     }
     if arguments.print {
         return report::out(&draft.text());

@@ -16,7 +16,9 @@ pub fn provider(root: &mut Node, config: &Tree) {
 }
 
 pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
-    let Draft { root, not_carried } = draft;
+    let Draft {
+        root, not_carried, ..
+    } = draft;
     root.entry("generate")
         .raw("{resources: listed, data_sources: listed}");
     others(

@@ -19,6 +19,9 @@ use node::Node;
 /// The name of the JSON Schema that is written beside the draft.
 pub const SCHEMA_FILE: &str = "mapping.schema.json";
 
+/// The name of the overlay that is written beside a draft that has one.
+pub(crate) const OVERLAY_FILE: &str = "security.overlay.yaml";
+
 /// Where the decisions come from.
 #[derive(Clone, Copy, Debug)]
 pub enum Origin<'a> {
@@ -32,6 +35,7 @@ pub enum Origin<'a> {
 #[derive(Debug)]
 pub struct Draft {
     root: Node,
+    pub(crate) overlay: Option<String>,
     /// What another tool's configuration says and the draft does not.
     pub not_carried: Vec<String>,
 }
@@ -56,6 +60,7 @@ impl Draft {
         }
         Self {
             root,
+            overlay: None,
             not_carried: Vec::new(),
         }
     }

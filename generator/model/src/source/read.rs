@@ -336,6 +336,16 @@ impl Sources {
         self.insert(path.to_owned(), None, text)
     }
 
+    /// Like [`Self::add`], for a file that is not written yet: other files can name it.
+    ///
+    /// # Errors
+    /// As for [`Self::add`].
+    pub fn add_unwritten(&self, path: &Path, text: String) -> Result<usize, Box<Diagnostic>> {
+        self.once(crate::source::normal(path).as_os_str(), || {
+            self.add(path, text)
+        })
+    }
+
     /// Whether that is all that is wrong: there is a file, and it is empty.
     pub fn is_about_nothing(message: &Diagnostic) -> bool {
         message.help.as_deref() == Some(EMPTY)

@@ -159,6 +159,10 @@ impl<'a> Config<'a> {
         for (value, example) in [
             (&root.get("environments"), "environments: {production: URL}"),
             (&root.get("settings"), "settings: {license: MIT}"),
+            (
+                &root.get("security_schemes"),
+                "security_schemes: {Token: {type: http, scheme: bearer}}",
+            ),
             (&settings, "client_settings: {opts: {}}"),
             (&settings.get("opts"), "opts: {api_key: {read_env: NAME}}"),
             (
@@ -177,6 +181,8 @@ impl<'a> Config<'a> {
         options
             .get("infer_all_services")
             .expect(&["a boolean"], "infer_all_services: true")?;
+        root.get("security")
+            .expect(&["a list"], "security: [{Token: []}]")?;
         root.get("pagination")
             .expect(&["a list"], "pagination: [{name: page, type: cursor}]")?;
         let mut services = Vec::new();

@@ -6,19 +6,25 @@ mod notes;
 mod pagination;
 mod provider;
 mod resources;
+mod security;
 
 pub(crate) use config::Config;
 
-use super::{Draft, Origin};
+use super::{Draft, OVERLAY_FILE, Origin};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::report::Analysis;
+use crate::source::Tree;
 
 impl Config<'_> {
-    /// The least mapping: the provider's name.
-    pub(crate) fn start(&self) -> Draft {
+    /// The least mapping: the provider's name, and the overlay that `document` needs.
+    pub(crate) fn start(&self, document: &Tree) -> Draft {
         let mut draft = Draft::start(Origin::Inference);
         if let Some(name) = provider::name(&self.root) {
             draft.root.entry("provider").entry("name").text(&name);
+        }
+        draft.overlay = security::overlay(&self.root, document);
+        if draft.overlay.is_some() {
+            draft.root.entry("overlays").list([OVERLAY_FILE]);
         }
         draft
     }

@@ -50,7 +50,6 @@ const EQUIVALENTS: &[(&str, &str)] = &[
     ("generate_docs", "generate.docs"),
     ("idempotency", "headers"),
     ("security", "provider.auth"),
-    ("security_schemes", "provider.auth"),
     ("timeouts", "timeouts"),
     ("transformations", "overlays"),
     ("transforms", "overlays"),

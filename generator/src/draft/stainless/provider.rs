@@ -5,6 +5,7 @@ use super::notes::Notes;
 use crate::draft::annotations::number;
 use crate::draft::node::Node;
 use crate::naming;
+use crate::openapi::{Api, Mechanism, SecurityScheme};
 use crate::report::Analysis;
 use crate::source::Tree;
 
@@ -30,6 +31,8 @@ pub fn import(root: &mut Node, config: &Value<'_>, analysis: &Analysis, notes: &
             "organization",
             "pagination",
             "resources",
+            "security",
+            "security_schemes",
             "settings",
             "targets",
         ],
@@ -58,7 +61,7 @@ pub fn import(root: &mut Node, config: &Value<'_>, analysis: &Analysis, notes: &
     }
     let client = config.get("client_settings");
     for (name, option) in client.get("opts").members() {
-        client_option(provider, name, &option, notes);
+        client_option(provider, name, &option, &analysis.api, notes);
     }
     http(provider, &client, notes);
     let settings = config.get("settings");
@@ -99,10 +102,32 @@ fn target(provider: &mut Node, targets: &Value<'_>, name: &str, notes: &mut Note
     }
 }
 
-fn client_option(provider: &mut Node, name: &str, option: &Value<'_>, notes: &mut Notes) {
+/// Why an entry of `auth` for `scheme` would send the credential as a bearer token instead.
+fn obstacle(api: &Api, scheme: &str) -> Option<&'static str> {
+    match api.security_schemes.get(scheme) {
+        None => Some("is not defined"),
+        _ if api.mechanism(scheme) == Some(Mechanism::Digest) => None,
+        Some(SecurityScheme::Certificate | SecurityScheme::Other(_)) => Some("cannot be converted"),
+        Some(_) => None,
+    }
+}
+
+fn client_option(
+    provider: &mut Node,
+    name: &str,
+    option: &Value<'_>,
+    api: &Api,
+    notes: &mut Notes,
+) {
     let (auth, variable) = (option.get("auth"), option.get("read_env").text());
     let mut carried = vec!["type", "read_env"];
     if let Some(scheme) = auth.get("security_scheme").text() {
+        if let Some(obstacle) = obstacle(api, scheme) {
+            let note = format!(
+                "client option `{name}`: security scheme `{scheme}` {obstacle}; see `provider.auth` in the mapping reference"
+            );
+            return notes.lose(option, note);
+        }
         // The options of one scheme, such as a user name and a password, share an entry.
         let role = auth.get("role").text().filter(|role| *role != "value");
         let key = role.map_or(name, |_| scheme);

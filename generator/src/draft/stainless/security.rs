@@ -1,0 +1,95 @@
+//! `security` and `security_schemes`, which override those of the document, as an overlay.
+
+use super::config::Value;
+use crate::source::{Pointer, Tree, to_yaml};
+use serde_json::{Value as Json, json};
+
+/// `None` if the document agrees with the configuration.
+pub fn overlay(config: &Value<'_>, document: &Tree) -> Option<String> {
+    let actions = [schemes(config, document), requirements(config, document)].concat();
+    let overlay = json!({
+        "overlay": "1.0.0",
+        "info": {"title": "Authentication from the Stainless configuration", "version": "1"},
+        "actions": actions,
+    });
+    to_yaml(&overlay).ok().filter(|_| !actions.is_empty())
+}
+
+fn schemes(config: &Value<'_>, document: &Tree) -> Vec<Json> {
+    let section: &[&str] = match document.get("swagger") {
+        Some(_) => &["securityDefinitions"],
+        None => &["components", "securitySchemes"],
+    };
+    let stated = config.get("security_schemes").members().into_iter();
+    stated
+        .flat_map(|(name, scheme)| {
+            replace(
+                document,
+                &[section, &[name]].concat(),
+                scheme.tree.to_value(),
+            )
+        })
+        .collect()
+}
+
+fn requirements(config: &Value<'_>, document: &Tree) -> Vec<Json> {
+    let operations = document.get("paths").into_iter().flat_map(Tree::members);
+    let operations = operations.flat_map(|(_, item)| item.members());
+    let of_operations = Vec::from_iter(operations.map(|(_, one)| required(one)));
+    let defined = config.get("security_schemes").members();
+    let defined = Vec::from_iter(defined.iter().map(|(name, _)| *name));
+    let documented = [of_operations.concat(), required(document)].concat();
+    let (names, security) = match config.get("security") {
+        stated if stated.is_set() => (required(config.tree), stated.tree.to_value()),
+        _ if defined.is_empty() || defined.iter().any(|name| documented.contains(name)) => {
+            return Vec::new();
+        }
+        _ => {
+            let alternatives = defined.iter().map(|name| json!({*name: []})).collect();
+            (defined, alternatives)
+        }
+    };
+    let mut actions = replace(document, &["security"], security);
+    // These operations would get none of the configured credentials.
+    let wants_others =
+        |own: &Vec<&str>| !own.is_empty() && !own.iter().any(|name| names.contains(name));
+    if !names.is_empty() && of_operations.iter().any(wants_others) {
+        let lacks = Vec::from_iter(
+            names
+                .iter()
+                .map(|name| format!("!@.security[*][{}]", json!(name))),
+        );
+        let target = format!(
+            "$.paths.*[?@.security[*].* && {}].security",
+            lacks.join(" && ")
+        );
+        actions.push(json!({"target": target, "remove": true}));
+    }
+    actions
+}
+
+/// The schemes in the `security` of `node`.
+fn required(node: &Tree) -> Vec<&str> {
+    let alternatives = node.get("security").into_iter().flat_map(Tree::elements);
+    alternatives
+        .flat_map(Tree::members)
+        .map(|(name, _)| &**name)
+        .collect()
+}
+
+/// An `update` alone would merge `value` into that of the document.
+fn replace(document: &Tree, keys: &[&str], value: Json) -> Vec<Json> {
+    let present = document.at(&keys.iter().fold(Pointer::root(), |at, key| at.child(key)));
+    if present.is_some_and(|present| present.to_value() == value) {
+        return Vec::new();
+    }
+    let target = keys
+        .iter()
+        .fold("$".to_owned(), |at, key| format!("{at}[{}]", json!(key)));
+    let update = keys.iter().rfold(value, |inner, key| json!({*key: inner}));
+    let removal = present.map(|_| json!({"target": target, "remove": true}));
+    removal
+        .into_iter()
+        .chain([json!({"target": "$", "update": update})])
+        .collect()
+}
