@@ -10,7 +10,7 @@ use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
 /// An identity as a state keeps it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct StoredIdentity {
     version: i64,
     json: String,
@@ -49,12 +49,18 @@ impl Core {
         &mut self,
         target: &Target,
     ) -> Result<Option<Value>, Failure> {
-        let Some(stored) = self.identities.get(&target.address).cloned() else {
-            return Ok(None);
-        };
         let Some(schema) = self.identity_schema(target).cloned() else {
             return Ok(None);
         };
+        let stored = match self.identities.get(&target.address) {
+            Some(stored) => stored.clone(),
+            // For Terraform, an object without an identity has an empty one of version 0.
+            None if schema.version > 0 && self.state(&target.address).is_some() => {
+                StoredIdentity::default()
+            }
+            None => return Ok(None),
+        };
+        let was_stored = !stored.json.is_empty();
         let request = wire::upgrade_resource_identity::Request {
             type_name: target.type_name.clone(),
             version: stored.version,
@@ -71,7 +77,7 @@ impl Core {
             .and_then(|data| data.identity_data);
         let value = identity_value(&mut answer, data.as_ref(), &schema);
         if !answer.has_errors() && answer.violations.is_empty() {
-            if value.is_null() {
+            if value.is_null() && was_stored {
                 answer.breach(
                     Rule::IdentityUpgraded,
                     "",
@@ -82,7 +88,7 @@ impl Core {
             }
         }
         answer.finish()?;
-        Ok(Some(value))
+        Ok(Some(value).filter(|value| !value.is_null()))
     }
 
     /// Checks an identity that came with an answer.

@@ -12,6 +12,7 @@ use tempfile::TempDir;
 pub struct Workspace {
     folder: TempDir,
     environment: BTreeMap<String, String>,
+    binary: Option<PathBuf>,
 }
 
 impl Workspace {
@@ -55,6 +56,7 @@ impl Workspace {
         let workspace = Self {
             folder,
             environment: BTreeMap::new(),
+            binary: None,
         };
         workspace.configure_cli("");
         workspace
@@ -82,9 +84,16 @@ impl Workspace {
         self
     }
 
+    /// Runs all later commands with this `terraform` or `tofu`, to test a state across versions.
+    pub fn use_binary(&mut self, binary: impl Into<PathBuf>) -> &mut Self {
+        self.binary = Some(binary.into());
+        self
+    }
+
     /// Runs `terraform` with `arguments`.
     pub fn run(&self, arguments: &[&str]) -> Output {
-        let output = Command::new(require_terraform())
+        let binary = self.binary.as_deref();
+        let output = Command::new(binary.unwrap_or_else(|| require_terraform()))
             .args(arguments)
             .current_dir(self.path())
             .env("TF_CLI_CONFIG_FILE", self.path().join("terraform.rc"))

@@ -58,6 +58,13 @@ pub(super) fn raw_state(message: Option<&proto::RawState>) -> Result<&[u8], Diag
     }
 }
 
+/// The JSON text of a stored identity, if the state has one.
+///
+/// Terraform also has a missing identity upgraded, as empty text. It stores the result as `null`.
+pub(super) fn raw_identity(message: Option<&proto::RawState>) -> Option<&[u8]> {
+    Some(message?.json.trim_ascii()).filter(|json| !matches!(*json, b"" | b"null"))
+}
+
 /// An identity; null when there is none.
 pub(super) fn identity(
     message: Option<&proto::ResourceIdentityData>,

@@ -35,7 +35,10 @@ impl Service {
         request: proto::upgrade_resource_identity::Request,
     ) -> Answer<proto::upgrade_resource_identity::Response> {
         let subject = self.subject(&request.type_name)?;
-        let json = from_proto::raw_state(request.raw_identity.as_ref())?;
+        let Some(json) = from_proto::raw_identity(request.raw_identity.as_ref()) else {
+            // The next read or update supplies it.
+            return Ok(proto::upgrade_resource_identity::Response::default());
+        };
         let identity = identity::upgrade(subject.target(), request.version, json).await?;
         let mut diagnostics = Diagnostics::new();
         Ok(proto::upgrade_resource_identity::Response {

@@ -71,7 +71,7 @@ impl Service {
     ) -> Answer<proto::move_resource_state::Response> {
         let subject = self.subject(&request.target_type_name)?;
         let json = from_proto::raw_state(request.source_state.as_ref())?;
-        let identity = request.source_identity.as_ref().map(|raw| &raw.json);
+        let identity = from_proto::raw_identity(request.source_identity.as_ref());
         let source = MoveStateRequest {
             context: &subject.context,
             source_provider: &request.source_provider_address,
@@ -79,9 +79,7 @@ impl Service {
             source_version: request.source_schema_version,
             source_json: std::str::from_utf8(json).unwrap_or_default(),
             source_private: &request.source_private,
-            source_identity_json: identity
-                .filter(|json| !json.is_empty())
-                .and_then(|json| std::str::from_utf8(json).ok()),
+            source_identity_json: identity.and_then(|json| std::str::from_utf8(json).ok()),
             source_identity_version: request.source_identity_schema_version,
         };
         let mut answer = move_state(subject.target(), source).await?;

@@ -52,7 +52,7 @@ pub(crate) async fn upgrade(
     let identity = decode(json.as_bytes(), &schema.value_type(), Members::Lenient)
         .map_err(|error| fault(&target, &format!("{error}.")))?;
     if identity.is_null() {
-        return Err(fault(&target, "the stored identity is null."));
+        return Err(fault(&target, "the upgraded identity is null."));
     }
     Ok(identity)
 }

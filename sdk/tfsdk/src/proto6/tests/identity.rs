@@ -137,9 +137,11 @@ async fn stored_ones_are_upgraded_version_by_version() {
         let data = answer.upgraded_identity.unwrap().identity_data;
         assert_eq!(back(data.as_ref(), &wanted), identity(7, "north".into()));
     }
+    for (version, missing) in [(0, ""), (1, "null"), (2, "null")] {
+        assert_eq!(upgrade(version, missing).await, Default::default());
+    }
     for (version, json, part) in [
         (3, "{}", "newer release"),
-        (2, "null", "null"),
         (2, r#"{"id":[]}"#, "number is required"),
     ] {
         let answer = upgrade(version, json).await;
