@@ -84,6 +84,7 @@ if [[ ${1:-} == notices ]]; then
 fi
 
 crate=$(cd "$(dirname "$0")/.." && pwd)
+script=$(cd "$(dirname "$0")" && pwd)/${0##*/}
 if [[ $* == install ]]; then
   need cargo
   version=$(cd "$crate" && cargo tree --depth 0 | awk 'NR == 1 { print $2 }')
@@ -131,17 +132,19 @@ compile() (
     jq -j '.executable // empty'
 )
 
-# stage BINARY OS_ARCH TARGET. The licences are collected here, so that packaging needs no cargo.
-stage() {
-  local file suffix='' licences=$dist/licences/$2
+# collect_notices OS_ARCH TARGET. This is part of a build, so that packaging needs no cargo.
+collect_notices() {
+  local text licences=$dist/licences/$1
   rm -rf "$licences"
+  # In a shell of its own, so that it stops at the first error also where the caller tolerates a failure.
+  text=$("$BASH" "$script" notices "$crate" "$2") || return
   mkdir -p "$licences"
-  # Renamed when complete, so that a failure leaves nothing to package.
-  notices "$crate" "$3" >"$licences/partial"
-  mv "$licences/partial" "$licences/THIRD-PARTY-NOTICES.txt"
-  for file in "$crate"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
-    if [[ -f $file ]]; then cp "$file" "$licences"; fi
-  done
+  printf '%s\n' "$text" >"$licences/THIRD-PARTY-NOTICES.txt"
+}
+
+# stage BINARY OS_ARCH
+stage() {
+  local suffix=
   [[ $2 != windows_* ]] || suffix=.exe
   mkdir -p "$dist/bin/$2"
   cp "$1" "$dist/bin/$2/${project}_v$version$suffix"
@@ -156,7 +159,8 @@ build() {
   # Users need neither a C library nor the Visual C++ runtime.
   [[ $1 == darwin_* ]] || export RUSTFLAGS="${RUSTFLAGS:-} -C target-feature=+crt-static"
   binary=$(compile --locked --target "$target")
-  stage "$binary" "$1" "$target"
+  collect_notices "$1" "$target"
+  stage "$binary" "$1"
 }
 
 sbom() {
@@ -180,22 +184,34 @@ sha256() {
   if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
 
+# zip_platform OS_ARCH
+zip_platform() (
+  local file binaries=$dist/bin/$1 licences=$dist/licences/$1
+  shopt -s nullglob
+  mkdir -p "$licences"
+  if [[ ! -f $licences/THIRD-PARTY-NOTICES.txt ]]; then
+    printf '%s\n' "warning: the zip for $1 lacks the licence notices of the linked crates." \
+      "Before you publish it, write them to dist/$version/licences/$1/THIRD-PARTY-NOTICES.txt with the command" \
+      "build or notices, which need cargo and jq, and package again." >&2
+  fi
+  for file in "$crate"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
+    if [[ -f $file && ! -e $binaries/${file##*/} ]]; then cp "$file" "$licences"; fi
+  done
+  # Workflow artifacts lose their mode. With a fixed time, equal binaries give equal zips.
+  chmod 644 "$binaries"/* "$licences"/*
+  chmod 755 "$binaries"/*
+  touch -t 198001020000 "$binaries"/* "$licences"/*
+  zip -qjX "$dist/release/${project}_${version}_$1.zip" "$binaries"/* "$licences"/*
+)
+
 package() {
   # The locale decides the order of the files in a zip.
-  local folder licences LC_ALL=C
+  local folder LC_ALL=C
   need zip
   [[ -d $dist/bin ]] || fail "version $version has not been built"
   rm -rf "$dist/release"
   mkdir "$dist/release"
-  for folder in "$dist"/bin/*; do
-    licences=$dist/licences/${folder##*/}
-    [[ -f $licences/THIRD-PARTY-NOTICES.txt ]] || fail "the licences of ${folder##*/} are missing: build it again"
-    # Workflow artifacts lose their mode. With a fixed time, equal binaries give equal zips.
-    chmod 755 "$folder"/*
-    chmod 644 "$licences"/*
-    touch -t 198001020000 "$folder"/* "$licences"/*
-    zip -qjX "$dist/release/${project}_${version}_${folder##*/}.zip" "$folder"/* "$licences"/*
-  done
+  for folder in "$dist"/bin/*; do zip_platform "${folder##*/}"; done
   cp "$crate/terraform-registry-manifest.json" "$dist/release/${project}_${version}_manifest.json"
   (cd "$dist/release" && sha256 "$project"_*.zip "$project"_*_manifest.json >"$sums")
 }
@@ -218,7 +234,11 @@ dry_run() {
   local binary=$1
   need zip
   [[ -n $binary ]] || binary=$(compile)
-  stage "$binary" "$(host_platform)" host
+  # A given binary needs no Rust. Packaging warns of missing notices.
+  if type cargo jq >/dev/null 2>&1; then
+    collect_notices "$(host_platform)" host || [[ -n $1 ]]
+  fi
+  stage "$binary" "$(host_platform)"
   package
   mirror
 }

@@ -127,8 +127,35 @@ fn a_zip_carries_the_licences_of_what_is_linked_for_its_platform() {
     for absent in ["Windows", "testing", &repository.path().to_string_lossy()] {
         assert!(!linux.contains(absent), "`{absent}` in:\n{linux}");
     }
-    let script = "rm -r dist/1.2.3/licences; bash scripts/release.sh package 1.2.3";
-    assert_has(&repository.shell(script, 1), &["build it again"]);
+}
+
+#[test]
+#[ignore = "needs zip and unzip"]
+fn a_given_binary_is_packaged_without_cargo_and_jq_with_a_warning() {
+    let repository = Repository::new(MAPPING);
+    let tools = "bash chmod cp dirname mkdir rm sed sha256sum touch tr uname zip";
+    repository.shell(
+        &format!("mkdir tools; ln -s $(command -v {tools}) tools"),
+        0,
+    );
+    let binary = "terraform-provider-prefect_v1.2.3";
+    let by_hand = format!("mkdir -p dist/1.2.3/bin/linux_arm64; cp README.md $_/{binary}");
+    let failing_cargo = "ln -s $(type -P false) tools/cargo; ln -s cargo tools/jq";
+    for (preparation, arguments, licence) in [
+        (by_hand.as_str(), "package 1.2.3", ""),
+        ("touch LICENSE", "dry-run 1.2.3 README.md", "LICENSE\n"),
+        (failing_cargo, "dry-run 1.2.3 README.md", "LICENSE\n"),
+    ] {
+        let script = format!(
+            "rm -rf dist; {preparation}; PATH=$PWD/tools bash scripts/release.sh {arguments}"
+        );
+        assert_has(
+            &repository.shell(&script, 0),
+            &["warning: ", "lacks the licence notices"],
+        );
+        let files = repository.shell("unzip -Z1 dist/1.2.3/release/*.zip", 0);
+        assert_eq!(files, format!("{binary}\n{licence}"));
+    }
 }
 
 #[test]
