@@ -2,6 +2,8 @@
 
 mod api;
 mod harbour;
+mod matrix;
+mod orchard;
 mod shop;
 
 use api::Api;
@@ -92,6 +94,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
         ("depot", "crate/model.yaml"),
         ("harbour", "crate/model.yaml"),
         ("kiosk", "model.yaml"),
+        ("orchard", "crate/model.yaml"),
+        ("orchard", "package/model.yaml"),
     ] {
         let changes = succeed(
             &frozen(folder),

@@ -1,9 +1,10 @@
-//! Serves the objects in a fixture's `api.json`, and refuses writes.
+//! Serves the objects in a fixture's `api.json`, and refuses writes unless a test allows them.
 
 use super::{frozen, read_json};
 use axum::Router;
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use serde_json::{Value as Json, json};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::net::TcpListener;
@@ -11,6 +12,7 @@ use tokio::net::TcpListener;
 pub struct Api {
     pub url: String,
     objects: Arc<Mutex<Json>>,
+    is_writable: Arc<AtomicBool>,
     /// Method, URI, `If-Match`, `X-Client` and body of each request.
     requests: Arc<Mutex<Vec<String>>>,
 }
@@ -40,6 +42,8 @@ impl Api {
         let etags = etags.map(|file| read_json(&file)).unwrap_or_default();
         let requests = Arc::<Mutex<Vec<_>>>::default();
         let (log, stored) = (Arc::clone(&requests), Arc::clone(&objects));
+        let is_writable = Arc::<AtomicBool>::default();
+        let allowed = Arc::clone(&is_writable);
         let respond = move |method: Method, uri: Uri, headers: HeaderMap, body: String| async move {
             let mut parts = vec![method.to_string(), uri.to_string()];
             let values = ["if-match", "x-client"].map(|name| headers.get(name));
@@ -52,10 +56,9 @@ impl Api {
             if let Some(etag) = etags[uri.path()].as_str() {
                 headers.insert("etag", etag.parse().expect("a header value"));
             }
-            let (status, body) = match stored.lock().expect("no panic").get(uri.path()) {
-                _ if method != Method::GET => (StatusCode::BAD_REQUEST, json!({})),
-                Some(object) => (StatusCode::OK, object.clone()),
-                None => (StatusCode::NOT_FOUND, json!({"message": "not found"})),
+            let (status, body) = match method == Method::GET || allowed.load(Ordering::Relaxed) {
+                true => handle(&mut stored.lock().expect("no panic"), &method, &uri, &body),
+                false => (StatusCode::BAD_REQUEST, json!({})),
             };
             (status, headers, axum::Json(body))
         };
@@ -64,8 +67,13 @@ impl Api {
         Self {
             url,
             objects,
+            is_writable,
             requests,
         }
+    }
+
+    pub fn allow_writes(&self) {
+        self.is_writable.store(true, Ordering::Relaxed);
     }
 
     /// Changes the objects, by path, outside Terraform.
@@ -82,4 +90,21 @@ impl Api {
         let all = self.requests();
         assert!(all.iter().any(|one| one == request), "{request} in {all:?}");
     }
+}
+
+/// Reads, updates or deletes an object, whose key may include the query.
+fn handle(objects: &mut Json, method: &Method, uri: &Uri, body: &str) -> (StatusCode, Json) {
+    let objects = objects.as_object_mut().expect("objects by path");
+    let keys = [uri.to_string(), uri.path().to_owned()];
+    let Some(key) = keys.iter().find(|key| objects.contains_key(*key)) else {
+        return (StatusCode::NOT_FOUND, json!({"message": "not found"}));
+    };
+    if method == Method::DELETE {
+        objects.remove(key);
+        return (StatusCode::OK, json!({}));
+    }
+    if let (Ok(Json::Object(changes)), Json::Object(object)) = (body.parse(), &mut objects[key]) {
+        object.extend(changes);
+    }
+    (StatusCode::OK, objects[key].clone())
 }

@@ -21,6 +21,11 @@ fn cleanup_deletes_the_objects_in_a_journal() {
             "update",
             &["DELETE /shelves/119/boxes/120", "DELETE /shelves/119"],
         ),
+        ("third/create", &["DELETE /shelves/101"]),
+        (
+            "third/update",
+            &["DELETE /shelves/102/boxes/103", "DELETE /shelves/102"],
+        ),
     ] {
         let left = read_json(&format!("shop/{killed_during}.api.json"));
         let mut left: Objects = serde_json::from_value(left).expect("objects by path");

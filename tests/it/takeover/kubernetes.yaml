@@ -1,4 +1,5 @@
 version: 3.1.0
+identities: true
 official: |
   host = "$BASE_URL"
   token = "$TOKEN"

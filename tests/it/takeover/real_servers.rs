@@ -7,9 +7,10 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
+use tests::build;
 use tests::preview::Preview;
 use tests::real_server::RealServer;
-use tests::{build, terraform_version};
+use tests::terraform_version::{self, NEWEST, OLDER, OPENTOFU};
 use tfsdk_testing::terraform::{Mirror, Workspace};
 
 #[derive(Deserialize)]
@@ -17,6 +18,9 @@ use tfsdk_testing::terraform::{Mirror, Workspace};
 struct Suite {
     /// Of the official provider.
     version: String,
+    /// Whether it stores resource identities.
+    #[serde(default)]
+    identities: bool,
     /// The bodies of the two provider blocks, with the server's settings as `$NAME`.
     official: String,
     generated: String,
@@ -95,6 +99,11 @@ impl Switch {
             .call("GET", path, &[&self.server.setting("AUTH_HEADER")], "")
     }
 
+    /// With the host, because OpenTofu has another default.
+    fn source(&self, namespace: &str) -> String {
+        format!("registry.terraform.io/{namespace}/{}", self.name)
+    }
+
     fn use_provider(&self, workspace: &Workspace, namespace: &str, body: &str) {
         let settings = ["BASE_URL", "TOKEN", "CA_FILE"].into_iter();
         let body = settings.fold(body.to_owned(), |body, key| {
@@ -104,7 +113,7 @@ impl Switch {
             )
         });
         let name = self.name;
-        let required = json!({"terraform": {"required_providers": {name: {"source": format!("{namespace}/{name}")}}}});
+        let required = json!({"terraform": {"required_providers": {name: {"source": self.source(namespace)}}}});
         workspace.write("versions.tf.json", &required.to_string());
         workspace.write(
             "provider.tf",
@@ -136,13 +145,45 @@ impl Switch {
         Preview::start(generator("preview").arg("--mapping").arg(mapping))
     }
 
-    /// In a copy of the state, `moved` blocks hand every object to the new provider.
-    fn move_all(&self, original: &Workspace, reattach: &str, resources: &str) {
-        let mut workspace = Workspace::with_mirror(&self.mirror);
+    /// The resources and the state of `original`, for the command `binary`.
+    fn copy(&self, original: &Workspace, binary: &str) -> Workspace {
+        let mut copy = Workspace::with_mirror(&self.mirror);
+        copy.use_binary(binary);
+        for file in ["main.tf", "terraform.tfstate"] {
+            std::fs::copy(original.path().join(file), copy.path().join(file)).expect(file);
+        }
+        copy
+    }
+
+    /// The state as the official provider writes it under a `binary` that knows no identities.
+    fn rewritten(&self, original: &Workspace, binary: &str) -> Workspace {
+        let copy = self.copy(original, binary);
+        self.use_provider(&copy, "hashicorp", &self.suite.official);
+        copy.init().success();
+        // The output forces a write.
+        copy.write("output.tf", "output \"written\" { value = true }");
+        copy.apply().success();
+        copy.write("output.tf", "");
+        copy.run(&["apply", "-auto-approve", "-refresh=false"])
+            .success();
+        assert!(!has_identities(&copy));
+        copy
+    }
+
+    fn replace_provider(&self, workspace: &mut Workspace, reattach: &str) {
         workspace.env("TF_REATTACH_PROVIDERS", reattach);
-        let state =
-            std::fs::read_to_string(original.path().join("terraform.tfstate")).expect("a state");
-        workspace.write("terraform.tfstate", &state);
+        self.use_provider(workspace, "acme", &self.suite.generated);
+        let [old, new] = ["hashicorp", "acme"].map(|namespace| self.source(namespace));
+        workspace
+            .run(&["state", "replace-provider", "-auto-approve", &old, &new])
+            .success();
+        workspace.init().success();
+        workspace.expect_empty_plan();
+    }
+
+    /// `moved` blocks hand every object to the new provider.
+    fn move_all(&self, mut workspace: Workspace, reattach: &str, resources: &str) {
+        workspace.env("TF_REATTACH_PROVIDERS", reattach);
         let types = resources
             .lines()
             .filter_map(|line| line.strip_prefix("resource \"")?.split('"').next());
@@ -154,6 +195,9 @@ impl Switch {
             .replace(".it.", ".moved.");
         workspace.write("main.tf", &(renamed + &moved.concat()));
         self.use_provider(&workspace, "acme", &self.suite.generated);
+        // Unless the configuration names it, OpenTofu looks for the state's provider in its own registry.
+        let official = json!({"terraform": {"required_providers": {"official": {"source": self.source("hashicorp")}}}});
+        workspace.write("override.tf.json", &official.to_string());
         workspace.init().success();
         let applied = workspace.apply().success().stdout;
         assert_eq!(
@@ -211,7 +255,13 @@ impl Switch {
     }
 }
 
+fn has_identities(workspace: &Workspace) -> bool {
+    let state = std::fs::read_to_string(workspace.path().join("terraform.tfstate"));
+    state.expect("a state").contains("\"identity\": {")
+}
+
 fn switch(name: &'static str) {
+    terraform_version::require(12);
     let switch = Switch::start(name);
     let mut workspace = Workspace::with_mirror(&switch.mirror);
     let mut resources = text(&format!("{name}.tf"));
@@ -222,15 +272,16 @@ fn switch(name: &'static str) {
 
     let preview = switch.preview(&workspace, &resources);
     let reattach = preview.event("serving")["reattach"].to_string();
-    switch.move_all(&workspace, &reattach, &resources);
-    workspace.env("TF_REATTACH_PROVIDERS", &reattach);
-    switch.use_provider(&workspace, "acme", &switch.suite.generated);
-    let [old, new] = ["hashicorp", "acme"].map(|namespace| format!("{namespace}/{name}"));
-    workspace
-        .run(&["state", "replace-provider", "-auto-approve", &old, &new])
-        .success();
-    workspace.init().success();
-    workspace.expect_empty_plan();
+    assert_eq!(has_identities(&workspace), switch.suite.identities);
+    let [older, opentofu] = [OLDER, OPENTOFU].map(|one| switch.rewritten(&workspace, one));
+    for (writer, written) in [(NEWEST, &workspace), (OLDER, &older), (OPENTOFU, &opentofu)] {
+        for reader in [NEWEST, OPENTOFU] {
+            println!("written by {writer}, read by {reader}");
+            switch.move_all(switch.copy(written, reader), &reattach, &resources);
+            switch.replace_provider(&mut switch.copy(written, reader), &reattach);
+        }
+    }
+    switch.replace_provider(&mut workspace, &reattach);
 
     for step in &switch.suite.steps {
         switch.change(&workspace, &mut resources, step);
@@ -240,21 +291,13 @@ fn switch(name: &'static str) {
 }
 
 #[test]
-#[ignore = "needs Terraform and Vault"]
+#[ignore = "needs Terraform 1.12, terraform-1.11, OpenTofu and Vault"]
 fn vault() {
     switch("vault");
 }
 
 #[test]
-#[ignore = "needs Terraform and Kubernetes"]
+#[ignore = "needs Terraform 1.12, terraform-1.11, OpenTofu and Kubernetes"]
 fn kubernetes() {
-    switch("kubernetes");
-}
-
-/// It stores the identities that the official provider has.
-#[test]
-#[ignore = "needs Terraform 1.12 and Kubernetes"]
-fn kubernetes_with_newer_terraform() {
-    terraform_version::require(12);
     switch("kubernetes");
 }
