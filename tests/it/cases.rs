@@ -7,9 +7,11 @@ use generator::diagnostic::Sink;
 use generator::evolve::Lock;
 pub(crate) use generator::mapping::version::Version;
 use generator::model::Provider;
+use generator::openapi::Operation;
 use generator::source::Sources;
-use generator::{Inputs, understand};
+use generator::{Inputs, understand_with};
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 pub(crate) use versions::VERSIONS;
 
 pub(crate) fn folder(name: &str) -> PathBuf {
@@ -35,7 +37,26 @@ pub(crate) fn versions() -> impl Iterator<Item = Version> {
     all.inspect(|version| println!("mapping version {}", *version as u8))
 }
 
+pub(crate) struct Lowered {
+    pub folder: PathBuf,
+    pub version: Version,
+    pub model: Provider,
+    /// All operations of the documents, as `METHOD path`.
+    pub operations: Vec<String>,
+}
+
+/// Every folder with every version, lowered once for all tests.
+pub(crate) fn lowered() -> &'static [Lowered] {
+    static ALL: LazyLock<Vec<Lowered>> =
+        LazyLock::new(|| Vec::from_iter(all().iter().map(|(case, version)| lower(case, *version))));
+    &ALL
+}
+
 pub(crate) fn model(case: &Path, version: Version) -> Provider {
+    lower(case, version).model
+}
+
+fn lower(case: &Path, version: Version) -> Lowered {
     let sources = Sources::default();
     let read = |name: &str| {
         let text = std::fs::read_to_string(case.join(name)).ok()?;
@@ -50,6 +71,14 @@ pub(crate) fn model(case: &Path, version: Version) -> Provider {
         ..Inputs::default()
     };
     let mut sink = Sink::default();
-    let (_, model) = understand(sources, &inputs, &mut sink);
-    model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics()))
+    let mut operations = Vec::new();
+    let (_, model) = understand_with(sources, &inputs, &mut sink, |api, _| {
+        operations.extend(api.operations.iter().map(Operation::call));
+    });
+    Lowered {
+        folder: case.to_owned(),
+        version,
+        model: model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics())),
+        operations,
+    }
 }

@@ -1,29 +1,27 @@
-//! Examples of generated providers pass the checks of their own provider: those of all small documents,
-//! and of the real ones beside the project where they are.
+//! Examples of generated providers pass the checks of their own provider.
 
 use crate::cases::{self, versions};
 use generator::declared;
-use generator::diagnostic::Sink;
+use generator::generate;
 use generator::model::Provider;
-use generator::source::Sources;
 use generator::view::{Sdk, configuration};
-use generator::{Inputs, generate, understand};
 use std::path::Path;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure};
 
-/// Larger documents take too long here.
-const LARGEST: u64 = 1_000_000;
-
 #[derive(Default)]
-struct Found {
-    valid: usize,
+pub(crate) struct Found {
+    pub valid: usize,
     /// Resources that have an attribute without an example.
-    left_out: Vec<String>,
-    refused: Vec<String>,
+    pub left_out: Vec<String>,
+    pub refused: Vec<String>,
 }
 
-async fn hold(model: &Provider, document: &Path, found: &mut Found) -> Result<(), Failure> {
+pub(crate) async fn hold(
+    model: &Provider,
+    document: &Path,
+    found: &mut Found,
+) -> Result<(), Failure> {
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(model)));
     let mut core = Core::attach(service).await?;
     for (name, resource) in &model.resources {
@@ -40,25 +38,12 @@ async fn hold(model: &Provider, document: &Path, found: &mut Found) -> Result<()
     core.shut_down().await
 }
 
-fn real(path: &Path) -> Option<Provider> {
-    let sources = Sources::default();
-    let document = sources.read(path).ok()?;
-    let inputs = Inputs {
-        document,
-        fallback_name: "real".to_owned(),
-        name: Some("real".to_owned()),
-        ..Inputs::default()
-    };
-    understand(sources, &inputs, &mut Sink::default()).1.ok()
-}
-
 #[tokio::test]
 async fn examples_of_small_documents_are_valid() -> Result<(), Failure> {
     for version in versions() {
         let mut found = Found::default();
-        for (case, _) in cases::all().iter().filter(|(_, own)| *own == version) {
-            let model = cases::model(case, version);
-            hold(&model, case, &mut found).await?;
+        for case in cases::lowered().iter().filter(|one| one.version == version) {
+            hold(&case.model, &case.folder, &mut found).await?;
         }
         assert_eq!(found.refused, [""; 0]);
         let names = found
@@ -108,29 +93,4 @@ resource "sample_order" "example" {
         let (_, text) = example.expect("an example");
         assert_eq!(text, expected);
     }
-}
-
-#[tokio::test]
-#[ignore = "needs the corpus"]
-async fn examples_of_real_documents_are_valid() -> Result<(), Failure> {
-    let specs = tests::build::shared("specs");
-    let index = std::fs::read_to_string(specs.join("INDEX.tsv")).expect("the index");
-    let mut found = Found::default();
-    for file in index
-        .lines()
-        .skip(1)
-        .filter_map(|line| line.split('\t').nth(2))
-    {
-        let path = specs.join(file);
-        if path.metadata().map_or(true, |data| data.len() > LARGEST) {
-            continue;
-        }
-        if let Some(model) = real(&path) {
-            hold(&model, &path, &mut found).await?;
-        }
-    }
-    println!("left out: {:#?}", found.left_out);
-    assert_eq!(found.refused, [""; 0]);
-    assert!(found.left_out.len() * 20 < found.valid);
-    Ok(())
 }

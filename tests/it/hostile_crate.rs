@@ -235,7 +235,7 @@ fn hostile_text_yields_plain_paths_and_no_control_characters() {
 #[ignore = "slow: compiles a crate"]
 fn crates_with_hostile_text_everywhere_compile() {
     for folder in [crate_of_hostile_mapping(), crate_of_hostile_document()] {
-        tests::build::standalone(folder.path(), "terraform-provider-hostile");
+        tests::build::linked(folder.path());
     }
 }
 

@@ -21,6 +21,7 @@ mod mapping;
 mod mock;
 mod model;
 mod names;
+mod operations;
 mod parameters;
 mod protocol;
 mod protocol_codegen;

@@ -20,8 +20,10 @@ fn generated(case: &Path, version: Version) -> model::Provider {
 
 #[test]
 fn every_case_generates_a_crate() {
-    for (case, version) in cases::all() {
-        generated(&case, version);
+    for case in cases::lowered() {
+        if let Err(bug) = generator::generate(&case.model, &Sdk::Version("1".to_owned())) {
+            panic!("{:?}, version {:?}: {bug}", case.folder, case.version);
+        }
     }
 }
 

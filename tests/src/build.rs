@@ -1,8 +1,11 @@
 //! Builds programs of this workspace, and crates that a test has generated.
 
+mod linked;
+
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+pub use linked::{linked, runtime_library};
 pub use tfsdk_testing::cargo::binary as program;
 
 /// The root of the checkout.
@@ -49,6 +52,7 @@ pub fn standalone_cargo(folder: &Path) -> Command {
 }
 
 /// Builds the program `name` of a crate outside the workspace, with the workspace's lock file.
+/// This compiles the SDK again, so prefer [`linked`] unless the crate has further dependencies.
 ///
 /// # Panics
 /// When it does not build, with the compiler's words.

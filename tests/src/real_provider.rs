@@ -27,7 +27,7 @@ pub fn document(name: &str, file: &str) -> PathBuf {
 
 impl RealProvider {
     /// Generates provider `name` from `document` with the file `mapping` of `tests/it/real_servers`,
-    /// and builds it. No two tests may use one name: the programs share a folder.
+    /// and builds it.
     ///
     /// # Panics
     /// When it cannot be generated or does not build, with the words of the generator or compiler.
@@ -58,7 +58,7 @@ impl RealProvider {
         Self {
             model: serde_yaml::from_slice(&model).expect("YAML"),
             name: name.to_owned(),
-            binary: build::standalone(&output, &program),
+            binary: build::linked(&output),
             _folder: folder,
         }
     }

@@ -3,7 +3,6 @@
 mod command;
 mod corpus;
 mod discriminators;
-mod documents;
 mod hostile;
 mod inputs;
 mod installed;

@@ -1,7 +1,6 @@
 //! From document and mapping to model: inference, lowering, the mapping and the model's invariants.
 
 mod collision;
-mod corpus;
 mod mapping;
 mod own;
 mod schemas;

@@ -1,5 +1,5 @@
 //! Real documents with something deleted, swapped, doubled or cut off: no panic, no endless run,
-//! and no file outside the crate's folder. `MUTATIONS=2000` makes as many.
+//! and no file outside the crate's folder. `MUTATIONS=2000` makes as many, and `SEED` is the first seed.
 
 use crate::numbers::Numbers;
 use generator::diagnostic::{Sink, Style, render};
@@ -145,8 +145,9 @@ fn mutated_real_documents_end_well() {
 }
 
 fn assert_mutations_end_well(more: Vec<PathBuf>) {
-    let wanted = std::env::var("MUTATIONS").ok();
-    let count = wanted.and_then(|text| text.parse().ok()).unwrap_or(SAMPLE);
+    let number = |name: &str| Some(std::env::var(name).ok()?.parse::<u64>().expect(name));
+    let count = number("MUTATIONS").unwrap_or(SAMPLE);
+    let first = number("SEED").unwrap_or(0);
     let documents: Vec<_> = documents(more)
         .into_iter()
         .filter_map(|path| {
@@ -156,7 +157,8 @@ fn assert_mutations_end_well(more: Vec<PathBuf>) {
         })
         .collect();
     assert!(documents.len() > 20);
-    for seed in 0..count {
+    for done in 0..count {
+        let seed = first.wrapping_add(done);
         let mut numbers = Numbers(seed);
         let (path, text, tree) = &documents[numbers.next(documents.len())];
         let text = mutated(text, tree, &mut numbers);
@@ -178,8 +180,8 @@ fn assert_mutations_end_well(more: Vec<PathBuf>) {
                 kept_at.display()
             );
         }
-        if count > SAMPLE && seed % 100 == 99 {
-            println!("{} of {count} mutations", seed + 1);
+        if count > SAMPLE && done % 100 == 99 {
+            println!("{} of {count} mutations", done + 1);
         }
     }
 }

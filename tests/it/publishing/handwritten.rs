@@ -40,16 +40,7 @@ fn regeneration_neither_overwrites_nor_removes_them() {
 #[track_caller]
 fn type_check(repository: &Repository, code: i32) -> String {
     let libraries = build::target().join("deps");
-    let sdk = libraries
-        .read_dir()
-        .expect("a folder")
-        .flatten()
-        .filter(|entry| {
-            let name = entry.file_name().to_string_lossy().into_owned();
-            name.starts_with("libtfsdk_rest-") && name.ends_with(".rlib")
-        });
-    let newest = sdk.max_by_key(|entry| entry.metadata().and_then(|data| data.modified()).ok());
-    let sdk = newest.expect("the SDK is built").path();
+    let sdk = build::runtime_library();
     repository.shell(
         &format!(
             "CARGO_PKG_VERSION=0.1.0 rustc src/main.rs --edition 2024 --emit metadata \

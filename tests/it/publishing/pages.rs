@@ -117,10 +117,10 @@ fn validate_examples(unsupported: &[&str]) {
 
 #[test]
 fn pages_show_the_identity_that_the_provider_has() {
-    for (case, version) in crate::cases::all() {
-        let (model, sdk) = (crate::cases::model(&case, version), sdk());
-        let types = RestProvider::new(declared::provider(&model)).resource_types();
-        for view in generator::view::Crate::new(&model, &sdk).resources() {
+    for lowered in crate::cases::lowered() {
+        let (case, model, sdk) = (&lowered.folder, &lowered.model, sdk());
+        let types = RestProvider::new(declared::provider(model)).resource_types();
+        for view in generator::view::Crate::new(model, &sdk).resources() {
             let served = types.iter().find(|one| one.type_name() == view.type_name);
             let served = served.expect("a resource").identity_schema();
             let shown = view

@@ -57,7 +57,7 @@ fn prefect_works_from_its_own_document_without_a_mapping() {
         String::from_utf8_lossy(&run.stdout),
         String::from_utf8_lossy(&run.stderr)
     );
-    let binary = build::standalone(&output, "terraform-provider-prefect");
+    let binary = build::linked(&output);
     let server = RealServer::start("prefect", &[]);
     let mut workspace = Workspace::with_override("prefect", &binary);
     workspace.env("PREFECT_ENDPOINT", &format!("{}/api", server.url()));

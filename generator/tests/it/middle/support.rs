@@ -5,7 +5,7 @@ use generator::diagnostic::{Sink, Style, render};
 use generator::lower::lower;
 use generator::mapping::{self, Mapping};
 use generator::model::Provider;
-use generator::openapi::{self, Operation};
+use generator::openapi;
 use generator::source::Sources;
 use std::path::Path;
 
@@ -16,15 +16,6 @@ pub fn run(document: &str, mapping_text: &str) -> Result<Provider, String> {
         Ok(file) => file,
         Err(diagnostic) => return Err(render(&diagnostic, &sources, Style::Plain)),
     };
-    understood(sources, file, mapping_text).map(|(provider, _)| provider)
-}
-
-/// The model, and all calls that the document describes.
-pub fn understood(
-    sources: Sources,
-    file: usize,
-    mapping_text: &str,
-) -> Result<(Provider, Vec<String>), String> {
     let mut sink = Sink::default();
     let mut own = Mapping::default();
     if !mapping_text.is_empty() {
@@ -56,10 +47,7 @@ pub fn understood(
     check::check(&provider, origins, &mut sink);
     match sink.has_errors() {
         true => Err(shown(&sink, &api.sources)),
-        false => Ok((
-            provider,
-            api.operations.iter().map(Operation::call).collect(),
-        )),
+        false => Ok(provider),
     }
 }
 

@@ -1,0 +1,159 @@
+//! The third-party documents in `../shared/specs`. Each is lowered once, for all checks.
+//!
+//! `expected.tsv` has the result of each under mapping version 3, which is frozen. `UPDATE=1` rewrites it.
+
+mod schemas;
+
+use crate::examples::{self, Found};
+use generator::diagnostic::{Severity, Sink, Style, render};
+use generator::evolve::Lock;
+use generator::files::FileSet;
+use generator::mapping::version::Version;
+use generator::model::Provider;
+use generator::openapi::Operation;
+use generator::source::Sources;
+use generator::view::Sdk;
+use generator::{Inputs, generate, understand_with};
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::Command;
+use tempfile::TempDir;
+use tests::build;
+use tfsdk_testing::Failure;
+
+/// The crates and examples of larger documents are left to `scripts/corpus`.
+const LARGEST: u64 = 1_000_000;
+
+/// A typical document, and the largest.
+const COMPILED: [&str; 2] = ["hcloud/hcloud.json", "github/api.github.com.json"];
+
+#[tokio::test]
+#[ignore = "needs the corpus"]
+async fn each_gives_its_expected_provider_or_error() -> Result<(), Failure> {
+    let (mut rows, mut found, mut compiled) = (Vec::new(), Found::default(), 0);
+    for file in documents() {
+        println!("{file}");
+        let path = build::shared(&format!("specs/{file}"));
+        let (result, model) = lower(&path);
+        rows.push(format!("{file}\t{result}"));
+        let Some(model) = model else { continue };
+        if path.metadata().expect("a file").len() <= LARGEST {
+            assert_formatted(&model);
+            examples::hold(&model, &path, &mut found).await?;
+        }
+        if COMPILED.contains(&file.as_str()) {
+            assert!(model.resources.len() > 10, "{:?}", model.resources.keys());
+            build::linked(write(&files_of(&model)).path());
+            compiled += 1;
+        }
+    }
+    assert_expected(&rows);
+    assert_eq!(compiled, COMPILED.len());
+    assert_eq!(found.refused, [""; 0]);
+    assert!(
+        found.left_out.len() * 20 < found.valid,
+        "{:#?}",
+        found.left_out
+    );
+    Ok(())
+}
+
+fn documents() -> Vec<String> {
+    let index = std::fs::read_to_string(build::shared("specs/INDEX.tsv")).expect("the index");
+    let files = index
+        .lines()
+        .skip(1)
+        .filter_map(|line| line.split('\t').nth(2));
+    files.map(str::to_owned).collect()
+}
+
+/// The sizes of the API and its provider, or the codes of the errors.
+fn lower(path: &Path) -> (String, Option<Provider>) {
+    let (sources, mut sink) = (Sources::default(), Sink::default());
+    let document = match sources.read(path) {
+        Ok(document) => document,
+        Err(error) => return (format!("unreadable: {}", error.code.as_str()), None),
+    };
+    let inputs = Inputs {
+        document,
+        name: Some("real".to_owned()),
+        lock: Lock::of_version(Version::Three),
+        ..Inputs::default()
+    };
+    let (mut operations, mut schemas) = (Vec::new(), 0);
+    let (sources, model) = understand_with(sources, &inputs, &mut sink, |api, _| {
+        operations.extend(api.operations.iter().map(Operation::call));
+        schemas = schemas::convert_all(api);
+    });
+    if let Some(first) = sink.diagnostics().first() {
+        assert!(!render(first, &sources, Style::Plain).is_empty());
+    }
+    let api = format!("{} operations, {schemas} schemas", operations.len());
+    let Ok(model) = model else {
+        return (format!("{api}\trefused: {}", error_codes(&sink)), None);
+    };
+    assert_eq!(crate::operations::lost(&model, operations), [""; 0]);
+    let (resources, data_sources) = (model.resources.len(), model.data_sources.len());
+    (
+        format!("{api}\t{resources} resources, {data_sources} data sources"),
+        Some(model),
+    )
+}
+
+fn error_codes(sink: &Sink) -> String {
+    let errors = sink
+        .diagnostics()
+        .iter()
+        .filter(|one| one.severity == Severity::Error);
+    let codes = BTreeSet::from_iter(errors.map(|one| one.code.as_str()));
+    let codes = Vec::from_iter(codes).join(" ");
+    assert!(
+        !codes.contains("G4"),
+        "an invalid model: {:?}",
+        sink.diagnostics()
+    );
+    codes
+}
+
+fn assert_expected(rows: &[String]) {
+    let file = build::root().join("tests/it/real_documents/expected.tsv");
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(&file, rows.join("\n") + "\n").expect("expected.tsv");
+    }
+    let expected = std::fs::read_to_string(file).expect("expected.tsv");
+    let expected = BTreeSet::from_iter(expected.lines());
+    let found = BTreeSet::from_iter(rows.iter().map(String::as_str));
+    assert_eq!(
+        &found - &expected,
+        &expected - &found,
+        "found, and expected.tsv"
+    );
+}
+
+fn files_of(model: &Provider) -> FileSet {
+    let sdk = build::root().join("sdk/tfsdk-rest");
+    generate(model, &Sdk::Path(sdk.display().to_string())).expect("no bug")
+}
+
+fn write(files: &FileSet) -> TempDir {
+    let folder = tempfile::tempdir().expect("a folder");
+    tests::crate_files::write(folder.path(), files);
+    folder
+}
+
+fn assert_formatted(model: &Provider) {
+    let files = files_of(model);
+    let folder = write(&files);
+    let output = Command::new("rustfmt")
+        .args(["--check", "--edition", "2024"])
+        .arg(folder.path().join("src/main.rs"))
+        .output()
+        .expect("rustfmt is part of the pinned toolchain");
+    let difference = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{difference}");
+    for (path, text) in files.iter().filter(|(path, _)| path.ends_with(".rs")) {
+        for line in text.lines() {
+            assert!(line.chars().count() <= 100, "{path}: {line}");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! Compiles a generated crate against the SDK that the tests were built with. That takes seconds, and no lock of Cargo.
+
+use serde_json::Value as Json;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
+use tfsdk_testing::cargo;
+
+/// Builds the provider in `folder`, and returns its binary, which is in that folder.
+///
+/// # Panics
+/// When Cargo rejects the manifest or the crate does not compile.
+pub fn linked(folder: &Path) -> PathBuf {
+    let package = package(folder);
+    let field = |key: &str| package[key].as_str().expect(key);
+    let binary = folder.join(field("name"));
+    let libraries = super::target().join("deps");
+    // In the checkout, where rust-toolchain.toml applies.
+    stdout(
+        Command::new("rustc")
+            .current_dir(super::root())
+            .arg(folder.join("src/main.rs"))
+            .args(["--edition", field("edition"), "-Cembed-bitcode=no"])
+            .arg(format!("-Ldependency={}", libraries.display()))
+            .arg(format!(
+                "--extern=tfsdk_rest={}",
+                runtime_library().display()
+            ))
+            .arg("-o")
+            .arg(&binary)
+            .env("CARGO_PKG_VERSION", field("version")),
+    );
+    binary
+}
+
+/// The manifest as Cargo reads it. It must depend on the runtime of this checkout.
+fn package(folder: &Path) -> Json {
+    let arguments = ["metadata", "--no-deps", "--offline", "--format-version=1"];
+    let text = stdout(cargo::command().args(arguments).current_dir(folder));
+    let package = serde_json::from_str::<Json>(&text).expect("JSON")["packages"][0].take();
+    let dependencies = package["dependencies"].as_array().into_iter().flatten();
+    let normal = dependencies.filter(|one| one["kind"].is_null());
+    let paths = normal.map(|one| Path::new(one["path"].as_str()?).canonicalize().ok());
+    let runtime = super::root().join("sdk/tfsdk-rest").canonicalize();
+    assert_eq!(Vec::from_iter(paths), [runtime.ok()]);
+    package
+}
+
+/// The compiled `tfsdk-rest` of `cargo test --workspace`.
+pub fn runtime_library() -> &'static Path {
+    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| {
+        let arguments = [
+            "build",
+            "--workspace",
+            "--examples",
+            "--message-format=json",
+        ];
+        let messages = stdout(cargo::command().args(arguments));
+        let artifact = messages
+            .lines()
+            .filter_map(|line| serde_json::from_str::<Json>(line).ok())
+            .find(|one| {
+                one["reason"] == "compiler-artifact" && one["target"]["name"] == "tfsdk_rest"
+            });
+        let artifact = artifact.expect("the runtime is built");
+        artifact["filenames"][0].as_str().expect("a path").into()
+    });
+    &LIBRARY
+}
+
+fn stdout(command: &mut Command) -> String {
+    let output = command.output().expect("the program starts");
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{command:?}\n{errors}");
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
