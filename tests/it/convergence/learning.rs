@@ -279,9 +279,9 @@ async fn a_shuffled_list_is_no_drift_and_a_reordered_one_is() {
     api.converges(&config).await;
     api.lines();
     for _ in 0..2 {
-        api.core.refresh(WIDGET).await.unwrap();
+        super::expect_no_drift(&mut api.core, WIDGET).await;
     }
-    assert_eq!(api.lines().len(), 2);
+    assert_eq!(api.lines().len(), 4, "each refresh reads twice");
     api.set("steps", json!(["y", "x"]));
     assert_eq!(api.plan(&config).await.action, Action::Update);
 }

@@ -98,6 +98,7 @@ async fn what_exists_is_adopted_and_changed() {
         mock.lines(),
         [
             "GET /coupons/A".to_owned(),
+            "GET /coupons/A".to_owned(),
             r#"PUT /coupons/A {"kind":"tea","percent":10}"#.to_owned()
         ]
     );

@@ -182,7 +182,10 @@ async fn another_form_takes_the_place_of_the_old_one() {
     );
     assert_eq!(
         mock.lines(),
-        [r#"PATCH /beds/1 {"height":null,"form":"sunken","depth":2}"#]
+        [
+            "GET /beds/1",
+            r#"PATCH /beds/1 {"height":null,"form":"sunken","depth":2}"#
+        ]
     );
     let state = &response.state;
     assert_eq!(state.attribute("sunken"), Some(&sunken));

@@ -81,6 +81,34 @@ async fn only_a_write_that_was_not_sent_taints() {
             .await;
         assert!(created.state().is_some());
         assert_eq!(created.diagnostics.has_errors(), !is_complete);
-        assert_eq!(mock.lines().iter().any(|line| line == PIN), is_complete);
+        assert_eq!(
+            mock.lines().iter().any(|line| line.starts_with(PIN)),
+            is_complete
+        );
     }
+}
+
+#[tokio::test]
+async fn an_operation_that_ends_at_once_still_gives_the_id() {
+    static TRACKED: Resource = cup(&PLAIN.waits(&[operation_in_header("Operation-Location")
+        .field("done")
+        .done(&["true"])]));
+    let stop = CancellationToken::new();
+    let context = Context::new(stop.clone());
+    let mock = Mock::start(move |call| {
+        stop.cancel();
+        match call.line.as_str() {
+            "POST /cups" => answer(202, "").header("operation-location", "/job"),
+            "GET /job" => answer(200, r#"{"done": true, "resource": "/cups/7"}"#),
+            _ => answer(200, TEA),
+        }
+    })
+    .await;
+    let front = Front {
+        context,
+        ..Front::new(&TRACKED, &mock).await
+    };
+    let created = front.create(&[("name", "Tea".into())]).await;
+    assert_silent(&created.diagnostics);
+    assert_eq!(created.state(), Some(&tea(&front)));
 }

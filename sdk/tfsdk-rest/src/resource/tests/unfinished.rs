@@ -21,14 +21,14 @@ fn begun(body: &str) -> Answer {
     answer(202, body).header("operation-location", "/job")
 }
 
-/// Terraform stops at the first look at the operation; later ones are answered by `status`.
+/// Terraform stops at the first look at the operation, which hangs; later ones are answered by `status`.
 async fn stopped(declaration: &'static Resource, body: &'static str, status: u16) -> Front {
     let stop = CancellationToken::new();
     let context = Context::new(stop.clone());
     let mock = Mock::start(move |call| match (call.line.as_str(), call.before) {
         ("GET /job", 0) => {
             stop.cancel();
-            answer(202, "")
+            answer(202, "").after(60_000)
         }
         ("GET /job", _) => answer(status, ""),
         ("GET /cups", _) => answer(200, format!("[{TEA}]")),

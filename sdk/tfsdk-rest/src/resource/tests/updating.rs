@@ -63,7 +63,7 @@ async fn a_put_sends_what_is_planned() {
         mock.lines(),
         [
             "GET /stands/n/drinks/7",
-            r#"PUT /stands/n/drinks/7 {"data":{"name":"Coffee","mode":"auto"}}"#
+            r#"PUT /stands/n/drinks/7 {"data":{"name":"Coffee","mode":"auto","unheard_of":1}}"#
         ]
     );
 }
