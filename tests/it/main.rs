@@ -26,6 +26,7 @@ mod parameters;
 mod protocol;
 mod protocol_codegen;
 mod publishing;
+mod random;
 mod real_documents;
 mod real_servers;
 mod takeover;

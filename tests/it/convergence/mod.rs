@@ -23,6 +23,7 @@ use generator::{Inputs, declared};
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use tfsdk_rest::RestProvider;
+use tfsdk_rest::declaration::{Extensions, Provider};
 use tfsdk_testing::{Core, Instance};
 
 const WIDGET: &str = "acme_widget.w";
@@ -33,6 +34,12 @@ async fn attach(document: &Json, mapping: &str, url: &str) -> Core {
 
 /// The mapping's overlays are in `folder`.
 pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url: &str) -> Core {
+    start(&declare(folder, document, mapping), url).await
+}
+
+type Declared = (&'static Provider, Extensions);
+
+fn declare(folder: &Path, document: &Json, mapping: &str) -> Declared {
     let (sources, mut sink) = (Sources::default(), generator::diagnostic::Sink::default());
     let add = |name, text| sources.add(&folder.join(name), text).unwrap();
     let inputs = Inputs {
@@ -42,9 +49,11 @@ pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url
     };
     let model = generator::understand(sources, &inputs, &mut sink).1;
     let model = model.unwrap_or_else(|_| panic!("{:?}", sink.diagnostics()));
-    let service = tfsdk::serve::service(
-        RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)),
-    );
+    (declared::provider(&model), declared::extensions(&model))
+}
+
+async fn start((provider, extensions): &Declared, url: &str) -> Core {
+    let service = tfsdk::serve::service(RestProvider::new(provider).extended(extensions));
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": url})).await.unwrap();
     core

@@ -2,7 +2,7 @@
 
 mod cases;
 mod fix;
-mod hazards;
+pub(crate) mod hazards;
 mod real;
 mod refresh;
 mod report;

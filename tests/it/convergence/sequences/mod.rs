@@ -1,21 +1,21 @@
 //! Random sequences of changes against servers with random behaviour, checked on the server's data.
 //!
-//! `SEQUENCES` sets their number.
+//! `SEQUENCES` sets their number, and `SEED` the first seed.
 
 mod run;
 pub(crate) mod server;
 mod steps;
 
-use super::{WIDGET, attach};
+use super::{Declared, WIDGET, declare, start};
+use crate::random::{check_seeds, runner};
 use generator::mapping::Refresh;
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::{Config, RngSeed, TestRunner};
 use run::{Run, foreign};
 use serde_json::{Value as Json, json};
 use server::{Behaviour, Null, Omitted, Server, document};
-use std::cell::{Cell, RefCell};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::path::Path;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use steps::{Arguments, Outside, Step};
 use tests::scripted::Scripted;
 
@@ -136,28 +136,27 @@ fn the_server_ends_up_as_configured() {
 
 #[test]
 fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
-    let saved = run_random_sequences(Refresh::List);
+    let saved = run_sequence(
+        Refresh::List,
+        (Behaviour::default(), Vec::new(), Vec::new()),
+    );
     assert!(saved > 0, "no plan has used the list");
+    run_random_sequences(Refresh::List);
 }
 
-/// A sequence mostly waits between polls, so many run at once. Returns the number of plans without a read.
-fn run_random_sequences(refresh: Refresh) -> usize {
-    const THREADS: u32 = 20;
-    let count: u32 = std::env::var("SEQUENCES").map_or(200, |count| count.parse().unwrap());
-    std::thread::scope(|scope| {
-        let start = |seed: u32| {
-            scope.spawn(move || {
-                let sequences = (
-                    behaviour(),
-                    arguments(),
-                    proptest::collection::vec(step(), 1..6),
-                );
-                run_sequences(seed.into(), count.div_ceil(THREADS), refresh, &sequences)
-            })
-        };
-        let threads = Vec::from_iter((0..THREADS).map(start));
-        threads.into_iter().map(|one| one.join().unwrap()).sum()
-    })
+fn run_random_sequences(refresh: Refresh) {
+    check_seeds(("SEQUENCES", 20), 40, |seed| {
+        let sequences = (
+            behaviour(),
+            arguments(),
+            proptest::collection::vec(step(), 1..6),
+        );
+        let result = runner(seed).run(&sequences, |sequence| {
+            run_sequence(refresh, sequence);
+            Ok(())
+        });
+        result.map_err(|failure| format!("{failure:?}"))
+    });
 }
 
 #[test]
@@ -197,6 +196,13 @@ fn rare_sequences_end_as_configured() {
             ],
         ),
         (
+            Behaviour {
+                fills: true,
+                ..resetting
+            },
+            vec![Step::LostUpdate(change("a"))],
+        ),
+        (
             resetting,
             vec![Step::LaggingUpdate(vec![("tags", json!([]))])],
         ),
@@ -211,98 +217,70 @@ fn rare_sequences_end_as_configured() {
             )],
         ),
     ] {
-        run_sequences(
-            0,
-            1,
+        run_sequence(
             Refresh::Read,
-            &Just((behaviour, vec![("description", json!("one"))], steps)),
+            (behaviour, vec![("description", json!("one"))], steps),
         );
     }
 }
 
-fn run_sequences(
-    seed: u64,
-    cases: u32,
+/// Lowers each document once.
+fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static Declared {
+    static ALL: [OnceLock<Declared>; 16] = [const { OnceLock::new() }; 16];
+    let bits = [
+        behaviour.patch,
+        behaviour.tasks,
+        evolves,
+        refresh == Refresh::List,
+    ];
+    let index = bits
+        .into_iter()
+        .fold(0, |index, bit| 2 * index + usize::from(bit));
+    ALL[index].get_or_init(|| {
+        let mut mapping = "rules: [{match: '*:tags', type: list}]\n".to_owned();
+        if refresh == Refresh::List {
+            mapping += "resources: {widget: {refresh: list, list: {call: GET /widgets, pagination: link_header}}}";
+        }
+        declare(Path::new(""), &document(Behaviour { evolves, ..behaviour }), &mapping)
+    })
+}
+
+/// Returns the number of plans without a read.
+#[tokio::main(flavor = "current_thread")]
+async fn run_sequence(
     refresh: Refresh,
-    sequences: &impl Strategy<Value = (Behaviour, Arguments, Vec<Step>)>,
+    (behaviour, arguments, steps): (Behaviour, Arguments, Vec<Step>),
 ) -> usize {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build()
-        .unwrap();
-    let server = Arc::new(Mutex::new(Server::default()));
+    let server = Arc::new(Mutex::new(Server {
+        behaviour,
+        widgets: [("foreign".to_owned(), foreign())].into(),
+        ..Server::default()
+    }));
     let shared = server.clone();
-    let api = runtime.block_on(Scripted::start(move |line, body| {
+    let api = Scripted::start(move |line, body| {
         shared
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .respond(line, body)
-    }));
-    let mut mapping = "rules: [{match: '*:tags', type: list}]\n".to_owned();
-    if refresh == Refresh::List {
-        mapping += "resources: {widget: {refresh: list, list: {call: GET /widgets, pagination: link_header}}}";
-    }
-    let saved = Cell::new(0);
-    let cores = [false, true].map(|patch| {
-        [false, true].map(|tasks| {
-            RefCell::new([false, true].map(|evolves| {
-                let document = document(Behaviour {
-                    patch,
-                    tasks,
-                    evolves,
-                    ..Behaviour::default()
-                });
-                runtime.block_on(attach(&document, &mapping, &api.url))
-            }))
-        })
-    });
-    let config = Config {
-        cases,
-        rng_seed: RngSeed::Fixed(seed),
-        max_shrink_iters: 200,
-        max_shrink_time: 30_000,
-        failure_persistence: None,
-        ..Config::default()
+    })
+    .await;
+    let fixed = [("name", json!("a")), ("zone", json!("south"))];
+    let mut run = Run {
+        core: start(declared(behaviour, false, refresh), &api.url).await,
+        server: &server,
+        config: arguments.into_iter().chain(fixed).collect(),
+        endpoint: &api.url,
+        refresh,
+        saved: 0,
+        is_imported: false,
+        is_unwritten: false,
     };
-    let result = TestRunner::new(config).run(sequences, |(behaviour, arguments, steps)| {
-        let mut cores =
-            cores[usize::from(behaviour.patch)][usize::from(behaviour.tasks)].borrow_mut();
-        let [core, regenerated] = &mut *cores;
-        core.set_state(WIDGET, None);
-        let config = arguments
-            .into_iter()
-            .chain([("name", json!("a")), ("zone", json!("south"))])
-            .collect();
-        let mut run = Run {
-            core,
-            regenerated: Some(regenerated),
-            server: &server,
-            config,
-            endpoint: &api.url,
-            refresh,
-            saved: &saved,
-            is_imported: false,
-            is_unwritten: false,
-        };
-        *run.server() = Server {
-            behaviour,
-            widgets: [("foreign".to_owned(), foreign())].into(),
-            ..Server::default()
-        };
-        runtime.block_on(async {
-            run.create_siblings().await;
-            run.converge().await;
-            for step in steps {
-                run.take(step).await;
-            }
-            run.core.destroy(WIDGET).await.unwrap();
-        });
-        api.take();
-        prop_assert!(run.own_ids().is_empty(), "an orphan is left");
-        Ok(())
-    });
-    if let Err(failure) = result {
-        panic!("{failure}");
+    run.create_siblings().await;
+    run.converge().await;
+    for step in steps {
+        run.take(step).await;
     }
-    saved.get()
+    run.core.destroy(WIDGET).await.unwrap();
+    assert!(run.own_ids().is_empty(), "an orphan is left");
+    run.saved
 }

@@ -1,10 +1,10 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
-use super::server::{Object, Omitted, Server, UNDOCUMENTED, without_zeros};
-use crate::convergence::WIDGET;
+use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
+use crate::convergence::{WIDGET, expect_no_drift, snapshot};
+use crate::random::known_failures::Known;
 use generator::mapping::Refresh;
 use serde_json::{Value as Json, json};
-use std::cell::Cell;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
@@ -21,16 +21,26 @@ pub fn foreign() -> Object {
         .clone()
 }
 
+/// The top-level properties that a warning is about: that of its path, or else those that its first sentence quotes.
+pub fn subjects(warning: &Message) -> impl Iterator<Item = &str> {
+    let sentence = warning.detail.split(". ").next().unwrap_or_default();
+    let paths = match warning.path.as_str() {
+        "" => sentence.split('`').skip(1).step_by(2).collect(),
+        path => vec![path],
+    };
+    paths
+        .into_iter()
+        .filter_map(|path| path.split(['.', '[', '/']).next())
+}
+
 pub struct Run<'a> {
-    pub core: &'a mut Core,
-    /// The provider of the second document, until the sequence switches to it.
-    pub regenerated: Option<&'a mut Core>,
+    pub core: Core,
     pub server: &'a Mutex<Server>,
     pub config: Json,
     pub endpoint: &'a str,
     pub refresh: Refresh,
     /// How many plans have taken the widget from the list.
-    pub saved: &'a Cell<usize>,
+    pub saved: usize,
     pub is_imported: bool,
     /// Since the import, or a write whose response was lost.
     pub is_unwritten: bool,
@@ -75,8 +85,8 @@ impl Run<'_> {
     pub async fn create_siblings(&mut self) {
         for address in self.siblings() {
             let config = json!({"name": address.rsplit('.').next()});
-            self.core.set_state(address, None);
             self.core.apply(address, config).await.unwrap();
+            expect_no_drift(&mut self.core, address).await;
         }
     }
 
@@ -97,7 +107,7 @@ impl Run<'_> {
         let reads = self.server().reads;
         let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
         let is_unread = plan.action != Action::Create && self.server().reads == reads;
-        self.saved.set(self.saved.get() + usize::from(is_unread));
+        self.saved += usize::from(is_unread);
         if plan.action == Action::NoOp && plan.warnings.is_empty() {
             self.check_server();
         }
@@ -120,16 +130,14 @@ impl Run<'_> {
             .into_iter()
             .flat_map(|widget| widget.as_object().unwrap().keys());
         for name in names {
-            let is_named = warnings
-                .iter()
-                .any(|one| one.detail.contains(name.as_str()));
+            let is_named = warnings.iter().flat_map(subjects).any(|one| one == name);
             let [was, is, meant] =
                 [before, &after, &intended].map(|widget| self.comparable(name, &widget[name]));
             let is_removed =
                 CHOSEN.contains(&name.as_str()) && plan.planned.member(name).is_unknown();
-            // Nothing shows beforehand that a server's PATCH replaces the object.
             let behaviour = self.server().behaviour;
-            let is_unforeseeable = name == UNDOCUMENTED && self.has_replacing_patch();
+            let is_unforeseeable =
+                name == UNDOCUMENTED && self.excuses(Known::PatchErasesUndocumented);
             let is_shown = name != UNDOCUMENTED && is == meant;
             let is_unstorable = is_named && !self.config[name].is_null();
             let is_refused = is_named && name == UNDOCUMENTED && behaviour.rejects_undocumented;
@@ -171,10 +179,9 @@ impl Run<'_> {
                 .into_iter()
                 .chain([UNDOCUMENTED])
                 .filter(|name| self.config[name].is_null());
-            !unset.any(|name| one.detail.contains(&format!("`{name}`")))
+            !unset.any(|name| subjects(one).any(|own| own == name))
         });
-        // A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
-        if self.has_replacing_patch()
+        if self.excuses(Known::ResetTakesTwoApplies)
             && !warnings.is_empty()
             && warnings
                 .iter()
@@ -183,13 +190,20 @@ impl Run<'_> {
             let again = self.plan().await;
             warnings = self.apply(again.expect(Action::Update)).await.unwrap();
         }
-        // An import cannot know what the server filled in, so the first update tries to remove that.
-        let may_warn = self.is_unwritten && self.server().behaviour.fills;
-        assert!(warnings.is_empty() || may_warn, "{warnings:?}");
+        if self.is_unwritten && self.excuses(Known::WarnsOfFilled) {
+            warnings.retain(|one| !subjects(one).any(|name| ["labels", "rules"].contains(&name)));
+        }
+        assert_eq!(warnings, []);
         self.is_unwritten &= plan.action == Action::NoOp;
         self.is_imported &= matches!(plan.action, Action::NoOp | Action::Update);
+        let applied = snapshot(&self.core, WIDGET);
         let next = self.plan().await;
         next.expect_empty();
+        assert_eq!(
+            snapshot(&self.core, WIDGET),
+            applied,
+            "the refresh found drift"
+        );
         assert_eq!(next.warnings, []);
         if !self.server().behaviour.tasks && !self.is_imported {
             assert_eq!(
@@ -200,9 +214,8 @@ impl Run<'_> {
         plan.action
     }
 
-    fn has_replacing_patch(&self) -> bool {
-        let behaviour = self.server().behaviour;
-        behaviour.patch && behaviour.omitted == Omitted::Resets
+    pub fn excuses(&self, failure: Known) -> bool {
+        failure.applies(self.server().behaviour)
     }
 
     /// The object that the configuration means.

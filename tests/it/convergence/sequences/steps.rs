@@ -1,8 +1,10 @@
 //! The events of a sequence. After each, one plan and apply must bring the server to the configuration.
 
-use super::run::Run;
-use super::server::{ADDED, Omitted, UNDOCUMENTED, now};
-use crate::convergence::WIDGET;
+use super::declared;
+use super::run::{Run, subjects};
+use super::server::{ADDED, UNDOCUMENTED, now};
+use crate::convergence::{WIDGET, expect_no_drift, start};
+use crate::random::known_failures::Known;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
@@ -122,10 +124,11 @@ impl Run<'_> {
         let plan = self.plan().await;
         let name = self.change_outside(outside);
         if let Err(failure) = self.apply(&plan).await {
-            // The server needs a value that the provider has never seen.
             let is_unknown = name == "note" && self.config[name].is_null();
             assert!(
-                is_unknown && failure.to_string().contains("note is required"),
+                is_unknown
+                    && self.excuses(Known::NeedsUnseenValue)
+                    && failure.to_string().contains("note is required"),
                 "{failure}"
             );
         }
@@ -155,37 +158,55 @@ impl Run<'_> {
     /// Also the refresh after the apply may lag.
     async fn lagging_apply(&mut self) {
         let plan = self.plan().await;
-        // A 403 for a missing object does not pass, so it cannot be waited for.
-        let can_wait = match plan.action {
-            // If the update has no effect of its own, as from null to `[]`, a stale read looks like a correct one.
-            Action::Update => !self.has_erasing_patch() || !self.is_as_configured(),
-            _ => !self.server().behaviour.hides_missing,
+        let is_unseen = plan.action == Action::Update
+            && self.is_as_configured()
+            && self.excuses(Known::StaleReadHidesErasure);
+        let is_forbidden = plan.action == Action::Create && self.excuses(Known::LagIsForbidden);
+        self.server().lag = 2;
+        let applied = match is_unseen {
+            true => self.core.apply_plan(&plan, self.config.clone()).await,
+            false => self.apply(&plan).await,
         };
-        if can_wait {
-            self.server().lag = 2;
+        let refreshed = self.core.refresh(WIDGET).await;
+        for failure in [applied.err(), refreshed.err()].into_iter().flatten() {
+            assert!(
+                is_forbidden && failure.to_string().contains("403 Forbidden"),
+                "{failure}"
+            );
         }
-        self.apply(&plan).await.unwrap();
-        self.core.refresh(WIDGET).await.unwrap();
-        assert!(
-            self.core.state(WIDGET).is_some(),
-            "a lagging read counted as gone"
-        );
-        let mut server = self.server();
-        (server.lag, server.replica) = (0, None);
+        let is_tainted = self
+            .core
+            .state(WIDGET)
+            .expect("a lagging read counted as gone")
+            .tainted;
+        self.server().lag = 0;
+        self.server().replica = None;
+        if is_unseen {
+            self.restore_filled();
+        }
+        if is_tainted {
+            assert_eq!(self.converge().await, Action::Replace);
+        }
     }
 
-    fn has_erasing_patch(&self) -> bool {
-        let behaviour = self.server().behaviour;
-        behaviour.patch && matches!(behaviour.omitted, Omitted::Resets | Omitted::BlanksStrings)
+    fn restore_filled(&mut self) {
+        if self.excuses(Known::UnseenPatchErasesFilled) && self.config["comment"].is_null() {
+            self.change_outside(Outside::Sets(("comment", json!("welcome"))));
+        }
     }
 
     async fn lose_update(&mut self, arguments: Arguments) {
         self.configure(arguments);
         let plan = self.plan().await;
-        // What a PATCH erases of the server's own values can only be put back by the apply that sees its response.
-        let erases = self.has_erasing_patch() && self.server().behaviour.fills;
-        self.server().loses_response = !erases;
-        self.is_unwritten |= self.apply(&plan).await.is_err();
+        self.server().loses_response = true;
+        if let Err(failure) = self.apply(&plan).await {
+            assert!(
+                failure.to_string().contains("the worker has died"),
+                "{failure}"
+            );
+            self.is_unwritten = true;
+            self.restore_filled();
+        }
         self.server().loses_response = false;
     }
 
@@ -194,7 +215,9 @@ impl Run<'_> {
         let plan = self.plan().await;
         let warnings = self.apply(&plan).await.unwrap();
         assert!(
-            warnings.iter().any(|one| one.detail.contains(value)),
+            warnings
+                .iter()
+                .any(|one| subjects(one).eq([name]) && one.detail.contains(&format!("{value:?}"))),
             "{warnings:?}"
         );
         assert_ne!(
@@ -210,6 +233,7 @@ impl Run<'_> {
     async fn import(&mut self, id: &str) {
         self.core.set_state(WIDGET, None);
         self.core.import(WIDGET, id).await.unwrap();
+        expect_no_drift(&mut self.core, WIDGET).await;
         let mut generated = self.core.state(WIDGET).unwrap().json();
         let arguments = generated.as_object_mut().unwrap();
         arguments.retain(|name, _| !["id", "token", "created_at"].contains(&name.as_str()));
@@ -284,9 +308,8 @@ impl Run<'_> {
     }
 
     async fn regenerate(&mut self) {
-        let Some(regenerated) = self.regenerated.take() else {
-            return;
-        };
+        let second = declared(self.server().behaviour, true, self.refresh);
+        let mut regenerated = start(second, self.endpoint).await;
         for address in self.siblings().iter().chain([&WIDGET]) {
             regenerated.set_state(address, self.core.state(address).cloned());
         }

@@ -3,6 +3,7 @@
 use super::{WIDGET, case, converge, editing, only_widget, provider};
 use crate::live::printed;
 use crate::live::shop::Shop;
+use crate::random::known_failures::STAMP_IN_KEPT_OBJECT;
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -67,10 +68,12 @@ async fn no_line_keeps_the_members_of_a_removed_object_on_the_server() {
     });
     shop.project.json("--fix", 0);
     let mut core = provider(&shop).await;
-    for config in [json!({"access": {"viewers": ["guest"]}}), json!({})] {
-        core.apply(WIDGET, config.clone()).await.unwrap();
-        core.plan(WIDGET, config).await.unwrap().expect_empty();
-    }
+    converge(&mut core, &json!({"access": {"viewers": ["guest"]}})).await;
+    let plan = core.plan(WIDGET, json!({})).await.unwrap();
+    let warnings = core.apply_plan(&plan, json!({})).await.unwrap();
+    let paths = Vec::from_iter(warnings.iter().map(|one| one.path.as_str()));
+    assert_eq!(paths, [STAMP_IN_KEPT_OBJECT]);
+    core.plan(WIDGET, json!({})).await.unwrap().expect_empty();
     assert_eq!(
         only_widget(&shop).1["access"],
         json!({"editors": ["owner"]})

@@ -1,26 +1,26 @@
 //! `--fix` against random servers on which other people have objects too.
 //!
-//! Every third run goes to its end and is repeated; the others are killed and cleaned up.
-//! `LIVE_SEEDS` sets the number of servers, or a range such as `7..8`.
+//! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up.
+//! `HAZARDS` sets the number of servers, and `SEED` the first seed.
 
 mod document;
-mod world;
+mod verdicts;
+pub(crate) mod world;
 
 use super::{Project, printed, serve};
 use crate::convergence::sequences::behaviour;
+use crate::convergence::sequences::server::Behaviour;
+use crate::random::{check_seeds, runner};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
-use proptest::test_runner::{Config, RngSeed, TestRunner};
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 use std::process::Stdio;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, mpsc};
 use std::time::Duration;
+use verdicts::{expect_clean, expect_passes};
 use world::{Collision, Hazards, Ids, Key, World};
 
-const SEEDS: u64 = 6;
-const THREADS: usize = 6;
 const FIX: &str = "--fix --yes --timeout 5 --format json --overrides overrides.yaml";
 const OVERRIDES: &str = "resources: {acme_widget: {update: {note: short}}}";
 
@@ -100,22 +100,13 @@ impl Trial {
         serde_json::from_slice(&output.stdout).map_err(|_| printed(&output))
     }
 
-    fn expect_leftovers_in(&self, report: &Json) -> Result<(), String> {
-        let left = self.world().own_objects();
-        match report["leftovers"].as_array().map_or(0, Vec::len) < left {
-            true => Err(format!(
-                "{left} objects are left, and not all reported: {report}"
-            )),
-            false => Ok(()),
-        }
-    }
-
     fn converge(&self) -> Result<(), String> {
         let first = self.report(FIX)?;
-        self.expect_leftovers_in(&first)?;
+        expect_clean(&self.world(), &first, false)?;
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
         let written = files();
         let second = self.report(&format!("{FIX} --journal second.json"))?;
+        expect_clean(&self.world(), &second, false)?;
         if files() != written {
             return Err(format!(
                 "after {}, a second run adds {}",
@@ -130,7 +121,7 @@ impl Trial {
         Ok(())
     }
 
-    fn kill_and_clean_up(&mut self) -> Result<(), String> {
+    fn kill(&mut self) {
         let mut command = self.project.command(FIX);
         let child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
         let mut child = child.expect("gen runs");
@@ -143,47 +134,32 @@ impl Trial {
         // The requests of other lanes that were already sent.
         std::thread::sleep(10 * pause);
         self.world().pass_time();
+    }
+
+    fn clean_up(&self) -> Result<(), String> {
         let report = match self.project.read("gen-live-journal.json") {
             Some(_) => self.report("--cleanup --yes --timeout 5 --format json")?,
             None => Json::Null,
         };
-        self.expect_leftovers_in(&report)
+        expect_clean(&self.world(), &report, true)
     }
-}
-
-/// Only what no mapping can express may fail.
-fn expect_passes(hazards: Hazards, report: &Json) -> Result<(), String> {
-    for type_name in hazards.testable() {
-        let own = &report["resources"][type_name];
-        let steps = own["steps"]
-            .as_object()
-            .filter(|_| own["skipped"].is_null());
-        for (step, verdict) in steps.ok_or_else(|| format!("{type_name} is not tested: {own}"))? {
-            let mut problems = verdict["failed"].as_array().into_iter().flatten();
-            if let Some(problem) = problems.find(|one| !hazards.excuses(step, one)) {
-                return Err(format!("{type_name} fails in `{step}`: {problem}"));
-            }
-        }
-    }
-    Ok(())
 }
 
 fn check(seed: u64) -> Result<(), String> {
-    let config = Config {
-        rng_seed: RngSeed::Fixed(seed),
-        ..Config::default()
-    };
     // Many kills are early, before the run knows an id.
     let moment = (
         prop_oneof![1..20_usize, 1..200_usize, 1..800_usize],
         any::<bool>(),
     );
-    let case = (hazards(), moment).new_tree(&mut TestRunner::new(config));
+    let case = (hazards(), moment).new_tree(&mut runner(seed));
     let (hazards, moment) = case.expect("a case").current();
     let kill = (!seed.is_multiple_of(3)).then_some(moment);
     let mut trial = Trial::start(hazards, kill);
     let result = match kill {
-        Some(_) => trial.kill_and_clean_up(),
+        Some(_) => {
+            trial.kill();
+            trial.clean_up()
+        }
         None => trial.converge(),
     };
     let world = trial.world();
@@ -192,28 +168,33 @@ fn check(seed: u64) -> Result<(), String> {
         None if kill.is_none() && world.creates == 0 => Err("nothing was created".to_owned()),
         None => result,
     };
-    result.map_err(|why| format!("seed {seed}, {hazards:?}, kill {kill:?}: {why}"))
+    result.map_err(|why| format!("{hazards:?}, kill {kill:?}: {why}"))
 }
 
 #[test]
 fn no_foreign_object_changes_and_the_mapping_converges() {
-    let seeds = std::env::var("LIVE_SEEDS").unwrap_or_else(|_| SEEDS.to_string());
-    let (start, end) = seeds.split_once("..").unwrap_or(("0", &seeds));
-    let [start, end] = [start, end].map(|text| text.parse::<u64>().expect("a number"));
-    let (next, failures) = (AtomicU64::new(start), Mutex::new(Vec::new()));
-    std::thread::scope(|scope| {
-        for _ in 0..THREADS {
-            scope.spawn(|| {
-                let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-                for failure in seeds
-                    .take_while(|seed| *seed < end)
-                    .filter_map(|seed| check(seed).err())
-                {
-                    failures.lock().expect("unpoisoned").push(failure);
-                }
-            });
-        }
-    });
-    let failures = failures.into_inner().expect("unpoisoned");
-    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    check_seeds(("HAZARDS", 3), 6, check);
+}
+
+#[test]
+fn a_cleanup_must_delete_and_not_only_report() {
+    let hazards = Hazards {
+        widgets: Behaviour::default(),
+        key: Key::Word,
+        collision: Collision::Conflicts,
+        ids: Ids::Fresh,
+        lists_rules: true,
+        describes_rules: true,
+        refers_to_disk: false,
+    };
+    let mut trial = Trial::start(hazards, Some((20, true)));
+    trial.kill();
+    let all = trial.world().own_objects().into_iter();
+    let all =
+        Json::from_iter(all.map(|(collection, id)| json!({"path": format!("/{collection}/{id}")})));
+    let report = json!({"leftovers": all});
+    assert!(expect_clean(&trial.world(), &report, true).is_err());
+    trial.clean_up().unwrap();
+    assert!(expect_clean(&trial.world(), &report, true).is_err());
+    assert_eq!(trial.world().harm, None);
 }

@@ -67,15 +67,6 @@ impl Hazards {
             .chain(rules)
             .collect()
     }
-
-    /// Whether no mapping could prevent this problem of a report.
-    pub fn excuses(self, step: &str, problem: &Json) -> bool {
-        // An object that has taken the id looks like the old one with drift, or like its remains.
-        let is_taken = self.ids == Ids::TakenAtOnce
-            && (step == "disappears" || problem["cause"] == "not-destroyed");
-        // No mapping key states that the server adds a key to every map.
-        is_taken || self.widgets.fills && step == "update" && problem["attribute"] == "labels"
-    }
 }
 
 impl Key {
@@ -101,7 +92,7 @@ impl Key {
 }
 
 /// A collection and an id.
-type Address = (&'static str, String);
+pub type Address = (&'static str, String);
 
 pub struct World {
     pub hazards: Hazards,
@@ -111,6 +102,8 @@ pub struct World {
     foreign: BTreeMap<Address, Json>,
     last_id: u32,
     pub creates: usize,
+    /// The number of requests for each of the `others`, from its create on.
+    visits: BTreeMap<Address, usize>,
     /// The first request that has changed a foreign object.
     pub harm: Option<String>,
 }
@@ -127,6 +120,7 @@ impl World {
             foreign: BTreeMap::new(),
             last_id: 1,
             creates: 0,
+            visits: BTreeMap::new(),
             harm: None,
         };
         for (collection, id) in [
@@ -190,8 +184,20 @@ impl World {
         widgets.chain(self.others.clone()).collect()
     }
 
-    pub fn own_objects(&self) -> usize {
-        self.objects().len().saturating_sub(self.foreign.len())
+    pub fn own_objects(&self) -> Vec<Address> {
+        let all = self.objects().into_keys();
+        all.filter(|one| !self.foreign.contains_key(one)).collect()
+    }
+
+    pub fn has(&self, collection: &str, id: &str) -> bool {
+        self.objects()
+            .keys()
+            .any(|one| one.0 == collection && one.1 == id)
+    }
+
+    /// Whether the run may not know the id yet: it has at most sent the create, and the read that proves the id.
+    pub fn is_unconfirmed(&self, address: &Address) -> bool {
+        self.visits.get(address).is_none_or(|visits| *visits <= 2)
     }
 
     /// Where ids are reused, the run's objects make way for other people's.
@@ -211,8 +217,11 @@ impl World {
     }
 
     pub fn respond(&mut self, line: &str, body: &Json) -> (u16, Json) {
-        let before = self.objects();
+        let before = (!line.starts_with("GET")).then(|| self.objects());
         let response = self.route(line.split('?').next().unwrap_or(line), body);
+        let Some(before) = before else {
+            return response;
+        };
         let after = self.objects();
         self.creates += after.len().saturating_sub(before.len());
         if let Some((address, _)) = self
@@ -345,6 +354,7 @@ impl World {
         let Some(stored) = self.others.get_mut(&address) else {
             return (404, json!({"message": "not found"}));
         };
+        *self.visits.entry(address.clone()).or_default() += 1;
         match method {
             "GET" => (200, stored.clone()),
             "PUT" => {
@@ -359,6 +369,7 @@ impl World {
                 let disk = stored["disk"].as_str().unwrap_or_default().to_owned();
                 self.others.remove(&("disks", disk));
                 self.others.remove(&address);
+                self.visits.remove(&address);
                 (204, Json::Null)
             }
             _ => (405, json!({"message": "method not allowed"})),
