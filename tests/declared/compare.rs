@@ -31,7 +31,11 @@ pub fn model(name: &str) -> model::Provider {
         ..Inputs::default()
     };
     let (_, model) = understand(sources, &inputs, &mut Sink::default());
-    model.expect("a model")
+    model::Provider {
+        // The generated sources are compiled as a part of this package.
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        ..model.expect("a model")
+    }
 }
 
 /// Every field as text, except hand-written code.

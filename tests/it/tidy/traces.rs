@@ -3,7 +3,13 @@
 use super::{collect, root};
 
 /// Where text is data: documents and what is made of them.
-const DATA: [&str; 4] = ["specs/", "generated/", "tests/cases/", "tests/errors/"];
+const DATA: [&str; 5] = [
+    "tests/it/real_documents/expected.tsv",
+    "specs/",
+    "generated/",
+    "tests/cases/",
+    "tests/errors/",
+];
 
 /// Where people and builds keep their files.
 const FOLDERS: [&str; 4] = ["/root", "/home", "/work", "/tmp"];
