@@ -191,8 +191,8 @@ zip_platform() (
   mkdir -p "$licences"
   if [[ ! -f $licences/THIRD-PARTY-NOTICES.txt ]]; then
     printf '%s\n' "warning: the zip for $1 lacks the licence notices of the linked crates." \
-      "Before you publish it, write them to dist/$version/licences/$1/THIRD-PARTY-NOTICES.txt with the command" \
-      "build or notices, which need cargo and jq, and package again." >&2
+      "Before you publish it, run this with cargo and jq on the PATH, and package again:" \
+      "  bash scripts/release.sh notices . RUST_TARGET >dist/$version/licences/$1/THIRD-PARTY-NOTICES.txt" >&2
   fi
   for file in "$crate"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
     if [[ -f $file && ! -e $binaries/${file##*/} ]]; then cp "$file" "$licences"; fi
@@ -234,6 +234,7 @@ dry_run() {
   local binary=$1
   need zip
   [[ -n $binary ]] || binary=$(compile)
+  [[ -f $binary ]] || fail "not a file: $binary"
   # A given binary needs no Rust. Packaging warns of missing notices.
   if type cargo jq >/dev/null 2>&1; then
     collect_notices "$(host_platform)" host || [[ -n $1 ]]

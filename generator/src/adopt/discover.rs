@@ -12,7 +12,7 @@ use tfsdk_testing::{Core, Listed, Objects, Value};
 const TOO_LONG: &str = "so this type and its children are not imported; raise `--limit`, or correct \
     `pagination` in the mapping";
 
-const NO_LIST: &str = "it has no list operation; if the API has one, name it under the resource's `list` \
+const NO_LIST: &str = "it has no list operation that `gen` can use; if the API has one, name it under the resource's `list` \
     in the mapping";
 
 /// Values of attributes that locate an object or a list.

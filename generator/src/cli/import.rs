@@ -59,10 +59,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         Format::Json => report::json(&adoption),
         _ => report::out(&harmless(&summary(arguments, &adoption))),
     }
-    let failed = adoption
-        .notes
-        .iter()
-        .any(|note| note.severity == Severity::Failed);
+    let failed = has_failed(&adoption);
     let complete = adoption.notes.is_empty() && report::is_complete(&sink, &analysis.model);
     report::strictly(input, complete, if failed { WRONG } else { DONE })
 }
@@ -85,10 +82,18 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
     Ok(adoption)
 }
 
+fn has_failed(adoption: &Adoption) -> bool {
+    let mut notes = adoption.notes.iter();
+    notes.any(|note| note.severity == Severity::Failed)
+}
+
 fn summary(arguments: &Arguments, adoption: &Adoption) -> String {
     let mut text = String::new();
     for (type_name, addresses) in &adoption.resources {
-        text += &format!("{:>5} {type_name}\n", addresses.len());
+        // After a failure, 0 would claim that the server has none.
+        if !(addresses.is_empty() && has_failed(adoption)) {
+            text += &format!("{:>5} {type_name}\n", addresses.len());
+        }
     }
     for notes in adoption.notes.chunk_by(|a, b| a.severity == b.severity) {
         let (label, help) = match notes[0].severity {

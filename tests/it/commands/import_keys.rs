@@ -115,4 +115,5 @@ fn the_children_of_a_failed_list_are_not_counted() {
         &["member: its parent `club_team` could not be listed"],
     );
     assert!(!report.contains("member\n"), "{report}");
+    assert!(!report.contains("0 club_"), "{report}");
 }
