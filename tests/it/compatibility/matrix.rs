@@ -115,15 +115,42 @@ impl Reader {
         );
     }
 
-    fn assert_identities(&self) {
+    fn resources(&self) -> Vec<Json> {
         let text = std::fs::read_to_string(self.workspace.path().join("terraform.tfstate"));
-        let state: Json = text.expect("a state").parse().expect("JSON");
+        let mut state: Json = text.expect("a state").parse().expect("JSON");
+        let mut resources: Vec<Json> =
+            serde_json::from_value(state["resources"].take()).expect("resources");
+        for resource in &mut resources {
+            let paths = resource["instances"][0]["sensitive_attributes"].as_array_mut();
+            paths.expect("paths").sort_by_key(Json::to_string);
+        }
+        resources
+    }
+
+    fn assert_no_drift(&self) {
+        // Terraform 1.11 lists sensitive attributes in a random order, and counts another order as drift.
+        if !self
+            .workspace
+            .run(&["version"])
+            .stdout
+            .starts_with("Terraform v1.11.")
+        {
+            self.workspace
+                .run(&["plan", "-refresh-only", "-detailed-exitcode"])
+                .success();
+        }
+        let before = self.resources();
+        self.apply(&["-refresh-only"], "No changes.");
+        assert_eq!(self.resources(), before);
+    }
+
+    fn assert_identities(&self) {
         let id = if self.change == Change::Upgrade {
             "number"
         } else {
             "id"
         };
-        for resource in state["resources"].as_array().expect("resources") {
+        for resource in self.resources() {
             let instance = &resource["instances"][0];
             assert!(instance["attributes"][id].is_string(), "{resource}");
             // A Terraform that knows identities always writes their version.
@@ -149,10 +176,7 @@ async fn read_after(change: Change) {
     reader.reset("");
     reader.apply(&[], "0 added, 0 changed, 0 destroyed");
     reader.assert_identities();
-    reader
-        .workspace
-        .run(&["plan", "-refresh-only", "-detailed-exitcode"])
-        .success();
+    reader.assert_no_drift();
 
     reader.api.allow_writes();
     reader.reset("-renamed");

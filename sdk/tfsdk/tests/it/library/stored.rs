@@ -32,7 +32,8 @@ fn a_state_of_an_older_version_is_upgraded() {
     workspace.configure(SHELF);
     workspace.apply("1 added");
     workspace.rewrite("terraform.tfstate", |state| {
-        let old = state.replace("\"room\": \"hall\"", "\"place\": \"hall\"");
+        // Only the attribute: the identity, which follows it, has a version of its own.
+        let old = state.replacen("\"room\": \"hall\"", "\"place\": \"hall\"", 1);
         old.replace("\"schema_version\": 1", "\"schema_version\": 0")
     });
     assert!(
