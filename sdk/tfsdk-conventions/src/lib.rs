@@ -10,6 +10,7 @@ pub mod id;
 pub mod secret;
 pub mod stamp;
 pub mod status;
+pub mod suggestion;
 pub mod text;
 
 /// Whether `word` is in a space-separated list.
