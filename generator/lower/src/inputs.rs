@@ -77,8 +77,8 @@ pub fn load(
         infer::keep_slashes(&mut api);
     }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
-    match sink.has_errors() {
-        true => Err(Box::new(api.into_sources())),
+    lower::restate(&mut api, &mut mapping, sink);
+match sink.has_errors() { true => Err(Box::new(api.into_sources())),
         false => Ok((api, mapping)),
     }
 }

@@ -27,6 +27,7 @@ mod page;
 mod paging;
 mod parameter;
 mod path_parameter;
+mod placeholders;
 mod precondition;
 mod reasons;
 mod refresh;
@@ -44,6 +45,7 @@ mod update;
 mod validator;
 mod waiting;
 mod wire;
+mod wire_form;
 
 pub use action::{Action, Ephemeral, Expires};
 pub use attribute_map::AttributeMap;
@@ -80,6 +82,7 @@ pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 pub use update::{Body, Clear, Mask, Then, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Sign, Wait, Waiting};
+pub use wire_form::WireForm;
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,5 +1,7 @@
 //! What is said to the user, in text or in JSON. A closed pipe is no error.
 
+use crate::diagnostic::{Code, Diagnostic};
+use crate::mapping::version::{Rule, Version};
 use super::WRONG;
 use super::arguments::{Format, InputArguments};
 use crate::diagnostic::{Severity, Sink, Style, brief, digest, harmless, locate_all, to_json};
@@ -70,11 +72,14 @@ pub fn hosts(sources: &Sources, input: &InputArguments) {
 
 /// Whether a strict run would refuse.
 pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
+// A line without effect must not fail the pipeline of a mapping that passed.
+let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
+let is_tolerated = |one: &Diagnostic| is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning);
     model.skipped.iter().all(|skipped| skipped.deliberate)
         && sink
             .diagnostics()
             .iter()
-            .all(|diagnostic| diagnostic.severity == Severity::Note)
+            .all(|diagnostic| diagnostic.severity == Severity::Note || is_tolerated(diagnostic))
 }
 
 /// A number of things in words.

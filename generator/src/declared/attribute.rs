@@ -117,11 +117,9 @@ fn attribute(
     made.clear = same_variant!(attribute.effective_clear(), Clear => Clear:
         ByBody Null AlwaysNull Empty Omit);
     let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
-    made = match attribute.sent_at.as_str() {
-        "" if named => made,
-        "" => made.wire(text(&attribute.wire)),
-        sent => made.read_and_sent_at(leak([text(&attribute.wire), text(sent)])),
-    };
+    made = match attribute.places() {
+None if named => made, None => made.wire(text(&attribute.wire)),
+Some(places) => made.read_and_sent_at(leak(places.map(|place| text(&place)))), };
     let validators: Vec<_> = attribute.validators.iter().map(validator).collect();
     made.validate(leak(validators))
 }

@@ -7,6 +7,7 @@
 pub mod control;
 pub mod envelope;
 pub mod id;
+pub mod placeholder;
 pub mod secret;
 pub mod stamp;
 pub mod status;

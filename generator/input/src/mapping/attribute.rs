@@ -7,6 +7,7 @@ mod update;
 pub(super) mod validate;
 mod values;
 mod variants;
+mod wire;
 
 use crate::model::{Change, Clear, Equality, Literal, Nesting, Presence, Reason, Validator};
 use crate::source::{Position, Text, Tree};

@@ -6,6 +6,7 @@ mod invalid;
 pub(super) mod shape;
 mod syntax;
 
+use tfsdk_conventions::placeholder;
 use super::attribute::equality::{EQUALITIES, equality};
 use super::keys::{Block, FAMILIES};
 use super::resource::destroy::literal;
@@ -20,7 +21,7 @@ use contradiction::Words;
 use std::collections::BTreeMap;
 
 /// What helps when a mapping says nothing.
-pub const NOTHING: &str = "begin with `version: 3`, or remove the file: a mapping is optional";
+pub const NOTHING: &str = "begin with `version: 4`, or remove the file: a mapping is optional";
 
 const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
                     `set` or `map(string)`";
@@ -44,17 +45,8 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-                    Tree::Number(digits) if digits.as_ref() == "1" => {
-                        mapping.version = Some(Version::One)
-                    }
-                    Tree::Number(digits) if digits.as_ref() == "2" => {
-                        mapping.version = Some(Version::Two)
-                    }
-                    Tree::Number(digits) if digits.as_ref() == "3" => {
-                        mapping.version = Some(Version::Three)
-                    }
-                    _ => self.wrong(&place, value, "`1`, `2` or `3`"),
-                },
+Tree::Number(digits) if let Ok(number @ 1..=4) = digits.parse() => { mapping.version = Some(Version::of_recorded(Some(number))) }
+_ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"), },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}
                 "rules" => mapping.rules.extend(self.rules(value, &place)),
@@ -209,7 +201,7 @@ impl Reader<'_> {
             return operation;
         }
         self.astray(tree, at);
-        if tree.get("wrap").is_none() {
+        if tree.get("wrap").or(tree.get("call")).or(tree.get("list")).is_none() {
             self.needs(&["undocumented"], "unwrap", tree, at);
         }
         self.contradictions(Words::Operation, tree, at);
@@ -222,7 +214,8 @@ impl Reader<'_> {
                         position: place,
                     });
                 }
-                "where" => operation.same = self.texts(value, &place),
+                "where" => { operation.same = self.texts(value, &place);
+for name in operation.same.values_mut() { *name = placeholder::address(name).unwrap_or(name).to_owned(); } }
                 "query" => operation.query = self.texts(value, &place),
                 "headers" => operation.headers = self.headers(value, &place),
                 "cookies" => operation.cookies = self.cookies(value, &place),
@@ -258,8 +251,9 @@ impl Reader<'_> {
                     Tree::String(text) => attribute.deprecated = Some(text.to_string()),
                     _ => self.wrong(&place, value, "a message, or `false`"),
                 },
-                "from" | "rename_from" => attribute.from = self.text(value, &place),
-                "to" => attribute.to = self.text(value, &place),
+                "rename_from" => attribute.from = self.text(value, &place),
+"from" => attribute.from = self.wire(value, &place),
+"to" => attribute.to = self.wire(value, &place),
                 "rename" => attribute.rename = self.text(value, &place),
                 "required" if self.flag(value, &place) => {
                     attribute.presence = Some(Presence::Required)
@@ -390,7 +384,8 @@ impl Reader<'_> {
                 Tree::String(text) | Tree::Number(text) => {
                     texts.insert(name.to_string(), text.to_string());
                 }
-                other => self.wrong(&at.child(name), other, "a string"),
+                Tree::Boolean(value) => drop(texts.insert(name.to_string(), value.to_string())),
+other => self.wrong(&at.child(name), other, "a string"),
             }
         }
         texts

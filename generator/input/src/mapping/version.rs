@@ -10,9 +10,10 @@ use super::Mapping;
 pub enum Version {
     One = 1,
     Two = 2,
-    /// The default for a new provider.
-    #[default]
     Three = 3,
+/// The default for a new provider.
+#[default]
+Four = 4,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +71,15 @@ pub enum Rule {
     MembersAtSubpaths,
     /// The authentication page has the documented format of a token.
     TokenFormats,
+    /// A body template decides which arguments its request has, the keys in a list's request identify the object, and
+    /// a parameter with a constant is no argument.
+    StatedRequests,
+    /// `from` alone leaves requests as they are and needs no documented property, and a dot always separates steps.
+    StatedPlaces,
+    /// With `clear: omit`, a removal is an update whose full body lacks the property.
+    OmittedInFullBodies,
+    /// A mapping line without effect fails `--strict`.
+    StrictLines,
 }
 
 impl Rule {
@@ -101,6 +111,7 @@ impl Rule {
             | Self::PublishableNames
             | Self::MembersAtSubpaths
             | Self::TokenFormats => Version::Three,
+Self::StatedRequests | Self::StatedPlaces | Self::OmittedInFullBodies | Self::StrictLines => Version::Four,
         }
     }
 }
@@ -119,7 +130,7 @@ impl Version {
         match number {
             None | Some(1) => Self::One,
             Some(2) => Self::Two,
-            Some(_) => Self::Three,
+            Some(3) => Self::Three, Some(_) => Self::Four,
         }
     }
 }

@@ -11,11 +11,21 @@ mod operation;
 mod overlap;
 mod state;
 
+
+/// A request sends the attribute at `address`, and so a part of each object around it.
+fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
+    let outer = address.match_indices('.').map(|(at, _)| &address[..at]);
+    for address in outer.chain([address]) {
+        findings.excuse(&format!("{resource}.{address}"), "replace");
+    }
+}
+
 #[cfg(test)]
 mod tests;
 
 pub use findings::Origins;
 
+use crate::model::{Argument, Operation};
 use crate::diagnostic::Sink;
 use crate::model::{AttributeMap, DataSource, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
@@ -81,11 +91,9 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
         // Another call than the update tells of their changes.
         if then.when.is_after_update() {
-            for carried in then.carried().into_iter().chain(then.edited()) {
-                findings.excuse(&format!("{name}.{carried}"), "replace");
-            }
-        }
-    }
+            for carried in then.carried().into_iter().chain(then.edited()) { excuse_replacement(name, carried, findings); } } }
+let updated = resource.operations.update.iter().flat_map(Operation::arguments);
+for carried in updated.filter_map(Argument::attribute) { excuse_replacement(name, carried, findings); }
     roots(name, &resource.attributes, findings);
     attribute::check(
         name,

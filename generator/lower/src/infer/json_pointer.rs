@@ -1,5 +1,6 @@
 //! JSON Pointers and property paths into the values that a schema describes.
 
+use crate::openapi::Additional;
 use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::{Pointer, Position};
 
@@ -16,11 +17,13 @@ pub fn schema_at(api: &Api, schema: &Position, pointer: &str) -> Option<Position
     Pointer::parse(pointer)
         .segments()
         .try_fold(schema.clone(), |place, step| {
-            let element = match &api.schema(&place).shape {
-                Shape::Array(element) if step.parse::<usize>().is_ok() => element.clone(),
-                _ => None,
-            };
-            element.or_else(|| member(api, &place, &step))
+            let is_any = step == "*" || tfsdk_conventions::placeholder::address(&step).is_some();
+let selected = match &api.schema(&place).shape {
+    Shape::Array(element) if step == "*" || step.parse::<usize>().is_ok() => element.clone(),
+    Shape::Object(map) if is_any && let Additional::Schema(value) = &map.additional => Some(value.clone()),
+    _ => None,
+};
+member(api, &place, &step).or(selected)
         })
 }
 
@@ -46,13 +49,7 @@ pub fn names(api: &Api, schema: &Position, before: &str) -> Vec<String> {
         .collect()
 }
 
-/// The names in a JSON Pointer, or between dots.
-pub fn steps(text: &str) -> Vec<String> {
-    match text.starts_with('/') {
-        true => Pointer::parse(text).segments().collect(),
-        false => text.split('.').map(str::to_owned).collect(),
-    }
-}
+pub use crate::source::property_path::steps;
 
 /// The JSON Pointer with these segments.
 pub fn of(path: &[impl AsRef<str>]) -> String {

@@ -69,6 +69,13 @@ pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub use self::reference::operation_index::spelled;
 pub use self::schema::pattern::is_safe_pattern;
 
+/// Adds the operations that only the mapping has, and resolves the property paths of all types but resources, whose
+/// operations are not known yet.
+pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, sink: &mut Sink) {
+    reference::stated_path::add_operations(api, mapping);
+    body::restated::other_types(api, mapping, sink);
+}
+
 /// The provider, and the objects in it, which are to be shared once the API is gone: that needs room.
 /// `fallback` names it when neither mapping nor title does.
 pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (Provider, Known) {

@@ -20,7 +20,7 @@ enum Role {
 }
 
 /// A type of the previous model.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Former {
     role: Role,
     /// Without the provider's prefix.
@@ -29,7 +29,7 @@ struct Former {
 }
 
 /// What the previous model made of each operation.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Pinned {
     by_operation: HashMap<usize, Vec<Former>>,
     /// The attributes that filled the path parameters of resources, by the operation that creates them.

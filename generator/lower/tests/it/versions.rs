@@ -3,7 +3,7 @@
 use super::Version;
 
 /// Newest first.
-pub const VERSIONS: [Version; 3] = [Version::Three, Version::Two, Version::One];
+pub const VERSIONS: [Version; 4] = [Version::Four, Version::Three, Version::Two, Version::One];
 
 #[test]
 fn every_mapping_version_is_listed() {

@@ -74,6 +74,10 @@ facts! {
     MappedByRule = "mapping.rule",
     MappedFrom = "mapping.from",
     MappedTo = "mapping.to",
+    /// The explanation is the [`WireForm`](super::WireForm) in responses.
+    ReadAs = "mapping.read_as",
+    /// The explanation is the [`WireForm`](super::WireForm) in requests.
+    SentAs = "mapping.sent_as",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
     /// A property has no attribute because it is noise.

@@ -86,10 +86,10 @@ impl When {
 }
 
 impl Then {
-    /// The attributes that its body has.
+    /// The attributes that its body has, by their dotted addresses.
     pub fn carried(&self) -> Vec<&str> {
-        match &self.call.body {
-            Body::Only(names) => names.iter().map(String::as_str).collect(),
+        match &self.call.body { _ if !self.supplied().is_empty() => Vec::new(),
+Body::Only(names) => names.iter().map(String::as_str).collect(),
             Body::Fixed(text) => mentioned(text),
             _ => Vec::new(),
         }
@@ -97,10 +97,11 @@ impl Then {
 
     /// The attributes that it returns, if it is a further read.
     pub fn supplied(&self) -> &[String] {
-        match self.call.method {
-            Method::Get => &self.call.always,
-            _ => &[],
-        }
+        let has_no_object = !self.call.sends_object() && !matches!(self.call.body, Body::Only(_));
+match self.call.method {
+    Method::Get => &self.call.always,
+    Method::Post if has_no_object => &self.call.always,
+    _ => &[], }
     }
 
     /// The set of which it adds or removes one element: `NAME.added` or `NAME.removed` stands for that.
@@ -111,7 +112,7 @@ impl Then {
         };
         let in_body = in_body.split("\"{").skip(1);
         let in_body = in_body.filter_map(|rest| Some(rest.split_once("}\"")?.0));
-        let in_query = self.call.query.values().filter_map(|one| match one {
+        let in_query = self.call.arguments().filter_map(|one| match one {
             Argument::Attribute(name) => Some(name.as_str()),
             _ => None,
         });
@@ -129,12 +130,8 @@ pub fn set_of_element(placeholder: &str) -> Option<&str> {
     matches!(edit, "added" | "removed").then_some(name)
 }
 
-/// The attributes for which texts of a fixed body stand.
+/// The dotted addresses of the attributes for which strings of a fixed body stand.
 pub fn mentioned(text: &str) -> Vec<&str> {
-    let texts = text.split("\"{").skip(1);
-    texts
-        .filter_map(|rest| rest.split_once("}\""))
-        .map(|(name, _)| name)
-        .filter(|name| crate::naming::is_legal(name))
-        .collect()
+    let addresses = tfsdk_conventions::placeholder::in_template(text);
+    addresses.filter(|one| set_of_element(one).is_none()).collect()
 }

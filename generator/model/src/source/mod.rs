@@ -8,6 +8,7 @@ mod locate;
 mod parse;
 mod peek;
 mod pointer;
+pub mod property_path;
 pub mod quote;
 mod read;
 pub mod remote;

@@ -9,7 +9,7 @@ use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
-use crate::wire::response::{has_no_element, is_disguised, is_excluded, reports_error, unwrap};
+use crate::wire::response::{lacks_object, is_disguised, is_excluded,  unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -266,7 +266,8 @@ impl RestDataSource {
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
-        match json.as_ref().and_then(|json| unwrap(json, read.unwraps)) {
+        let is_missing = json.as_ref().is_some_and(|json| lacks_object(read, accepted.response.status, json));
+match json.as_ref().filter(|_| !is_missing).and_then(|json| unwrap(json, read.unwraps)) {
             Some(object)
                 if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
             {
@@ -296,15 +297,13 @@ impl RestDataSource {
                 other.noun()
             ))),
             // An association has nothing to return but its existence.
-            None if declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
+            None if !is_missing && declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
             None => {
                 Err(Failure::new(format!(
                     "{} returned no object. Check the data source's arguments.",
                     accepted.call
                 ))
-                .missing(json.is_some_and(|json| {
-                    has_no_element(&json, read.unwraps) && !reports_error(&json)
-                })))
+                .missing(is_missing))
             }
         }
     }

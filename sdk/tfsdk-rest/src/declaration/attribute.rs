@@ -291,6 +291,9 @@ impl Attribute {
     /// The segment `*` matches each array element: `/roles/*/id`. In the second pointer, `{}` or
     /// `{type=people}` is an object that is sent only if there is a value, and may have one
     /// constant property: `/owner/{}/id`.
+    ///
+    /// A last segment `{as FORM}` converts scalars. The form is `string`, `number`, `uppercase`, `lowercase`, or JSON
+    /// pairs of Terraform's value and the API's, with null for an omitted one: `/shared/{as [[true,"Y"],[false,null]]}`.
     pub const fn read_and_sent_at(mut self, places: &'static [&'static str; 2]) -> Self {
         self.wire = Wire::Different(places);
         self

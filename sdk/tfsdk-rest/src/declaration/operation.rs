@@ -32,7 +32,9 @@ pub enum Body {
     Echo,
     /// Only these attributes, regardless of their [`Sent`](super::Sent) setting.
     Only(&'static [&'static str]),
-    /// This JSON template, in which `"{name}"` is replaced by an attribute's value.
+    /// This JSON template, in which `"{name}"` or `"{outer.name}"` is replaced by an attribute's value. `"{*}"` is the
+    /// object of all other attributes, by method; `wraps` then points to it. The object under the key `...` is merged
+    /// into the one around it.
     Fixed(&'static str),
     /// No body.
     None,
@@ -194,7 +196,8 @@ impl Operation {
         self
     }
 
-    /// Reads the object from this JSON pointer in the response.
+    /// Reads the object from this JSON pointer in the response. The step `{name}` is the member that an attribute's
+    /// value names, and `*` the only object.
     pub const fn unwraps(mut self, pointer: &'static str) -> Self {
         self.unwraps = pointer;
         self
@@ -305,8 +308,8 @@ impl Operation {
         self
     }
 
-    /// Makes the `GET` of a [`Then`](super::Then) a further read, which follows every read of the
-    /// object and returns these attributes.
+    /// Makes a [`Then`](super::Then) a further read, which follows every read of the object and returns these
+    /// attributes. It is a `GET`, or a `POST` with a fixed body or none.
     ///
     /// The response is merged into the object, or is the property that [`Operation::wraps`] names.
     /// With `wraps("/members/*")` it is a list, of which all pages are read.

@@ -302,11 +302,12 @@ impl<'a> Exchange<'a> {
     }
 
     /// Classifies the response to `request`.
-    pub(crate) fn reply(&self, request: &Request, response: Response) -> Reply {
+    pub(crate) fn reply(&self, request: &Request, mut response: Response) -> Reply {
         self.note_not_found(request, &response);
         let gone = response::says_gone(request.gone, &response)
             || self.names_missing_object(request, &response);
         if response.is_success() && !gone {
+if let Some(body) = request.keyed.resolved(&response.body) { response.body = body.into(); }
             Reply::Accepted(Box::new(Accepted {
                 response,
                 call: self.describe(request),

@@ -1,5 +1,7 @@
 //! Objects found among the elements of a list, by what they have.
 
+use crate::value::wire_form;
+use std::borrow::Cow;
 use super::RestResource;
 use super::read::Lookup;
 use crate::declaration::{Attribute, Equality, Kind, Operation};
@@ -25,7 +27,9 @@ pub(super) struct Wanted<'a> {
 
 impl Wanted<'_> {
     pub(super) fn is_in(&self, element: &Json) -> bool {
-        let Some(found) = element.pointer(&self.pointer).filter(|one| !one.is_null()) else {
+        let mut found = element.pointer(&self.pointer).map(Cow::Borrowed);
+if let Some(attribute) = self.attribute { found = wire_form::decode(attribute, found); }
+let Some(found) = found.as_deref().filter(|one| !one.is_null()) else {
             return false;
         };
         let kind = self.attribute.map_or(&Kind::String, |one| &one.kind);

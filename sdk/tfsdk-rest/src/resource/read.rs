@@ -214,10 +214,7 @@ impl RestResource {
         {
             return Ok(Lookup::Absent);
         }
-        if read.unwraps.ends_with("/0")
-            && response::parse_quietly(&accepted.response.body).is_some_and(|json| {
-                response::has_no_element(&json, read.unwraps) && !response::reports_error(&json)
-            })
+        if response::may_lack_object(read) && response::parse_quietly(&accepted.response.body).is_some_and(|json| response::lacks_object(read, accepted.response.status, &json))
         {
             return Ok(Lookup::Absent);
         }

@@ -1,7 +1,7 @@
 //! Decodes JSON into values. It converts scalars where nothing is lost, and reports whatever else does not fit.
 
 use super::secrets::{Secrets, Shown};
-use super::{pointer, projection, variant};
+use super::{pointer, projection, variant, wire_form};
 use crate::declaration::{Attribute, Kind, Presence};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Value};
@@ -176,7 +176,8 @@ pub(crate) fn object(
     let variants = variant::matching(attributes, json);
     Value::object(attributes.iter().filter(|a| a.is_shown()).map(|attribute| {
         let pointer = pointer::of_attribute(attribute);
-        let found = match projection::read(attribute, json).as_deref() {
+        let found = wire_form::decode(attribute, projection::read(attribute, json));
+let found = match found.as_deref() {
             Some(_) if attribute.is_form() && !variants.contains(&attribute.name) => {
                 variant::contracted(attribute, attributes, json, at).unwrap_or_default()
             }
@@ -266,11 +267,9 @@ fn scalar(kind: &Kind, json: &Json) -> Option<Value> {
             number(&Number::parse(text.trim()).ok()?)
         }
         (Kind::Boolean, Json::Bool(value)) => Some(Value::Bool(*value)),
-        (Kind::Boolean, Json::String(text)) => match text.as_str() {
-            "true" => Some(Value::Bool(true)),
-            "false" => Some(Value::Bool(false)),
-            _ => None,
-        },
+        (Kind::Boolean, Json::String(_) | Json::Number(_)) => {
+match json.scalar_text()?.to_ascii_lowercase().as_str() {
+"true" | "1" => Some(Value::Bool(true)), "false" | "0" => Some(Value::Bool(false)), _ => None, }}
         _ => None,
     }
 }

@@ -20,6 +20,7 @@ pub(crate) mod time;
 pub(crate) mod undocumented;
 pub(crate) mod untyped;
 pub(crate) mod variant;
+pub(crate) mod wire_form;
 
 pub(crate) use address::{
     at, collection, declared, elements, fill, look_up, member, nothing, planned_at, put, put_into,

@@ -30,23 +30,26 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
         return String::new();
     }
     of(match attribute.wire.in_response() {
-        "" => attribute.name,
-        wire => wire,
+        "" => attribute.name, wire => super::wire_form::split(wire).0,
     })
 }
 
 /// A document that has nothing but `json`, at `wire`. In a pointer, `0` is the only element of a list.
 pub(crate) fn wrap(wire: &str, json: Json) -> Json {
-    let pointer = of(wire);
-    let steps: Vec<_> = pointer.split('/').skip(1).collect();
-    steps.into_iter().rfold(json, |inner, step| {
-        if step == "0" && wire.starts_with('/') {
-            return Json::Array(vec![inner]);
+    let mut outer = Json::Null;
+insert(&mut outer, &of(wire), json, wire.starts_with('/'));
+outer
+}
+
+/// Puts `value` at `pointer`. With `has_indices`, a missing container is an array if the step into it is `0`.
+pub(crate) fn insert(json: &mut Json, pointer: &str, value: Json, has_indices: bool) {
+    for (at, _) in pointer.match_indices("/0").filter(|_| has_indices) {
+        let is_step = matches!(pointer.as_bytes().get(at + 2), None | Some(b'/'));
+        if is_step && json.pointer(&pointer[..at]).is_none_or(Json::is_null) {
+            json.insert(&pointer[..at], Json::Array(Vec::new()));
         }
-        let mut outer = Json::object();
-        outer.insert(&format!("/{step}"), inner);
-        outer
-    })
+    }
+    json.insert(pointer, value);
 }
 
 /// Where a request body has `attribute`, in the shape of [`crate::value::projection::written`].
@@ -54,7 +57,7 @@ pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {
         Wire::Same(place) if attribute.inline || place.is_empty() => of_attribute(attribute),
         Wire::Same(place) | Wire::Different(&[_, place]) => {
-            of(crate::value::projection::split(place).0)
+            of(super::projection::split(super::wire_form::split(place).0).0)
         }
     }
 }

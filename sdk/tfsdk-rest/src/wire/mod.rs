@@ -1,6 +1,7 @@
 //! HTTP messages as data: builds requests from values, and interprets responses and their pages. Pure.
 
 mod identity;
+pub(crate) mod keyed;
 pub(crate) mod location;
 pub(crate) mod message;
 pub(crate) mod redaction;

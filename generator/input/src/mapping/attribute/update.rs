@@ -1,5 +1,6 @@
 //! What the mapping says of bodies and of values that are removed or fixed.
 
+use tfsdk_conventions::placeholder::{self, OTHERS};
 use crate::mapping::AttributeMapping;
 use crate::mapping::read::Reader;
 use crate::model::{Body, Clear};
@@ -14,7 +15,7 @@ impl Reader<'_> {
             (_, Some("json_patch")) => Some(Body::JsonPatch),
             (_, Some("echo")) => Some(Body::Echo),
             (_, Some("none")) => Some(Body::None),
-            (Tree::Object(_), _) => Some(Body::Fixed(tree.to_json())),
+            _ if is_template(tree) => Some(Body::Fixed(tree.to_json())),
             (Tree::Array(elements), _) if !elements.is_empty() => {
                 let mut names = Vec::new();
                 for (index, element) in elements.iter().enumerate() {
@@ -25,7 +26,7 @@ impl Reader<'_> {
             }
             _ => {
                 let wanted = "`full`, `changed`, `json_patch`, `echo`, `none`, a list of \
-                              attributes, or the body as an object";
+                              attributes, or a template such as `{name: \"{name}\"}` or `\"{settings}\"`";
                 self.wrong(at, tree, wanted);
                 None
             }
@@ -49,3 +50,13 @@ impl Reader<'_> {
         }
     }
 }
+
+/// A list of plain strings names attributes instead.
+fn is_template(tree: &Tree) -> bool {
+    match tree {
+        Tree::Array(elements) => elements.iter().any(is_template),
+        Tree::String(text) => **text == *OTHERS || placeholder::address(text).is_some(),
+        other => matches!(other, Tree::Object(_)),
+    }
+}
+

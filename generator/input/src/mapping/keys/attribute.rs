@@ -8,8 +8,8 @@ blocks! {
     ATTRIBUTE + SETTINGS: "One attribute. Rules take these keys too." {
         "rename": Text => "Its new name.";
         "rename_from": Text => "The API property that gets this entry's name.";
-        "from": Text => "Its property in responses: API names with dots, or a JSON pointer. `*` is each element of a list: `roles.*.id`.";
-        "to": Text => "Its property in requests.";
+        "from": Either(&[Text, Object(&WIRE)]) => "Its property path in responses, and its spelling there. `*` is each element of a list: `roles.*.id`.";
+        "to": Either(&[Text, Object(&WIRE)]) => "Its property path in requests, and its spelling there.";
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
         "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
@@ -30,7 +30,7 @@ blocks! {
         "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object.";
         "stable": Flag => "A computed value survives updates, so plans keep it.";
         "volatile": Flag => "A computed value may change with every update.";
-        "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, `from` may name a property that the document lacks.";
+        "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, they are read although the document lacks the property.";
         "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What is sent when it is removed from the configuration. The first two make it optional and not computed. With `reset` it is optional and computed, and the server chooses again.";
         "equal": Words(&["exact", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Semantic equality: which representations count as the same value. Default: by `format`.";
         "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters.";
@@ -42,6 +42,10 @@ blocks! {
     RULE + ATTRIBUTE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {
         "match": Text => "`RESOURCE:ATTRIBUTE`, in quotes. `*` matches within a name, `**` any number of nesting levels, `{a,b}` either.";
         "where": Map(&Any) => "Schema keywords or vendor extensions that the property must all have: `{format: password}`. `false` also matches an absent one.";
+    }
+    WIRE: "Where the API has a value, and how it spells it." {
+        "at": Text => "The property path.";
+        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "The API's spelling, or its values by Terraform's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
     }
     VALIDATE: "Validators of a value, or of each element. Each replaces the document's validator of the same kind." {
         "min": Number => "The minimum value.";

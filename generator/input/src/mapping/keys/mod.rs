@@ -2,7 +2,7 @@
 //! reference page are printed from them. Serde is not used: the reader keeps positions and collects
 //! all errors.
 
-use Value::{Either, List, Map, Number, Object, Scalar, Text, Whole, Words};
+use Value::{Either, List, Map, Object, Scalar, Text, Whole, Words};
 
 /// What a key takes.
 #[derive(Clone, Copy)]
@@ -20,7 +20,9 @@ pub enum Value {
     /// Lower-case letters, digits and underscores.
     Name,
     ProviderName,
-    Words(&'static [&'static str]),
+/// An attribute in braces.
+Placeholder,
+Words(&'static [&'static str]),
     List(&'static Value),
     /// An object whose keys the user chooses.
     Map(&'static Value),
@@ -128,13 +130,14 @@ pub const FAMILIES: &[&str] = &[
 ];
 
 const TEXTS: Value = List(&Text);
-const CONSTANTS: Value = Map(&Either(&[Text, Number]));
+const CONSTANTS: Value = Map(&Scalar);
 const COUNT: Value = Whole(0, u32::MAX);
 const EXTENT: Value = Words(&["auto", "listed", "none"]);
 const LEVEL: Value = Words(&["allow", "warn", "error"]);
 const COLLECTION: Value = Words(&["list", "set", "ignore"]);
 const OPERATION: Value = Either(&[Text, Object(&CALL)]);
-const STATUSES: Value = List(&Either(&[Whole(200, 599), Object(&GONE)]));
+const STATUS: Value = Either(&[Whole(200, 599), Object(&GONE)]);
+const STATUSES: Value = Either(&[Object(&GONE), List(&STATUS)]);
 const WAITS: Value = Either(&[Words(&["none"]), Object(&WAIT), List(&Object(&WAIT))]);
 const ATTRIBUTES: Value = Map(&Object(&ATTRIBUTE));
 const CHANGE: Value = Either(&[

@@ -1,7 +1,7 @@
 //! The keys of operations: requests, pagination and polling.
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
-use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, TEXTS, Value};
+use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, Value};
 
 pub(super) const READS: Value = Either(&[
     Text,
@@ -12,16 +12,16 @@ pub(super) const READS: Value = Either(&[
 blocks! {
     OPERATION_BLOCKS =>
     CALL: "One operation." {
-        "call": Text => "`METHOD /path` or an `operationId`.";
+        "call": Text => "`METHOD /path` or an `operationId`. A path parameter may be replaced by `{ATTRIBUTE}` or, unless it ends the path, by a constant.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
-        "where": CONSTANTS => "For `read` and `find`: properties of the element, each with the attribute that it must equal. Several for one attribute are alternatives.";
-        "query": CONSTANTS => "Constant query parameters.";
-        "headers": CONSTANTS => "Constant headers. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
-        "cookies": CONSTANTS => "Constant cookies.";
-        "wrap": Text => "The property or JSON pointer around the object in the request. `/0` is a list of one.";
-        "unwrap": Text => "The property or JSON pointer around the object in the response; an empty string for no envelope.";
-        "undocumented": Flag => "The document describes the bodies without `wrap` and `unwrap`.";
-        "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), TEXTS, Map(&Any)]) => "What is sent: a style, a list of attributes, or a fixed object in which `\"{name}\"` is an attribute's value.";
+        "where": CONSTANTS => "For `read` and `find`: property paths in the element, each with the attribute that it must equal. Several for one attribute are alternatives.";
+        "query": CONSTANTS => "Query parameters: constants, or `\"{ATTRIBUTE}\"`.";
+        "headers": CONSTANTS => "Headers: constants, or `\"{ATTRIBUTE}\"`. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
+        "cookies": CONSTANTS => "Cookies: constants, or `\"{ATTRIBUTE}\"`.";
+        "wrap": Text => "The property path of the object in the request. The step `0` is a list of one.";
+        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object.";
+        "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`.";
+        "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. The key `...` merges an object into its own.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
         "gone": STATUSES => "Responses to this operation that mean the object does not exist.";
         "mask": Text => "For `update`: the query parameter or property that lists the changed properties.";
@@ -29,11 +29,11 @@ blocks! {
     THEN + CALL ["call"]: "A follow-up request." {
         "when": Words(&["create", "update", "before_delete", "delete"]) => "The lifecycle step that sends it. Default: create and update.";
     }
-    FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s." {
+    FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s or `POST`s." {
         "into": Text => "After the first: the property that holds the whole response. Default: an object is merged, and anything else is named after the path.";
     }
     MEMBERS ["add", "remove"]: "A set with one request for each added or removed element." {
-        "list": OPERATION => "The `GET` that lists the elements. Default: the read returns them under the attribute's name.";
+        "list": OPERATION => "The operation that lists the elements. Default: the read returns them under the attribute's name.";
         "key": Text => "The property path of the value that identifies an element, if the elements are objects.";
         "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element. Default: the last path parameter, or the only property of the body.";
         "remove": OPERATION => "The operation that removes one, in the same way.";

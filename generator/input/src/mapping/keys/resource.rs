@@ -24,13 +24,13 @@ blocks! {
         "protect": Flag => "Adds `deletion_protection`, which must be applied as `false` before the object is destroyed or replaced.";
         "gone": STATUSES => "Responses to read, update and delete that mean the object does not exist.";
         "soft_delete": Either(&[Text, Object(&SOFT_DELETE)]) => "The attribute that marks a deleted object which can still be read. `none` turns inference off.";
-        "id": Either(&[Text, TEXTS]) => "The attributes for the last path parameters, or where the create response has the id: `header:NAME` or a JSON pointer.";
+        "id": Either(&[Text, TEXTS]) => "The attributes that identify the object, or where the create response has the id: `header:NAME` or a property path.";
         "import": Either(&[Text, TEXTS]) => "Formats of the import ID, such as `{stand}/{id}`.";
         "identity": TEXTS => "The attributes of the resource's identity.";
         "find": OPERATION => "How to find an object whose id is unknown, with `list` and `where`.";
         "on_conflict": Words(&["adopt", "error"]) => "What to do if the object already exists.";
         "element": Object(&ELEMENT) => "The object is an element of another one and has no operations of its own.";
-        "unwrap": Text => "The property or JSON pointer around the object in its responses, or `auto`.";
+        "unwrap": Text => "The property path of the object in its responses, or `auto`.";
         "undocumented": Flag => "Its responses have the `unwrap` envelope although the document omits it.";
         "etag": Either(&[Words(&["auto", "never", "required"]), Object(&ETAG)]) => "Whether writes send the object's version. Default: `auto`, where the document declares `If-Match`.";
         "lock": Text => "Writes with the same key run one at a time. Attributes go in braces: `stand/{stand}`.";
@@ -53,13 +53,13 @@ blocks! {
         "reset": Map(&Any) => "The values to set, by attribute.";
     }
     SOFT_DELETE ["field"]: "How a deleted object is marked." {
-        "field": Text => "The attribute; it may be an ignored one.";
+        "field": Text => "The attribute, which may be an ignored one, or a property path in the object.";
         "values": List(&Scalar) => "The values that mean deleted. Default: any but `false` and the empty string.";
     }
     ELEMENT ["of", "write", "at", "key"]: "An object inside a list or map of its parent." {
         "of": Text => "The operation that reads the parent.";
         "write": Text => "The operation that writes the parent.";
-        "at": Text => "The parent's property with the elements, or a JSON pointer.";
+        "at": Text => "The property path of the elements in the parent.";
         "key": Text => "The property that identifies an element; for a map, the attribute for its key.";
     }
     ETAG ["field"]: "A version inside the object." {

@@ -1,5 +1,6 @@
 //! How a list goes on, as the mapping says it.
 
+use crate::source::property_path::pointer;
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
 use crate::model::Pages;
@@ -192,13 +193,6 @@ impl Reader<'_> {
     }
 }
 
-/// A JSON pointer, or names with dots between them.
-fn pointer(text: &str) -> String {
-    match text.starts_with('/') {
-        true => text.to_owned(),
-        false => format!("/{}", text.replace('.', "/")),
-    }
-}
 
 /// A parameter that turns pages: of the query, or `body:` and a place in the body.
 fn turned(name: &str) -> (String, Place) {

@@ -37,11 +37,11 @@ impl Reader<'_> {
     /// A status, or an object with `status` and `body`; several of them in a list.
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {
         let mut gone = Vec::new();
-        if tree.elements().is_empty() {
-            self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`");
-        }
-        for (index, element) in tree.elements().iter().enumerate() {
-            let place = at.child(&index.to_string());
+        let listed = tree.elements().iter().enumerate();
+let mut all = Vec::from_iter(listed.map(|(index, one)| (one, at.child(&index.to_string()))));
+all.extend(tree.get("status").map(|_| (tree, at.clone())));
+if all.is_empty() { self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`"); }
+for (element, place) in all {
             let mut found = Gone {
                 status: 0,
                 body: String::new(),

@@ -12,6 +12,19 @@ impl Api {
         position
     }
 
+    /// Sets or removes what the operation at `entry` of the mapping returns inside its envelope.
+    pub fn assume(&self, entry: &Position, returned: Option<Position>) {
+        match returned {
+            Some(returned) => self.assumed.borrow_mut().insert(entry.clone(), returned),
+            None => self.assumed.borrow_mut().remove(entry),
+        };
+    }
+
+    /// See [`Api::assume`].
+    pub fn assumed(&self, entry: &Position) -> Option<Position> {
+        self.assumed.borrow().get(entry).cloned()
+    }
+
     /// `schema` without the property that `path` leads to, and without objects that had nothing else.
     pub fn without(&self, schema: &Schema, path: &[String]) -> Schema {
         let mut schema = schema.clone();
@@ -39,13 +52,13 @@ impl Api {
 impl Schema {
     /// An object that has this property alone.
     pub fn around(property: Property, position: &Position) -> Self {
-        Self {
-            position: position.clone(),
-            shape: Shape::Object(Object {
-                properties: vec![property],
-                ..Object::default()
-            }),
-            ..Self::default()
-        }
-    }
+        Self::of_properties(vec![property], position)
+}
+
+/// An object with these properties. Of several with one name, the first counts.
+pub fn of_properties(mut properties: Vec<Property>, position: &Position) -> Self {
+    properties.sort_by(|a, b| a.name.cmp(&b.name));
+    properties.dedup_by(|later, earlier| later.name == earlier.name);
+    Self { position: position.clone(), shape: Shape::Object(Object { properties, ..Object::default() }), ..Self::default() }
+}
 }

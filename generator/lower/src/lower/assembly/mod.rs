@@ -1,6 +1,7 @@
 //! Fills the provider with its resources, data sources, actions and ephemeral resources.
 
 pub mod custom;
+mod idle_lines;
 pub mod import_lists;
 mod proposals;
 mod same_schema;
@@ -36,7 +37,8 @@ pub(super) fn add_types(
     let proposals = selection::select(api, proposals, mapping, &mut decided, sink);
     let mut proposals = selection::without_claimed(api, proposals, mapping);
     let named = named_sources::claim(context, &mut proposals, sink);
-    let mut used = vec![false; api.operations.len()];
+    let empty = provider.clone();
+let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
     proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
     for proposal in &proposals {
@@ -58,7 +60,8 @@ pub(super) fn add_types(
     ephemeral::add(context, provider, &mut used, sink);
     sessions::add(context, provider, &mut used, is_open, sink);
     action::add(context, provider, &mut used, is_open, sink);
-    let called = operation_index::called(provider);
+    if !sink.has_errors() { idle_lines::report(context, &proposals, &empty, sink); }
+let called = operation_index::called(provider);
     extent::apply(provider, mapping, &of_forms);
     let before = unused_operations::Before {
         chosen: &used,

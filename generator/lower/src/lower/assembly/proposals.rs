@@ -5,7 +5,7 @@ use super::split;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
 use crate::lower::attribute::tree;
-use crate::lower::body::shared_envelope;
+use crate::lower::body::{envelope, restated};
 use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::lifecycle::then;
@@ -26,8 +26,12 @@ pub fn add(
 ) -> Vec<String> {
     context.objects.pinned.enter(proposal.operations());
     let own = context.mapping.resources.get(&proposal.name);
-    let spread = own.and_then(|own| shared_envelope::spread(context.api, proposal, own, sink));
-    let own = spread.as_ref().or(own);
+    let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, own, sink));
+let own = own.as_ref();
+let stated_list = context.mapping.resources.get(&proposal.name).and_then(|own| own.list.as_ref());
+if let Some((list, own)) = context.operation(proposal.list).zip(stated_list.and(own.and_then(|own| own.list.as_ref()))) {
+    envelope::report_list(context.api, list, own, sink);
+}
     let subject = Subject {
         context,
         proposal,

@@ -1,5 +1,6 @@
 //! Attributes that do not come from a field.
 
+use crate::model::Fact;
 use crate::lower::schema::description;
 use crate::model::{
     Attribute, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
@@ -69,7 +70,6 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         default: None,
         validators: Vec::new(),
         example: None,
-        reasons: Default::default(),
-        ..attribute.clone()
+        reasons: attribute.reasons.iter().filter(|one| one.is(Fact::ReadAs) || one.is(Fact::SentAs)).cloned().collect(), ..attribute.clone()
     }
 }

@@ -229,7 +229,9 @@ pub struct TreeOverrides {
     pub met: RefCell<BTreeSet<String>>,
     /// All attributes that have an entry.
     pub named: Vec<String>,
-    /// An element is written back as it was read, so its fields cannot move.
+    /// Whether the document does not describe responses, so that `from` may name any property.
+pub is_open: bool,
+/// An element is written back as it was read, so its fields cannot move.
     pub is_element: bool,
 }
 

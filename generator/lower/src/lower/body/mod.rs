@@ -1,9 +1,12 @@
 //! Request and response bodies: media types, envelopes and lists.
 
+pub mod assumed;
 pub mod bare_list;
 pub mod envelope;
 pub mod list_response;
 pub mod located;
+pub mod restated;
 pub mod shared_envelope;
+pub mod template;
 pub mod unsupported;
 pub mod untyped;

@@ -38,7 +38,7 @@ pub fn assumed(api: &Api, shapes: &Shapes, id: Option<&Property>) -> Option<Rc<S
 }
 
 /// That a request accepts null does not show that the server leaves the value unset.
-fn as_returned(api: &Api, sent: &Property) -> Property {
+pub(super) fn as_returned(api: &Api, sent: &Property) -> Property {
     let mut schema = Schema::clone(&api.schema(&sent.schema));
     let required = std::mem::take(&mut schema.nullable);
     Property {

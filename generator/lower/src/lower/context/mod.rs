@@ -3,6 +3,8 @@
 pub mod skip_reasons;
 pub mod undeleted;
 
+use crate::mapping::version::Rule;
+use tfsdk_conventions::placeholder;
 use self::skip_reasons::Uncalled;
 use self::undeleted::Undeleted;
 use crate::infer::Proposal;
@@ -70,6 +72,12 @@ impl<'a> Subject<'a> {
         pick: fn(&ResourceMapping) -> &Option<OperationMapping>,
     ) -> Option<&'a OperationMapping> {
         pick(self.own?).as_ref()
+    }
+
+    /// `own`, if its body template decides which arguments the request has.
+    pub fn template(self, own: Option<&'a OperationMapping>) -> Option<&'a OperationMapping> {
+        let decides = |text| self.context.mapping.follows(Rule::StatedRequests) || placeholder::has_others(text);
+        own.filter(|own| own.template().is_some_and(decides))
     }
 
     /// The scope of a resource whose object has the schema at `root`.

@@ -10,7 +10,7 @@ use crate::infer::reason;
 use crate::lower::attribute::{address, construct};
 use crate::lower::context::Subject;
 use crate::lower::lifecycle::hooks;
-use crate::lower::operation::arguments;
+
 use crate::mapping::Lookups;
 use crate::model::{
     Attribute, AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource,
@@ -55,7 +55,7 @@ fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
         })
         .collect();
     lift_nested_ids(&mut read, &resource.attributes, &mut arguments);
-    for name in arguments::attributes(&read) {
+    for name in read.inputs() {
         if let (Some(attribute), false) =
             (resource.attributes.get(name), arguments.contains_key(name))
         {
@@ -63,7 +63,7 @@ fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
                 presence: Presence::Optional,
                 ..construct::argument(attribute)
             };
-            arguments.insert(name.clone(), value);
+            arguments.insert(name.to_owned(), value);
         }
     }
     let one = DataSource {
@@ -112,17 +112,12 @@ pub fn of_list(
 /// Gives a data source arguments of its own for ids that are deep in the object: `metadata.name` is
 /// its `name`.
 pub fn lift_nested_ids(read: &mut Operation, known: &AttributeMap, arguments: &mut AttributeMap) {
-    for name in read.path_parameters.values_mut() {
-        let Some((_, last)) = name.rsplit_once('.') else {
-            continue;
-        };
-        let mut flat = last.to_owned();
-        if known.contains_key(&flat) {
-            flat = name.replace('.', "_");
-        }
-        if let Some(attribute) = address::find_id(known, name) {
-            arguments.insert(flat.clone(), construct::argument(attribute));
-        }
-        *name = flat;
+    let flat = |name: &str| match name.rsplit_once('.') {
+        Some((_, last)) if !known.contains_key(last) => last.to_owned(),
+        _ => name.replace('.', "_"),
+    };
+    for name in read.inputs().filter(|name| name.contains('.')) {
+        arguments.extend(address::find_id(known, name).map(|one| (flat(name), construct::argument(one))));
     }
+    read.rename_attributes(&flat);
 }

@@ -19,10 +19,10 @@ pub fn among(
     element: &Schema,
     attributes: &AttributeMap,
     bound: &BTreeMap<String, String>,
-    (own, sink): (Option<&OperationMapping>, &mut Sink),
+    (own, is_assumed, sink): (Option<&OperationMapping>, bool, &mut Sink),
 ) -> Result<BTreeMap<String, String>, String> {
     if let Some(own) = own.filter(|own| !own.same.is_empty()) {
-        return Ok(said(own, element, attributes, sink));
+        return Ok(said((own, is_assumed), element, attributes, sink));
     }
     let parameters = infer::parameters(&reading.named.path);
     let last = parameters.last().map(String::as_str).unwrap_or_default();
@@ -118,9 +118,7 @@ pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) ->
 }
 
 /// What the mapping says that tells an element.
-pub fn said(
-    own: &OperationMapping,
-    element: &Schema,
+pub fn said((own, is_assumed): (&OperationMapping, bool), element: &Schema,
     attributes: &AttributeMap,
     sink: &mut Sink,
 ) -> BTreeMap<String, String> {
@@ -129,7 +127,7 @@ pub fn said(
         let place = own.position.child("where").child(property);
         let first = property.trim_start_matches('/').split('/').next();
         let first = first.unwrap_or_default();
-        let has_property = element.property(first).is_some();
+        let has_property = element.property(first).is_some() || is_assumed || first.starts_with('{');
         if !has_property {
             let known = element.properties().iter().map(|one| one.name.clone());
             let message = format!("the elements of the list have no property `{first}`");

@@ -108,7 +108,7 @@ pub fn nested(
 }
 
 /// What stands in the path cannot be changed by a request to that path.
-fn identify(attribute: &mut Attribute) {
+pub fn identify(attribute: &mut Attribute) {
     match attribute.presence {
         Presence::Required => attribute.replaces = true,
         Presence::Computed => attribute.plan = PlanRule::KeepsPriorValue,

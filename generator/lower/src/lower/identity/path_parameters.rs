@@ -1,5 +1,7 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
+use crate::lower::overrides::renaming;
+use crate::lower::reference::stated_path;
 use super::{Identity, id_attribute, id_evidence, parent_in_response, parent_name, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
@@ -70,15 +72,14 @@ impl Paths<'_> {
                 in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
-            is_id_picked |=
-                self.is_strict() && slot.is_id && !slot.in_create && extension.is_none();
-            if let Some(attribute) = attributes.get_mut(&name) {
-                self.constrain(&slot, &name, attribute);
+            is_id_picked |= self.stated(parameter).is_none() && self.is_strict() && slot.is_id && !slot.in_create && extension.is_none();
+            if let Some(attribute) = address::find_mut(attributes, &name) { self.constrain(&slot, &name, attribute);
                 attribute.reasons.extend(extension.map(extensions::reason));
             }
             bound.insert(parameter.clone(), name);
         }
-        for parameter in foreign {
+        let of_create = stated_path::bound(self.subject.step(|own| &own.create), self.create);
+for parameter in foreign.into_iter().filter(|one| !of_create.contains_key(one)) {
             let is_namesake = parameters.contains(&parameter);
             let short = self.parent_name(self.create, &parameter, attributes);
             if let Some(name) = parent_of_create(
@@ -174,6 +175,13 @@ impl Paths<'_> {
             .filter(|name| !attributes.contains_key(name) && !attributes.contains_key(&full))
     }
 
+    /// The attribute that the mapping writes in place of a parameter of the item's path.
+    fn stated(&self, parameter: &str) -> Option<String> {
+        let own = self.subject.own?;
+        let steps = [&own.read, &own.delete, &own.create];
+        steps.into_iter().find_map(|step| stated_path::bound(step.as_ref(), self.item).remove(parameter))
+    }
+
     /// Finds or adds the attribute. Returns its name, and the extension that chose it.
     fn choose(
         &self,
@@ -185,7 +193,14 @@ impl Paths<'_> {
         let (api, item) = (self.subject.context.api, self.item);
         let (parameter, position) = (slot.parameter, slot.position);
         let by_server = slot.is_id && !slot.in_create;
-        let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
+if let Some(name) = self.stated(parameter) {
+    let name = self.subject.own.map_or(&*name, |own| renaming::original(own, attributes, &name)).to_owned();
+    if attributes.find(&name).is_none() && !name.contains('.') {
+        attributes.insert(name.clone(), made(item, parameter, by_server));
+    }
+    return (name, None);
+}
+let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
         let marked = || Some((self.marked.clone().filter(|_| by_server)?, "x-terraform-id"));
         let (matched, extension) = extensions::binding(api, &all, position, attributes, sink)
             .or_else(marked)

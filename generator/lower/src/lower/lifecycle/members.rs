@@ -130,7 +130,7 @@ impl<'a> Followed<'a> {
             }
             return listing;
         };
-        let (call, _) = further_reads::get(self.subject, list, sink)?;
+        let call = further_reads::get(self.subject, list, sink)?;
         let found = list_response::elements(api, call, Some(list))
             .or_else(|| list_response::values(api, call, Some(list)));
         let Some((unwraps, element)) = found else {
@@ -198,13 +198,14 @@ impl<'a> Followed<'a> {
             is_placed = text.contains(&placeholder);
             *text = text.replace(&placeholder, &format!("\"{{{element}}}\""));
         }
-        for argument in call.query.values_mut() {
-            if *argument == Argument::Constant(format!("{{{name}}}")) {
-                (*argument, is_placed) = (Argument::Attribute(element.clone()), true);
-            }
-        }
+        let mut stated = std::mem::take(&mut call.path_parameters);
+let arguments = call.arguments_mut().filter_map(Argument::attribute_mut);
+for attribute in arguments.chain(stated.values_mut()).filter(|one| *one == name) {
+    (*attribute, is_placed) = (element.clone(), true);
+}
         let mut bound = self.shared_parameters(operation);
-        let mut others = infer::parameters(&operation.path);
+bound.extend(stated);
+let mut others = infer::parameters(&operation.path);
         others.retain(|parameter| !bound.contains_key(parameter));
         // Beside a body that has the element, the path may repeat it.
         if let Some(last) = others.pop_if(|last| !is_placed || by_name(last, attributes).is_none())

@@ -7,6 +7,7 @@ mod members;
 pub mod polling;
 mod rename;
 pub mod soft_delete;
+mod stated_update;
 mod subpaths;
 pub mod then;
 pub mod update;
@@ -35,6 +36,7 @@ pub fn decide(
     sink: &mut Sink,
 ) {
     further_reads::drop_unused(resource);
+stated_update::settle(subject, resource);
     import_id::complete(
         &mut resource.import,
         &resource.operations,

@@ -2,6 +2,7 @@
 
 pub mod confidence;
 mod reasons;
+pub mod requests;
 pub mod unused_operations;
 
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};

@@ -9,7 +9,7 @@ use crate::infer::{self, json_pointer, responses, whole_set};
 use crate::lower::attribute::examples;
 use crate::lower::body::bare_list::BareList;
 use crate::lower::body::located::{Located, Search};
-use crate::lower::body::{envelope, unsupported, untyped};
+use crate::lower::body::{assumed, envelope, template, unsupported, untyped};
 use crate::lower::context::Subject;
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
@@ -51,8 +51,7 @@ pub struct Bodies<'a> {
     /// Whether the request's fields have shown the envelope, which no name did.
     is_located: bool,
     /// Whether the document leaves the read response open, so that `object` is assumed.
-    is_assumed: bool,
-}
+    pub is_assumed: bool, }
 
 /// The object in a request.
 #[derive(Default)]
@@ -94,7 +93,7 @@ impl<'a> Bodies<'a> {
             .reading
             .listed
             .clone()
-            .unwrap_or_else(|| envelope::answer(api, crud.response, &inside, own_read));
+            .unwrap_or_else(|| envelope::answer(api, &crud.response, &inside, own_read));
         let (read_pointer, position) = crud.keep_own_field(subject, read_pointer, position);
         let (create, batch_pointer) = create_request(subject, crud.create, &inside, &position);
         let located = locate(subject, crud, &create, (&read_pointer, &position));
@@ -145,8 +144,8 @@ impl<'a> Bodies<'a> {
         };
         bodies.shapes = bodies.schemas(subject, crud);
         placed_values::reshape(subject, crud, bodies.values.as_ref(), &mut bodies.shapes);
-        if proposal.is(Fact::WholeSet) {
-            bodies.read_as_sent(api, crud);
+        bodies.follow_templates(subject, crud);
+if proposal.is(Fact::WholeSet) { bodies.read_as_sent(api, crud);
         }
         if subject.context.mapping.follows(Rule::BareLists)
             && crud.reading.listed.is_none()
@@ -173,8 +172,8 @@ impl<'a> Bodies<'a> {
         if subject.context.mapping.follows(Rule::CorrectedFields) && bodies.parts.is_empty() {
             bodies.assume_untyped(subject, crud);
         }
-        match bodies.object.shape {
-            Shape::Object(_) => Ok(bodies),
+        bodies.is_assumed |= assumed::response(api, own_read).is_some();
+match bodies.object.shape { Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
                 "its GET returns {}",
                 unsupported::instead(&bodies.object)
@@ -190,6 +189,21 @@ impl<'a> Bodies<'a> {
         if self.is_assumed {
             untyped::mark(attributes);
         }
+    }
+
+    /// Gives the requests the properties that their templates send.
+    fn follow_templates(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
+        let stated = |operation, own, known: &Shapes, object: &Option<Rc<Schema>>, echoes| {
+            let own = subject.template(own)?;
+            template::Request { api: subject.context.api, operation, own, known, echoes }.schema(object.as_ref())
+        };
+        let shapes = &mut self.shapes;
+        let responses = Shapes { read: shapes.read.clone(), ..Shapes::default() };
+        let create = stated(crud.create, subject.step(|own| &own.create), &responses, &shapes.create, false);
+        shapes.create = create.or(shapes.create.take());
+        let known = Shapes { create: shapes.create.clone(), ..responses };
+        let update = crud.update.and_then(|update| stated(update, subject.step(|own| &own.update), &known, &shapes.update, true));
+        shapes.update = update.or(shapes.update.take());
     }
 
     /// Reads the requests' fields from a response that may be any object.

@@ -1,5 +1,6 @@
 //! The operations pass: the operations of a resource, if their bodies are supported.
 
+use crate::lower::body::assumed;
 use crate::infer::{self, Form, Proposal, bulk, responses};
 use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
@@ -15,7 +16,7 @@ pub struct Crud<'a> {
     pub update: Option<&'a Operation>,
     pub delete: Option<&'a Operation>,
     /// The schema of the read response, with its envelope.
-    pub response: &'a Position,
+    pub response: Position,
     /// The media type of the read response, if the whole body is one value.
     pub raw_response: Option<&'a MediaType>,
 }
@@ -26,11 +27,12 @@ impl<'a> Crud<'a> {
         let reading = reading(context.api, proposal, own)?;
         let (read, update) = (reading.call, context.operation(proposal.update));
         let raw_response = unsupported::body_value(create, read);
-        let response = read
-            .success()
-            .or(raw_response.and_then(|media| media.schema.as_ref()))
-            .or_else(|| responses::assumed(context.api, create, read))
-            .ok_or_else(|| unsupported::unreadable(read))?;
+        let own_read = subject.step(|own| &own.read);
+let response = assumed::response(context.api, own_read).map(|(_, returned)| returned).or_else(|| {
+    let described = read.success().or(raw_response.and_then(|media| media.schema.as_ref()));
+    described.or_else(|| responses::assumed(context.api, create, read)).cloned()
+});
+let response = response.ok_or_else(|| unsupported::unreadable(read))?;
         if let Some(refused) =
             unsupported::unsendable(create).or(update.and_then(unsupported::unsendable))
         {
@@ -55,7 +57,7 @@ impl<'a> Crud<'a> {
             named: item.unwrap_or(self.reading.named),
             ..self.reading.clone()
         };
-        Crud { reading, ..*self }
+        Crud { reading, response: self.response.clone(), ..*self }
     }
 
     /// The whole read response, if the supposed envelope at `pointer` is a free-form field that the create
@@ -144,7 +146,7 @@ pub fn reading<'a>(
     };
     let own_read = own.and_then(|own| own.read.as_ref());
     let own_list = own.and_then(|own| own.list.as_ref());
-    let own = own_read.filter(|read| read.unwrap.is_some()).or(own_list);
+    let own = own_read.filter(|read| read.unwrap.is_some() || api.assumed(&read.position).is_some()).or(own_list);
     let named = at(proposal.delete).or(at(proposal.update)).ok_or(UNREAD)?;
     let listed = list_response::elements(api, list, own).ok_or(UNREAD)?;
     Ok(Reading {

@@ -1,5 +1,8 @@
 //! What lists and single objects can be asked for: parameters that become arguments.
 
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, Kind, Literal, Returned, Sent};
+use tfsdk_conventions::placeholder;
 use super::arguments::Parameters;
 use super::parameter;
 use super::parameter_names::{Names, Owner};
@@ -53,7 +56,14 @@ pub fn add(
         let Some(filled) = parameter::arguments(call, parameter) else {
             continue;
         };
-        // Headers and cookies say how to call; queries say what is looked for.
+        // Before version 4, a query parameter with a constant is an argument all the same, and the constant its default.
+let given_constant = match filled.get(&parameter.name) {
+    Some(Argument::Constant(text)) if !mapping.follows(Rule::StatedRequests) && !is_constant => Some(text.clone()),
+    
+    Some(_) => continue,
+    None => None,
+};
+// Headers and cookies say how to call; queries say what is looked for.
         if let Some(text) = parameter::constant(api, parameter).filter(|_| is_constant) {
             filled.insert(parameter.name.clone(), Argument::Constant(text));
             continue;
@@ -69,12 +79,38 @@ pub fn add(
         let value = arguments.entry(name.to_owned()).or_insert_with(|| {
             let mut value = parameter::attribute(api, parameter, name, presence, None);
             value.sensitive |= is_sensitive(own, &given);
-            value
-        });
+if let Some(default) = given_constant.and_then(|text| literal(text, &value.kind)) {
+    (value.presence, value.default) = (Presence::OptionalComputed, Some(default));
+}
+value });
         let argument = parameter::argument(parameter, name, &value.kind);
         filled.insert(parameter.name.clone(), argument);
     }
-    arguments.shrink_to_fit();
+    arguments.shrink_to_fit(); }
+
+fn literal(text: String, kind: &Kind) -> Option<Literal> {
+    match kind {
+        Kind::String => Some(Literal::String(text)),
+        Kind::Boolean => text.parse().ok().map(Literal::Boolean),
+        Kind::Integer => text.parse::<i64>().ok().map(|_| Literal::Number(text)),
+        _ => None,
+    }
+}
+
+/// Gives a data source a required string for each attribute that the mapping puts into its request.
+pub fn add_stated(own: Option<&ResourceMapping>, call: &mut model::Operation, arguments: &mut AttributeMap) {
+    let Some(own) = own else { return };
+    let flat = |name: &str| match arguments.contains_key(name) {
+        true => name.to_owned(),
+        false => renaming::followed(name, own).replace('.', "_"),
+    };
+    call.rename_attributes(&flat);
+    for name in call.inputs().chain(placeholder::in_pointer(&call.unwraps)) {
+        if !arguments.contains_key(name) {
+            let argument = Attribute { wire: name.to_owned(), presence: Presence::Required, sent: Sent::Never, returned: Returned::Never, sensitive: is_sensitive(Some(own), name), ..Attribute::default() };
+            arguments.insert(name.to_owned(), argument);
+        }
+    }
 }
 
 /// Of the optional arguments, leaves those that the mapping names.

@@ -1,5 +1,6 @@
 //! Ids and other keys that operations take in the query or the body instead of the path.
 
+use tfsdk_conventions::placeholder;
 use crate::infer::evidence::address::Producer;
 use crate::infer::evidence::fields::{self, Input, Names};
 use crate::infer::{Form, json_pointer};
@@ -20,7 +21,7 @@ pub const DELETE: Step = (|own| &own.delete, Fact::DeleteByEvidence);
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
     let own = subject.step(pick);
     let is_placed = own
-        .is_some_and(|own| matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None)));
+        .is_some_and(|own| matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None)) || own.query.values().any(|value| placeholder::address(value).is_some()));
     let applies = match own.is_some_and(|own| own.call.is_some()) {
         true => subject.context.mapping.follows(Rule::OperationsByEvidence),
         false => subject.proposal.is(fact),

@@ -1,5 +1,7 @@
 //! One call: its path parameters bound to attributes, its envelopes named.
 
+use crate::lower::reference::stated_path;
+use tfsdk_conventions::placeholder;
 use super::conditional_headers;
 use crate::infer::{self, json_pointer};
 use crate::lower::body::envelope;
@@ -28,25 +30,27 @@ pub fn lower(
         .or_else(|| operation.body())
         .or_else(|| operation.commands())
         .filter(|media| !media.is_plain() && !matches!(method, Method::Get | Method::Delete));
-    let constants = |texts: &BTreeMap<String, String>| {
-        texts
-            .iter()
-            .map(|(name, text)| (name.clone(), Argument::Constant(text.clone())))
-            .collect()
+    let arguments = |texts: &BTreeMap<String, String>| {
+    let argument = |text: &String| match placeholder::address(text) {
+        Some(address) => Argument::Attribute(address.to_owned()),
+        None => Argument::Constant(text.clone()),
     };
+    texts.iter().map(|(name, text)| (name.clone(), argument(text))).collect()
+};
+let stated_path = stated_path::bound(own, operation);
     let mut call = Operation {
         method,
         path: operation_index::path(operation),
         path_parameters: infer::parameters(&operation.path)
             .into_iter()
             .filter_map(|parameter| {
-                let attribute = bound.get(&parameter)?.clone();
+                let attribute = stated_path.get(&parameter).or(bound.get(&parameter))?.clone();
                 Some((parameter, attribute))
             })
             .collect(),
-        query: own.map(|own| constants(&own.query)).unwrap_or_default(),
-        headers: headers(operation, own.map(|own| constants(&own.headers))),
-        cookies: own.map(|own| constants(&own.cookies)).unwrap_or_default(),
+        query: own.map(|own| arguments(&own.query)).unwrap_or_default(),
+        headers: headers(operation, own.map(|own| arguments(&own.headers))),
+        cookies: own.map(|own| arguments(&own.cookies)).unwrap_or_default(),
         body: own.and_then(|own| own.body.clone()).unwrap_or_default(),
         wraps: own.and_then(|own| own.wrap.clone()).unwrap_or_default(),
         unwraps: own.and_then(|own| own.unwrap.as_deref()).map_or_else(

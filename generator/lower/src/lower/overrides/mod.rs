@@ -1,5 +1,6 @@
 //! The mapping's `attributes`, `rules` and `relations`, applied to finished attributes.
 
+pub mod attribute_paths;
 mod constraints;
 pub mod documentation;
 pub mod entry;
@@ -11,3 +12,4 @@ mod retype;
 pub mod rules;
 pub mod secrets;
 pub mod write_only_version;
+mod wire_form;

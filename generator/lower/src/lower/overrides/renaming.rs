@@ -2,7 +2,7 @@
 
 use super::rules::Entries;
 use crate::mapping::{AttributeMapping, ResourceMapping};
-use crate::model::{Argument, Body, Operation, Resource, Whole};
+use crate::model::{AttributeMap, Operation, Resource};
 
 /// The order in which entries apply. Members precede their object, because their addresses have its old name, and
 /// a rename follows the entry that frees the new name.
@@ -60,29 +60,13 @@ pub fn follow(resource: &mut Resource, own: &ResourceMapping) {
 
 /// Lets one call follow attributes that were renamed.
 pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
-    let renamed = |name: &mut String| *name = followed(name, own);
-    operation.path_parameters.values_mut().for_each(renamed);
-    operation.among.values_mut().for_each(renamed);
-    operation.always.iter_mut().for_each(renamed);
-    operation
-        .arguments_mut()
-        .filter_map(Argument::attribute_mut)
-        .for_each(renamed);
-    if let Body::Only(names) = &mut operation.body {
-        names.iter_mut().for_each(renamed);
-    }
-    if let Body::Fixed(text) = &mut operation.body {
-        for (old, entry) in &own.attributes {
-            if let Some(new) = &entry.rename {
-                for end in ["}\"", ".added}\"", ".removed}\""] {
-                    *text = text.replace(&format!("\"{{{old}{end}"), &format!("\"{{{new}{end}"));
-                }
-            }
-        }
-    }
-    let whole = [&mut operation.content, &mut operation.answers];
-    let whole = whole.into_iter().flatten();
-    whole.map(Whole::attribute_mut).for_each(renamed);
+    operation.rename_attributes(&|name| followed(name, own));
+}
+
+/// The address before `rename` of what the mapping calls `name`, by either name.
+pub fn original<'a>(own: &'a ResourceMapping, attributes: &AttributeMap, name: &'a str) -> &'a str {
+    let renamed = own.attributes.keys().find(|old| attributes.find(name).is_none() && followed(old, own) == name);
+    renamed.map_or(name, String::as_str)
 }
 
 /// The name of an attribute, perhaps in an object, after all renaming.

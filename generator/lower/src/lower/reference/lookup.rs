@@ -1,5 +1,7 @@
 //! Finds the operations that the mapping names, and reports names that match nothing.
 
+use super::stated_path;
+use tfsdk_conventions::suggestion::Value;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::infer;
 use crate::mapping::{OperationMapping, Placed};
@@ -14,8 +16,7 @@ pub fn find(api: &Api, own: &OperationMapping, sink: &mut Sink) -> Option<usize>
 
 /// The operation that `call` at `position` names.
 pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Option<usize> {
-    let mut operations = api.operations.iter();
-    let found = operations.position(|operation| is_called(call, operation));
+    let found = index(api, call);
     match found {
         Some(_) => ambiguous(api, call, position, sink),
         None => {
@@ -27,13 +28,19 @@ pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Opt
                 .collect();
             let mut help = suggestion(call, known);
             if call.contains(" /") {
-                help += " (if only the document lacks the operation, add it with an overlay)";
-            }
+    let line = Value::object([("call", call.into()), ("undocumented", true.into())]);
+    help += &format!(" (if only the document lacks the operation, write it as `{line}`)"); }
             let error = Diagnostic::error(Code::MappingUnmatched, lacks("operation", call));
             sink.push(error.at(position, "").help(help));
         }
     }
     found
+}
+
+/// The same without a message. The path may have attributes in place of its parameters.
+pub fn index(api: &Api, call: &str) -> Option<usize> {
+    let find = |is_it: &dyn Fn(&openapi::Operation) -> bool| api.operations.iter().position(is_it);
+    find(&|one| is_called(call, one)).or_else(|| find(&|one| stated_path::attributes(call, one).is_some()))
 }
 
 /// Whether `METHOD /path` or an operation's id means this operation.

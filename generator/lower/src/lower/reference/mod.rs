@@ -4,3 +4,4 @@ pub mod lookup;
 pub mod methods;
 pub mod operation_index;
 pub mod response_property;
+pub mod stated_path;

@@ -1,5 +1,6 @@
 //! Places in answers that the mapping names: whether the document has them, and what they hold.
 
+use crate::source::property_path;
 use super::lookup::unmatched;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
@@ -43,17 +44,11 @@ pub fn find(api: &Api, schema: &Position, pointer: &str) -> Found {
     Found::At(place)
 }
 
-/// Names with dots between them, or a JSON pointer, as a JSON pointer. `*` stands for any element.
+/// A property path as a JSON pointer. Between dots, `*` stands for any element.
 pub fn pointer(text: &str) -> String {
     match text.starts_with('/') {
         true => text.to_owned(),
-        false => {
-            let steps = text.split('.').map(|step| match step {
-                "*" => "/0".to_owned(),
-                name => format!("/{name}"),
-            });
-            steps.collect()
-        }
+        false => (property_path::pointer(text) + "/").replace("/*/", "/0/").trim_end_matches('/').to_owned(),
     }
 }
 

@@ -136,7 +136,7 @@ fn in_list(
     let (pointer, element) = list_response::elements(api, list, unwrapped)?;
     let element = infer::flat(api, &element);
     let same = match own.filter(|own| !own.same.is_empty()) {
-        Some(own) => list_match::said(own, &element, attributes, sink),
+        Some(own) => list_match::said((own, false), &element, attributes, sink),
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;

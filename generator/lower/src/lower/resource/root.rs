@@ -49,7 +49,8 @@ impl<'a> Root<'a> {
             .rules
             .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
         settings.is_followed = true;
-        let scope = settings.reshape(&bodies.shapes, scope);
+        let mut scope = settings.reshape(&bodies.shapes, scope);
+if bodies.is_assumed { std::rc::Rc::make_mut(&mut scope.wishes).is_open = true; }
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);

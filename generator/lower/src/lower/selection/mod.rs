@@ -9,7 +9,7 @@ pub mod mapped_resources;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
-use crate::lower::body::envelope;
+
 use crate::lower::reference::{lookup, methods};
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
@@ -207,9 +207,7 @@ fn replace_operations(
             if let (Some(_), Some(index)) = (&own.call, *slot) {
                 methods::report(verb, &api.operations[index], &own.position, sink);
             }
-            if let ("list", Some(index)) = (verb, *slot) {
-                envelope::report_list(api, &api.operations[index], own, sink);
-            }
+            
             if let (true, Some(list)) = (own.call.is_none(), &own.list) {
                 // Read in a list, although there may be a call for one.
                 in_list = lookup::called(api, list, sink);

@@ -1,5 +1,6 @@
 //! What the answer to a create tells of the object: in its body, in a list, in a header.
 
+use crate::value::wire_form;
 use crate::declaration::{Attribute, Operation, Told};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -37,7 +38,14 @@ impl RestResource {
             _ => (create.unwraps, ""),
         };
         let Some(Json::Array(elements)) = response::unwrap(&json, list) else {
-            return exchange.object_in(create, accepted, &json).map(Some);
+            let mut object = exchange.object_in(create, accepted, &json)?;
+// This response may lack any value, so an absence stands for none.
+for name in &object.lacks {
+    if declared(self.declaration.attributes, name).is_some_and(wire_form::has_omitted_value) {
+        put(&mut object.value, name, Value::Null);
+    }
+}
+return Ok(Some(object));
         };
         let objects = elements.iter().enumerate().filter_map(|(index, element)| {
             let object = element

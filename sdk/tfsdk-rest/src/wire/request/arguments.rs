@@ -1,5 +1,6 @@
 //! Encodes path, query, header and cookie parameters.
 
+use crate::value::{declared, wire_form};
 use super::styled::{self, Pairs};
 use super::{Phase, Source, encode};
 use crate::declaration::{Argument, Attribute, Operation, Style};
@@ -44,9 +45,8 @@ pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, 
                  the provider's maintainer."
             ))
         })?;
-    look_up(source.arguments, name)
-        .and_then(argument)
-        .ok_or_else(|| {
+    let sent = value(&Argument::Attribute(name), source).ok().flatten();
+sent.and_then(|(json, _)| json.scalar_text()).ok_or_else(|| {
             Failure::new(format!(
                 "The value of `{name}`, which is part of the request path, is missing. Set it, \
                  or import the object again if the state lacks it."
@@ -123,14 +123,14 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         None | Some(Value::Null | Value::Unknown(_)) => return Ok(None),
         Some(value) => value,
     };
-    let declared = source.attributes.iter().find(|a| a.name == name);
+    let declared = declared(source.attributes, name);
     let json = match declared {
         Some(attribute) => encode::json(&attribute.kind, value, Phase::Create).map_err(|what| {
             Failure::new(format!(
                 "The value of `{name}` {what}. Correct it in the configuration."
             ))
         }),
-        // A member of an object.
+        // The element that a request adds to a set, or removes.
         None => argument(value).map(Json::from).ok_or_else(|| {
             Failure::new(format!(
                 "`{name}` cannot be sent in a query or header: only strings, numbers and \
@@ -138,5 +138,6 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
             ))
         }),
     };
-    json.map(|json| Some((json, style)))
+    let json = match declared { Some(attribute) => wire_form::encode(attribute, json?), None => Some(json?) };
+Ok(json.map(|json| (json, style)))
 }

@@ -10,6 +10,10 @@
 //!   sent whenever there are any, because nobody can tell whether they have changed. What the API
 //!   demands of each body (`always`) is sent unchanged.
 
+use crate::value::wire_form;
+use crate::wire::keyed;
+use std::borrow::Cow;
+use tfsdk_conventions::placeholder::has_others;
 use super::wanted::wanted;
 use super::{cleared, echo, encode, form, mask, multipart, removed, stated, version, whole};
 use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
@@ -39,7 +43,7 @@ pub(crate) struct Content<'a> {
 
 impl<'a> Content<'a> {
     /// The `known` values, for a read whose declaration spells out a body.
-    pub(super) fn of_read(operation: &Operation, known: &'a Value) -> Option<Self> {
+    fn of_read(operation: &Operation, known: &'a Value) -> Option<Self> {
         matches!(operation.body, Body::Only(_) | Body::Fixed(_)).then_some(Self {
             phase: Phase::Update,
             config: known,
@@ -52,18 +56,27 @@ impl<'a> Content<'a> {
 /// What `operation` sends.
 pub(crate) fn kind(operation: &Operation) -> Body {
     match (operation.body, operation.method) {
-        (Body::ByMethod, Method::Post | Method::Put) => Body::Full,
+        (Body::Fixed(text), Method::Patch) if has_others(text) => Body::Changed,
+(Body::Fixed(text), _) if has_others(text) => Body::Full,
+(Body::ByMethod, Method::Post | Method::Put) => Body::Full,
         (Body::ByMethod, Method::Patch) => Body::Changed,
         (Body::ByMethod, Method::Get | Method::Delete) => Body::None,
         (stated, _) => stated,
     }
 }
 
+/// Whether `operation`, if it is in `then`, returns the attributes in its `always`. They mean nothing else to a
+/// request without a body of attributes.
+pub(crate) fn is_further_read(operation: &Operation) -> bool {
+    !operation.always.is_empty() && (operation.method == Method::Get
+        || operation.method == Method::Post && matches!(kind(operation), Body::Fixed(_) | Body::None))
+}
+
 /// Whether the body of `operation` has the value of `attribute`, when it is to be sent at all.
 pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase) -> bool {
     match operation.body {
         Body::Only(names) => names.contains(&attribute.name),
-        Body::Fixed(text) => stated::mentions(text, attribute),
+        Body::Fixed(text) => stated::mentions(text, attribute) || has_others(text) && encode::is_sendable(attribute, phase),
         _ => encode::is_sendable(attribute, phase),
     }
 }
@@ -167,9 +180,9 @@ impl Form {
 pub(super) fn build(
     operation: &Operation,
     attributes: &[Attribute],
-    content: Content<'_>,
-    current: Option<&Json>,
-) -> Result<Option<(Bytes, String)>, Failure> {
+    content: Option<Content<'_>>, arguments: &Value, current: Option<&Json>, ) -> Result<Option<(Bytes, String)>, Failure> {
+let is_read = content.is_none();
+let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) else { return Ok(None) };
     let form = Form::of(operation.media_type);
     let wanted = wanted(attributes, content.config, content.plan);
     if let (Some(whole), false) = (operation.content, kind(operation) == Body::None) {
@@ -182,8 +195,9 @@ pub(super) fn build(
         wanted: &wanted,
         prior: content.prior,
     };
-    let mut json = match kind(operation) {
-        Body::None | Body::ByMethod => return Ok(None),
+    let (all, frame) = (attributes, stated::frame(operation));
+let attributes = &*frame.map_or(Cow::Borrowed(all), |text| stated::others(text, all).into());
+let mut json = match kind(operation) { Body::None | Body::ByMethod => return Ok(None),
         Body::Echo if let Some(current) = current => {
             let mut json = current.clone();
             echo::merge(&mut json, attributes, step)?;
@@ -196,7 +210,7 @@ pub(super) fn build(
             json
         }
         Body::Only(names) => stated::only(names, attributes, step, operation.method)?,
-        Body::Fixed(text) => stated::filled(text, attributes, step, operation.method)?,
+        Body::Fixed(text) => stated::filled(text, all, step, operation.method, None)?,
         Body::JsonPatch => commands(attributes, step, "")?,
         Body::Changed if form == Form::JsonPatch => {
             let around = pointer::of(operation.wraps);
@@ -218,9 +232,19 @@ pub(super) fn build(
             json
         }
     };
-    version::put(&mut json, operation, attributes, content, "")?;
-    let mut body = pointer::wrap(operation.wraps, json);
-    mask::put(&mut body, operation, attributes, step);
+    version::put(&mut json, operation, all, content, "")?;
+keyed::name_members(&mut json, keyed::of_requests(attributes), &[&wanted, content.prior])?;
+let mut body = match frame {
+    Some(text) => stated::filled(text, all, step, operation.method, Some(&json))?,
+    // The `wraps` of a further read is the place of its response.
+None if is_read && is_further_read(operation) => json,
+    None => {
+        let mut body = pointer::wrap(operation.wraps, json);
+        keyed::name_members(&mut body, [operation.wraps.to_owned()], &[&wanted, content.prior])?;
+        body
+    }
+};
+mask::put(&mut body, operation, all, step);
     form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {
         "" => "application/json",
@@ -394,9 +418,7 @@ fn changed_members<'a>(
         } else if depth == Depth::Every {
             let member = merge(&attribute.kind, attribute.sameness(), part).map_err(|failure| {
                 Failure::new(format!("The value of `{}`: {failure}", attribute.name))
-            })?;
-            members.push((attribute, Some(member)));
-        } else {
+            })?; members.push((attribute, wire_form::encode(attribute, member))); } else {
             let mut member = encode::member(attribute, part.wanted, step.phase)?;
             if let Some(member) = &mut member {
                 cleared::complete_inside(member, &attribute.kind, part);

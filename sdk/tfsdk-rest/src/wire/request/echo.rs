@@ -31,8 +31,7 @@ pub(super) fn merge(
         .iter()
         .filter(|a| encode::is_sendable(a, step.phase))
     {
-        if let Wire::Different([read, _]) = attribute.wire {
-            remove(object, &pointer::of(read));
+        if let Wire::Different(_) = attribute.wire { remove(object, &pointer::of_attribute(attribute));
         }
     }
     for attribute in attributes

@@ -21,7 +21,7 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::{argument, parameter_attribute};
 pub(crate) use body::{
-    Content, Phase, carries, element_body, is_json_object, is_merge_patch, kind, may_be_merged,
+    Content, Phase, carries, element_body, is_further_read, is_json_object, is_merge_patch, kind, may_be_merged,
     sent_unchanged,
 };
 pub(crate) use cleared::is_silent;
@@ -29,6 +29,7 @@ pub(crate) use encode::explicit_null;
 pub(crate) use removed::with_nulls;
 pub(crate) use sent::Sending;
 
+use super::keyed::Keyed;
 use crate::declaration::{Attribute, Gone, Method, Operation, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
@@ -64,6 +65,8 @@ pub(crate) struct Request {
     pub gone: &'static [Gone],
     /// Whether it may arrive twice.
     pub repeatable: bool,
+/// The members of its response whose names are values.
+pub keyed: Keyed,
 }
 
 /// What the path of a request starts from.
@@ -104,10 +107,7 @@ impl Request {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
         })?;
-        let body = match content.or_else(|| Content::of_read(operation, source.arguments)) {
-            Some(content) => body::build(operation, source.attributes, content, current)?,
-            None => None,
-        };
+        let body = body::build(operation, source.attributes, content, source.arguments, current)?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),
             None => (None, "application/json".to_owned()),
@@ -124,8 +124,8 @@ impl Request {
         let key = key::header(operation)?;
         let repeatable = operation.method != Method::Post || key.is_some();
         headers.extend(key);
-        Ok(Self {
-            repeatable,
+        let planned = content.map_or(&Value::Null, |content| content.plan);
+Ok(Self { repeatable, keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),
             method: operation.method,
             path,
             fixed_query,
@@ -143,8 +143,7 @@ impl Request {
 
     /// A `GET` with the server and security of `operation`. The caller sets its path.
     pub(crate) fn get(operation: &Operation) -> Self {
-        Self {
-            repeatable: true,
+        Self { repeatable: true, keyed: Keyed::default(),
             method: Method::Get,
             path: "/".to_owned(),
             fixed_query: None,

@@ -2,7 +2,9 @@
 
 use super::body::Step;
 use super::{cleared, encode};
-use crate::declaration::{Attribute, Method};
+use crate::declaration::{Attribute, Body, Kind, Method, Operation};
+use crate::wire::keyed;
+use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 use crate::failure::Failure;
 use crate::value::{changed, configured};
 use std::borrow::Cow;
@@ -51,11 +53,7 @@ pub(super) fn complete(
 ) -> Result<(), Failure> {
     for attribute in attributes.iter().filter(|a| names.contains(&a.name)) {
         let part = step.of(attribute.name);
-        // What is not shown has but one value, which no plan has.
-        let value = match attribute.is_shown() {
-            true => Cow::Borrowed(known(part)),
-            false => configured(attribute, part.wanted),
-        };
+        let value = to_send(attribute, part);
         if !changed(attribute, part.wanted, part.prior)
             && let Some(member) = encode::member(attribute, &value, step.phase)?
         {
@@ -65,63 +63,96 @@ pub(super) fn complete(
     Ok(())
 }
 
-/// The JSON in `text`, in which `"{name}"` stands for the value of an attribute. A member whose
-/// attribute has none is left out, unless its removal has to be sent.
-pub(super) fn filled(
-    text: &str,
-    attributes: &[Attribute],
-    step: Step<'_>,
-    method: Method,
-) -> Result<Json, Failure> {
+/// The template around the usual body, if it has `"{*}"`.
+pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
+    match operation.body {
+        Body::Fixed(text) if placeholder::has_others(text) => Some(text),
+        _ => None,
+    }
+}
+
+/// The attributes that `"{*}"` stands for in the template `text`.
+pub(super) fn others(text: &str, attributes: &[Attribute]) -> Vec<Attribute> {
+    let is_named = |one: &Attribute| placeholder::in_template(text).any(|name| name == one.name);
+    attributes.iter().filter(|one| !is_named(one)).copied().collect()
+}
+
+/// The JSON in `text`, in which `"{name}"` stands for the value of an attribute and `"{*}"` for `others`. A member
+/// whose attribute has no value is left out, unless its removal has to be sent.
+pub(super) fn filled(text: &str, attributes: &[Attribute], step: Step<'_>, method: Method, others: Option<&Json>) -> Result<Json, Failure> {
     let json = Json::parse(text).map_err(|_| {
         Failure::new(
             "The operation's body template is not valid JSON. Report this to the provider's \
              maintainer.",
         )
     })?;
-    Ok(fill(json, attributes, step, method)?.unwrap_or(Json::Null))
+    let values = Values { attributes, step, method, others };
+    Ok(values.fill(json)?.unwrap_or(Json::Null))
 }
 
-fn fill(
-    json: Json,
-    attributes: &[Attribute],
-    step: Step<'_>,
+/// What fills a template.
+struct Values<'a> {
+    attributes: &'a [Attribute],
+    step: Step<'a>,
     method: Method,
-) -> Result<Option<Json>, Failure> {
-    Ok(Some(match json {
-        Json::String(text) => match named(&text, attributes) {
-            Some(attribute) => {
-                let part = step.of(attribute.name);
-                let member = encode::member(attribute, known(part), step.phase)?;
-                return Ok(member.or_else(|| removed(attribute, part, method)));
+    others: Option<&'a Json>,
+}
+
+impl Values<'_> {
+    fn fill(&self, json: Json) -> Result<Option<Json>, Failure> {
+        Ok(Some(match json {
+            Json::String(text) => return self.value(text),
+            Json::Array(elements) => {
+                let filled = elements.into_iter().map(|json| self.fill(json));
+                let filled: Result<Vec<_>, _> = filled.collect();
+                Json::Array(filled?.into_iter().flatten().collect())
             }
-            None => match edited(&text, attributes) {
-                // The plan of such a request has only the element that it adds or removes.
-                Some(set) => match encode::member(set, step.of(set.name).wanted, step.phase)? {
-                    Some(Json::Array(mut elements)) => return Ok(elements.pop()),
-                    _ => return Ok(None),
-                },
-                None => Json::String(text),
-            },
-        },
-        Json::Array(elements) => {
-            let filled = elements
-                .into_iter()
-                .map(|json| fill(json, attributes, step, method));
-            let filled: Result<Vec<_>, _> = filled.collect();
-            Json::Array(filled?.into_iter().flatten().collect())
-        }
-        Json::Object(members) => {
-            let mut filled = Json::object();
-            for (name, member) in members {
-                if let Some(member) = fill(member, attributes, step, method)? {
-                    filled.insert(&crate::value::pointer::of(&name), member);
+            Json::Object(members) => {
+                let (mut spread, mut own) = (Vec::new(), Vec::new());
+                for (name, member) in members {
+                    match self.fill(member)? {
+                        Some(Json::Object(inner)) if name == SPREAD => spread.extend(inner),
+                        Some(member) => own.push((self.key(name)?, member)),
+                        None => {}
+                    }
                 }
+                spread.into_iter().chain(own).collect()
             }
-            filled
+            json => json,
+        }))
+    }
+
+    fn key(&self, name: String) -> Result<String, Failure> {
+        match placeholder::address(&name).filter(|one| named(one, self.attributes, self.step).is_some()) {
+            Some(address) => keyed::required_name(address, &[self.step.wanted, self.step.prior]),
+            None => Ok(name),
         }
-        json => json,
-    }))
+    }
+
+    fn value(&self, text: String) -> Result<Option<Json>, Failure> {
+        let Self { attributes, step, .. } = *self;
+        if let Some((attribute, part)) = placeholder::address(&text).and_then(|one| named(one, attributes, step)) {
+            let member = encode::member(attribute, &to_send(attribute, part), step.phase)?;
+            return Ok(member.or_else(|| removed(attribute, part, self.method)));
+        }
+        Ok(match (edited(&text, attributes), self.others) {
+            // The plan of such a request has only the element that it adds or removes.
+            (Some(set), _) => match encode::member(set, step.of(set.name).wanted, step.phase)? {
+                Some(Json::Array(mut elements)) => elements.pop(),
+                _ => None,
+            },
+            (None, Some(others)) if text == OTHERS => Some(others.clone()),
+            (None, _) => Some(Json::String(text)),
+        })
+    }
+}
+
+/// What is not shown has but one value, which no plan has.
+fn to_send<'a>(attribute: &Attribute, part: Step<'a>) -> Cow<'a, Value> {
+    match attribute.is_shown() {
+        true => Cow::Borrowed(known(part)),
+        false => configured(attribute, part.wanted),
+    }
 }
 
 /// The value to send. One that the API will recompute is still the prior one.
@@ -132,10 +163,16 @@ fn known<'a>(part: Step<'a>) -> &'a Value {
     }
 }
 
-/// The attribute for which a text stands.
-fn named<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> {
-    let name = text.strip_prefix('{')?.strip_suffix('}')?;
-    attributes.iter().find(|attribute| attribute.name == name)
+/// The attribute at a dotted address, and its change.
+fn named<'a>(address: &str, attributes: &'a [Attribute], step: Step<'a>) -> Option<(&'a Attribute, Step<'a>)> {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let attribute = attributes.iter().find(|one| one.name == name)?;
+    let part = step.of(name);
+    match (rest, attribute.kind) {
+        ("", _) => Some((attribute, part)),
+        (_, Kind::Object(members)) => named(rest, members, Step { wanted: known(part), ..part }),
+        _ => None,
+    }
 }
 
 /// The set for whose element `{name.added}` or `{name.removed}` stands.
@@ -145,7 +182,10 @@ fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> 
     set.filter(|_| matches!(edit, "added}" | "removed}"))
 }
 
-/// Whether the fixed body in `text` has the value of `attribute`.
+/// Whether the fixed body in `text` has the value of `attribute`, or of an attribute in it.
 pub(super) fn mentions(text: &str, attribute: &Attribute) -> bool {
-    text.contains(&format!("\"{{{}}}\"", attribute.name))
+    placeholder::in_template(text).any(|address| match address.split_once('.') {
+        Some((outer, _)) => outer == attribute.name && matches!(attribute.kind, Kind::Object(_)),
+        None => address == attribute.name,
+    })
 }

@@ -6,7 +6,7 @@ pub(crate) mod rate_limit;
 mod received;
 mod walk;
 
-pub(crate) use gone::{is_deleted, says_gone};
+pub(crate) use gone::{is_deleted, lacks_object, may_lack_object, says_gone};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
 pub(crate) use walk::{Next, Walk};
@@ -105,11 +105,6 @@ pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
         .filter(|json| !json.is_null())
 }
 
-/// Whether `unwraps` leads into an array of one that is empty, because there is no such object.
-pub(crate) fn has_no_element(json: &Json, unwraps: &str) -> bool {
-    let array = unwraps.strip_suffix("/0").and_then(|at| unwrap(json, at));
-    array.and_then(Json::as_array).is_some_and(<[_]>::is_empty)
-}
 
 /// The member of `json` that is the object, where the document omits an envelope: the root has none of the
 /// arguments, and exactly one member has more of the attributes than the root and every other member.

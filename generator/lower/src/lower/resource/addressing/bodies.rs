@@ -1,10 +1,11 @@
 //! Keys as properties of request bodies.
 
+use crate::lower::body::template;
 use super::Addressing;
 use crate::infer::evidence::fields::{self, Names};
 use crate::infer::{self, json_pointer};
 use crate::lower::operation::keys;
-use crate::model::{self, Attribute, AttributeMap, Body, Fact, Presence, Resource, Sent};
+use crate::model::{self, AttributeMap, Body, Fact, Resource, Sent};
 use crate::openapi::Operation;
 use serde_json::{Map, Value};
 
@@ -28,7 +29,7 @@ impl Addressing<'_> {
             && call.method != model::Method::Get
         {
             call.body = match crud.reading.call.request {
-                Some(_) => template(&self.at_root(crud.reading.call, call), Map::new()),
+                Some(_) => fixed(&self.at_root(crud.reading.call, call), Map::new()),
                 None => Body::None,
             };
         }
@@ -73,7 +74,7 @@ impl Addressing<'_> {
         }
         let lists = self.in_lists(delete, call);
         if !slots.is_empty() || !lists.is_empty() {
-            call.body = template(&slots, lists);
+            call.body = fixed(&slots, lists);
         }
     }
 
@@ -140,21 +141,12 @@ impl Addressing<'_> {
             }
             return;
         }
-        let object = spelled_out(attributes, &inside);
-        let wrapped = json_pointer::steps(&pointer)
-            .into_iter()
-            .filter(|_| !pointer.is_empty())
-            .rev();
-        let wrapped = wrapped.fold(Value::Object(object), |inner, step| match step.as_str() {
-            "0" => Value::Array(vec![inner]),
-            _ => Value::Object(Map::from_iter([(step, inner)])),
-        });
-        call.body = match wrapped {
-            Value::Object(members) => template(&beside, members),
-            list => Body::Fixed(list.to_string()),
-        };
-        call.wraps.clear();
-        call.always.clear();
+        let object = template::others_with(inside);
+call.body = match template::wrapped(&pointer, object) {
+    Value::Object(members) => fixed(&beside, members),
+    other => Body::Fixed(other.to_string()),
+};
+call.wraps = pointer;
     }
 
     /// The keys beside the envelope: those that it requires, and those that nothing else sends.
@@ -176,31 +168,8 @@ fn can_repeat(attributes: &AttributeMap, (property, name): &Slot) -> bool {
     attribute.is_some_and(|one| one.sent == Sent::Never || one.request_property() == *property)
 }
 
-/// The object of an update as a template. What a template cannot place replaces the object instead.
-fn spelled_out(attributes: &mut AttributeMap, keys: &[Slot]) -> Map<String, Value> {
-    let is_sent = |one: &Attribute| {
-        one.presence != Presence::Computed && matches!(one.sent, Sent::Always | Sent::OnUpdate)
-    };
-    let mut object = Map::new();
-    for (name, attribute) in attributes.iter_mut().filter(|(_, one)| is_sent(one)) {
-        let place = if attribute.sent_at.is_empty() {
-            &attribute.wire
-        } else {
-            &attribute.sent_at
-        };
-        match attribute.inline || place.starts_with('/') {
-            true => (attribute.sent, attribute.replaces) = (Sent::OnCreate, true),
-            false => drop(object.insert(place.clone(), placeholder(name))),
-        }
-    }
-    object.extend(
-        keys.iter()
-            .map(|(property, name)| (property.clone(), placeholder(name))),
-    );
-    object
-}
 
-fn template(slots: &[Slot], mut members: Map<String, Value>) -> Body {
+fn fixed(slots: &[Slot], mut members: Map<String, Value>) -> Body {
     members.extend(
         slots
             .iter()

@@ -1,0 +1,52 @@
+//! `from` and `to`: where the API has a value, and how it spells it.
+
+use super::AttributeMapping;
+use crate::mapping::keys;
+use crate::mapping::read::Reader;
+use crate::model::WireForm;
+use crate::source::{Position, Tree};
+
+impl Reader<'_> {
+    /// The property path, if one is given.
+    pub(crate) fn wire(&mut self, tree: &Tree, at: &Position) -> Option<String> {
+        if tree.members().is_empty() {
+            return self.text(tree, at);
+        }
+        let mut path = None;
+        for (key, value, place) in self.members(tree, at, &keys::WIRE) {
+            match key {
+                "at" => path = self.text(value, &place),
+                _ if form(value).is_some() => {}
+                _ => self.wrong(&place, value, "`string`, `number`, `uppercase`, `lowercase`, or a map from \
+                    Terraform's values to distinct scalars of the API"),
+            }
+        }
+        path
+    }
+}
+
+impl AttributeMapping {
+    /// The spelling in responses and that in requests. The keys of a table are strings, whatever the type.
+    pub fn wire_forms(&self) -> [Option<WireForm>; 2] {
+        ["from", "to"].map(|key| {
+            let (_, wire) = self.written.iter().find(|(name, _)| **name == *key)?;
+            form(wire.get("as")?)
+        })
+    }
+}
+
+fn form(tree: &Tree) -> Option<WireForm> {
+    let rows = tree.members().iter();
+    let rows = Vec::from_iter(rows.map(|(natural, wire)| (natural.to_string().into(), wire.to_value())));
+    let is_distinct_scalar = |(at, (_, wire)): (usize, &(_, serde_json::Value))| {
+        !wire.is_array() && !wire.is_object() && rows[..at].iter().all(|(_, other)| other != wire)
+    };
+    match tree.as_str() {
+        Some("string") => Some(WireForm::String),
+        Some("number") => Some(WireForm::Number),
+        Some("uppercase") => Some(WireForm::Uppercase),
+        Some("lowercase") => Some(WireForm::Lowercase),
+        _ if rows.is_empty() || !rows.iter().enumerate().all(is_distinct_scalar) => None,
+        _ => Some(WireForm::Values(rows)),
+    }
+}

@@ -1,0 +1,74 @@
+//! The attributes that an operation refers to.
+
+use super::{Argument, Body, Method, Operation, Told, Whole};
+use tfsdk_conventions::placeholder;
+
+impl Operation {
+    /// Its body template.
+    pub fn template(&self) -> Option<&str> {
+        match &self.body {
+            Body::Fixed(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    /// The attributes whose values its path, query, headers, cookies and spelled-out body have.
+    pub fn inputs(&self) -> impl Iterator<Item = &str> {
+        let listed = match &self.body {
+            Body::Only(names) => &names[..],
+            _ => &[],
+        };
+        let arguments = self.arguments().filter_map(Argument::attribute);
+        let named = self.path_parameters.values().chain(arguments).chain(listed);
+        let in_body = self.template().into_iter().flat_map(placeholder::in_template);
+        named.map(String::as_str).chain(in_body)
+    }
+
+    /// Whether its body has all the attributes that may be sent, or all those that change.
+    pub fn sends_object(&self) -> bool {
+        match &self.body {
+            Body::ByMethod => !matches!(self.method, Method::Get | Method::Delete),
+            Body::Fixed(text) => placeholder::has_others(text),
+            Body::Only(_) | Body::None => false,
+            Body::Full | Body::Changed | Body::JsonPatch | Body::Echo => true,
+        }
+    }
+
+    /// Whether that body has the unchanged attributes too.
+    pub fn sends_full_object(&self) -> bool {
+        match self.body {
+            Body::Full => true,
+            Body::ByMethod | Body::Fixed(_) => self.sends_object() && self.method != Method::Patch,
+            _ => false,
+        }
+    }
+
+    /// Replaces each dotted address of an attribute in it.
+    pub fn rename_attributes(&mut self, renamed: &dyn Fn(&str) -> String) {
+        let rename = |name: &mut String| *name = renamed(name);
+        self.path_parameters.values_mut().for_each(rename);
+        self.among.values_mut().for_each(rename);
+        self.always.iter_mut().for_each(rename);
+        self.arguments_mut().filter_map(Argument::attribute_mut).for_each(rename);
+        let whole = [&mut self.content, &mut self.answers].into_iter().flatten();
+        whole.map(Whole::attribute_mut).for_each(rename);
+        let between = |text: &str, separator: &str| {
+            let parts = text.split(separator).map(|part| {
+                placeholder::address(part).map_or(part.to_owned(), |one| format!("{{{}}}", renamed(one)))
+            });
+            Vec::from_iter(parts).join(separator)
+        };
+        match &mut self.body {
+            Body::Only(names) => names.iter_mut().for_each(rename),
+            Body::Fixed(text) => *text = between(text, "\""),
+            _ => {}
+        }
+        let told = match &mut self.told {
+            Some(Told::Answer(pointer)) => Some(pointer),
+            _ => None,
+        };
+        for pointer in [&mut self.wraps, &mut self.unwraps].into_iter().chain(told) {
+            *pointer = between(pointer, "/");
+        }
+    }
+}

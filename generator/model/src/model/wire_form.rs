@@ -1,0 +1,56 @@
+//! How the API spells an attribute's scalars, if not as Terraform does.
+
+use super::{Attribute, Fact};
+use crate::source::Pointer;
+use serde_json::Value;
+use std::fmt;
+
+/// The spelling in requests, or in responses.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum WireForm {
+    String,
+    Number,
+    Uppercase,
+    Lowercase,
+    /// Terraform's value with the API's, which is null if the property is omitted.
+    Values(Vec<(Value, Value)>),
+}
+
+/// As the model stores it, and as the runtime reads it.
+impl fmt::Display for WireForm {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::String => f.write_str("string"),
+            Self::Number => f.write_str("number"),
+            Self::Uppercase => f.write_str("uppercase"),
+            Self::Lowercase => f.write_str("lowercase"),
+            Self::Values(rows) => write!(f, "{}", serde_json::json!(rows)),
+        }
+    }
+}
+
+impl Attribute {
+    /// The spelling in responses and that in requests.
+    pub fn wire_forms(&self) -> [Option<&str>; 2] {
+        [Fact::ReadAs, Fact::SentAs].map(|fact| {
+            let reason = self.reasons.iter().rfind(|one| one.is(fact))?;
+            Some(reason.because.as_str())
+        })
+    }
+
+    /// Its pointers in responses and in requests as the runtime takes them, unless `wire` says it all.
+    pub fn places(&self) -> Option<[String; 2]> {
+        let [read, sent] = self.wire_forms();
+        if self.sent_at.is_empty() && read.or(sent).is_none() {
+            return None;
+        }
+        let place = |wire: &str, form: Option<&str>| match form {
+            None => wire.to_owned(),
+            Some(form) if wire.starts_with('/') => format!("{wire}/{{as {}}}", Pointer::escape(form)),
+            Some(form) => Pointer::root().child(wire).child(&format!("{{as {form}}}")).to_string(),
+        };
+        let sent_at = if self.sent_at.is_empty() { &self.wire } else { &self.sent_at };
+        Some([place(&self.wire, read), place(sent_at, sent)])
+    }
+}

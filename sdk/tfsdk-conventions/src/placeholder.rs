@@ -1,0 +1,33 @@
+//! Placeholders for attributes in requests and property paths.
+
+/// In a body template, the object of all arguments that the template does not name.
+pub const OTHERS: &str = "{*}";
+
+/// In a body template, the key whose object is merged into the object that has it.
+pub const SPREAD: &str = "...";
+
+/// The dotted address in a placeholder such as `{spec.name}`.
+pub fn address(text: &str) -> Option<&str> {
+    let is_name = |name: &str| {
+        name.starts_with(|first: char| first.is_ascii_lowercase() || first == '_')
+            && (name.bytes()).all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
+    };
+    let inner = text.strip_prefix('{')?.strip_suffix('}')?;
+    inner.split('.').all(is_name).then_some(inner)
+}
+
+/// The addresses of all placeholders in the JSON text of a body template, as keys or as values.
+pub fn in_template(template: &str) -> impl Iterator<Item = &str> {
+    template.split('"').filter_map(address)
+}
+
+/// The addresses of the segments of a JSON pointer that are placeholders.
+pub fn in_pointer(pointer: &str) -> impl Iterator<Item = &str> {
+    let steps = pointer.strip_prefix('/').filter(|steps| steps.contains('{'));
+    steps.into_iter().flat_map(|steps| steps.split('/')).filter_map(address)
+}
+
+/// Whether a body template has [`OTHERS`].
+pub fn has_others(template: &str) -> bool {
+    template.contains("\"{*}\"")
+}
