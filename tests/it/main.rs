@@ -13,6 +13,7 @@ mod examples;
 mod golden;
 mod hostile_crate;
 mod inference;
+mod language;
 mod layout;
 mod lifecycle;
 mod live;

@@ -78,7 +78,8 @@ pub fn load(
     }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     lower::restate(&mut api, &mut mapping, sink);
-match sink.has_errors() { true => Err(Box::new(api.into_sources())),
+    match sink.has_errors() {
+        true => Err(Box::new(api.into_sources())),
         false => Ok((api, mapping)),
     }
 }

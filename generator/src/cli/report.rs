@@ -1,11 +1,11 @@
 //! What is said to the user, in text or in JSON. A closed pipe is no error.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::mapping::version::{Rule, Version};
 use super::WRONG;
 use super::arguments::{Format, InputArguments};
+use crate::diagnostic::{Code, Diagnostic};
 use crate::diagnostic::{Severity, Sink, Style, brief, digest, harmless, locate_all, to_json};
 use crate::files::Problem;
+use crate::mapping::version::{Rule, Version};
 use crate::model::Provider;
 use crate::source::{Sources, visible_json};
 use crate::view::plain;
@@ -72,9 +72,11 @@ pub fn hosts(sources: &Sources, input: &InputArguments) {
 
 /// Whether a strict run would refuse.
 pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
-// A line without effect must not fail the pipeline of a mapping that passed.
-let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
-let is_tolerated = |one: &Diagnostic| is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning);
+    // A line without effect must not fail the pipeline of a mapping that passed.
+    let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
+    let is_tolerated = |one: &Diagnostic| {
+        is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
+    };
     model.skipped.iter().all(|skipped| skipped.deliberate)
         && sink
             .diagnostics()

@@ -118,8 +118,10 @@ fn attribute(
         ByBody Null AlwaysNull Empty Omit);
     let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
     made = match attribute.places() {
-None if named => made, None => made.wire(text(&attribute.wire)),
-Some(places) => made.read_and_sent_at(leak(places.map(|place| text(&place)))), };
+        None if named => made,
+        None => made.wire(text(&attribute.wire)),
+        Some(places) => made.read_and_sent_at(leak(places.map(|place| text(&place)))),
+    };
     let validators: Vec<_> = attribute.validators.iter().map(validator).collect();
     made.validate(leak(validators))
 }

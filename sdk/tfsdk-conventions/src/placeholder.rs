@@ -23,8 +23,13 @@ pub fn in_template(template: &str) -> impl Iterator<Item = &str> {
 
 /// The addresses of the segments of a JSON pointer that are placeholders.
 pub fn in_pointer(pointer: &str) -> impl Iterator<Item = &str> {
-    let steps = pointer.strip_prefix('/').filter(|steps| steps.contains('{'));
-    steps.into_iter().flat_map(|steps| steps.split('/')).filter_map(address)
+    let steps = pointer
+        .strip_prefix('/')
+        .filter(|steps| steps.contains('{'));
+    steps
+        .into_iter()
+        .flat_map(|steps| steps.split('/'))
+        .filter_map(address)
 }
 
 /// Whether a body template has [`OTHERS`].

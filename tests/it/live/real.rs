@@ -245,3 +245,19 @@ fn garage() {
 fn kinto() {
     judge("kinto", &["account", "bucket", "group", "collection"]);
 }
+
+#[test]
+#[ignore = "needs etcd, dstack, LemonLDAP and Terraform"]
+fn mappings_without_overlays_make_all_objects_clean() {
+    let output = std::process::Command::new(tests::build::root().join("scripts/mapped"))
+        .args(["dstack", "etcd", "lemonldap"])
+        .env("GEN", tests::build::program("gen"))
+        .env("PORT", tests::real_server::free_ports().to_string())
+        .output()
+        .expect("the judge runs");
+    let printed = super::printed(&output);
+    assert!(
+        printed.contains("15 of 15 clean, on 3 of 3 servers"),
+        "{printed}"
+    );
+}

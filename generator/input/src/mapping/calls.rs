@@ -68,8 +68,14 @@ impl OperationMapping {
 
     /// The attributes in its query, headers, cookies and body template.
     pub fn placeholders(&self) -> impl Iterator<Item = &str> {
-        let values = [&self.query, &self.headers, &self.cookies].into_iter().flat_map(|all| all.values());
+        let values = [&self.query, &self.headers, &self.cookies]
+            .into_iter()
+            .flat_map(|all| all.values());
         let parameters = values.filter_map(|value| tfsdk_conventions::placeholder::address(value));
-        parameters.chain(self.template().into_iter().flat_map(crate::model::mentioned))
+        parameters.chain(
+            self.template()
+                .into_iter()
+                .flat_map(crate::model::mentioned),
+        )
     }
 }

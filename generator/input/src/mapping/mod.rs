@@ -269,13 +269,24 @@ impl ResourceMapping {
 
 impl Mapping {
     /// Reads `entry` as that of the type `name` in `section`, such as `resources`. Returns whether it is valid.
-    pub fn read_entry(&mut self, section: &str, name: &str, entry: &crate::source::Tree, file: usize) -> bool {
+    pub fn read_entry(
+        &mut self,
+        section: &str,
+        name: &str,
+        entry: &crate::source::Tree,
+        file: usize,
+    ) -> bool {
         use crate::source::{Pointer, Tree};
         let around = |key: &str, inner| Tree::Object([(key.into(), inner)].into_iter().collect());
-        let (tree, sink) = (around(section, around(name, entry.clone())), &mut Default::default());
-        let root = Position { file, pointer: Pointer::root() };
+        let (tree, sink) = (
+            around(section, around(name, entry.clone())),
+            &mut Default::default(),
+        );
+        let root = Position {
+            file,
+            pointer: Pointer::root(),
+        };
         read::Reader { sink }.mapping(&tree, &root, self);
         !sink.has_errors()
     }
 }
-

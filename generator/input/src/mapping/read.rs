@@ -6,7 +6,6 @@ mod invalid;
 pub(super) mod shape;
 mod syntax;
 
-use tfsdk_conventions::placeholder;
 use super::attribute::equality::{EQUALITIES, equality};
 use super::keys::{Block, FAMILIES};
 use super::resource::destroy::literal;
@@ -19,6 +18,7 @@ use crate::model::{Fact, Presence};
 use crate::source::{Position, Tree};
 use contradiction::Words;
 use std::collections::BTreeMap;
+use tfsdk_conventions::placeholder;
 
 /// What helps when a mapping says nothing.
 pub const NOTHING: &str = "begin with `version: 4`, or remove the file: a mapping is optional";
@@ -45,8 +45,11 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-Tree::Number(digits) if let Ok(number @ 1..=4) = digits.parse() => { mapping.version = Some(Version::of_recorded(Some(number))) }
-_ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"), },
+                    Tree::Number(digits) if let Ok(number @ 1..=4) = digits.parse() => {
+                        mapping.version = Some(Version::of_recorded(Some(number)))
+                    }
+                    _ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"),
+                },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}
                 "rules" => mapping.rules.extend(self.rules(value, &place)),
@@ -201,7 +204,12 @@ _ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"), },
             return operation;
         }
         self.astray(tree, at);
-        if tree.get("wrap").or(tree.get("call")).or(tree.get("list")).is_none() {
+        if tree
+            .get("wrap")
+            .or(tree.get("call"))
+            .or(tree.get("list"))
+            .is_none()
+        {
             self.needs(&["undocumented"], "unwrap", tree, at);
         }
         self.contradictions(Words::Operation, tree, at);
@@ -214,8 +222,12 @@ _ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"), },
                         position: place,
                     });
                 }
-                "where" => { operation.same = self.texts(value, &place);
-for name in operation.same.values_mut() { *name = placeholder::address(name).unwrap_or(name).to_owned(); } }
+                "where" => {
+                    operation.same = self.texts(value, &place);
+                    for name in operation.same.values_mut() {
+                        *name = placeholder::address(name).unwrap_or(name).to_owned();
+                    }
+                }
                 "query" => operation.query = self.texts(value, &place),
                 "headers" => operation.headers = self.headers(value, &place),
                 "cookies" => operation.cookies = self.cookies(value, &place),
@@ -252,8 +264,8 @@ for name in operation.same.values_mut() { *name = placeholder::address(name).unw
                     _ => self.wrong(&place, value, "a message, or `false`"),
                 },
                 "rename_from" => attribute.from = self.text(value, &place),
-"from" => attribute.from = self.wire(value, &place),
-"to" => attribute.to = self.wire(value, &place),
+                "from" => attribute.from = self.wire(value, &place),
+                "to" => attribute.to = self.wire(value, &place),
                 "rename" => attribute.rename = self.text(value, &place),
                 "required" if self.flag(value, &place) => {
                     attribute.presence = Some(Presence::Required)
@@ -385,7 +397,7 @@ for name in operation.same.values_mut() { *name = placeholder::address(name).unw
                     texts.insert(name.to_string(), text.to_string());
                 }
                 Tree::Boolean(value) => drop(texts.insert(name.to_string(), value.to_string())),
-other => self.wrong(&at.child(name), other, "a string"),
+                other => self.wrong(&at.child(name), other, "a string"),
             }
         }
         texts

@@ -52,7 +52,7 @@ fn of_value(value: &Value) -> serde_json::Value {
             json!({"type": "string", "pattern": "^([a-z][a-z0-9]*(-[a-z0-9]+)+|[a-z_][a-z0-9_]*)$"})
         }
         Value::Placeholder => json!({"type": "string", "pattern": "^\\{.+\\}$"}),
-Value::Words(words) => json!({"enum": words}),
+        Value::Words(words) => json!({"enum": words}),
         // A block whose entries are all commented out is null.
         Value::List(element) => json!({"type": ["array", "null"], "items": of_value(element)}),
         Value::Map(entry) => {
@@ -114,7 +114,7 @@ fn in_words(value: &Value) -> String {
         Value::Whole(least, most) => format!("{least} to {most}"),
         Value::Scalar => "scalar".to_owned(),
         Value::Duration => "duration".to_owned(),
-Value::Placeholder => "`\"{ATTRIBUTE}\"`".to_owned(),
+        Value::Placeholder => "`\"{ATTRIBUTE}\"`".to_owned(),
         Value::Name | Value::ProviderName => "name".to_owned(),
         Value::Words(words) => format!("`{}`", words.join("`, `")),
         Value::List(element) => format!("list of {}", inner(element)),

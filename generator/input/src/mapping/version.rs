@@ -11,9 +11,9 @@ pub enum Version {
     One = 1,
     Two = 2,
     Three = 3,
-/// The default for a new provider.
-#[default]
-Four = 4,
+    /// The default for a new provider.
+    #[default]
+    Four = 4,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,7 +111,10 @@ impl Rule {
             | Self::PublishableNames
             | Self::MembersAtSubpaths
             | Self::TokenFormats => Version::Three,
-Self::StatedRequests | Self::StatedPlaces | Self::OmittedInFullBodies | Self::StrictLines => Version::Four,
+            Self::StatedRequests
+            | Self::StatedPlaces
+            | Self::OmittedInFullBodies
+            | Self::StrictLines => Version::Four,
         }
     }
 }
@@ -130,7 +133,8 @@ impl Version {
         match number {
             None | Some(1) => Self::One,
             Some(2) => Self::Two,
-            Some(3) => Self::Three, Some(_) => Self::Four,
+            Some(3) => Self::Three,
+            Some(_) => Self::Four,
         }
     }
 }

@@ -86,8 +86,8 @@ pub struct Api {
     pub(super) extended: RefCell<BTreeMap<Position, Rc<Extended>>>,
     /// The files that were there before references led to more.
     /// The objects that operations of the mapping return where the document does not describe them.
-pub(super) assumed: RefCell<BTreeMap<Position, Position>>,
-given_files: usize,
+    pub(super) assumed: RefCell<BTreeMap<Position, Position>>,
+    given_files: usize,
     /// What was found wrong while schemas were converted on demand.
     pub(super) found: RefCell<Vec<Diagnostic>>,
 }
@@ -137,7 +137,8 @@ impl Api {
             work: Work::default(),
             unchecked: RefCell::default(),
             heirs: OnceCell::new(),
-            extended: RefCell::default(), assumed: RefCell::default(),
+            extended: RefCell::default(),
+            assumed: RefCell::default(),
             found: RefCell::default(),
         }
     }

@@ -11,7 +11,6 @@ mod operation;
 mod overlap;
 mod state;
 
-
 /// A request sends the attribute at `address`, and so a part of each object around it.
 fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
     let outer = address.match_indices('.').map(|(at, _)| &address[..at]);
@@ -25,8 +24,8 @@ mod tests;
 
 pub use findings::Origins;
 
-use crate::model::{Argument, Operation};
 use crate::diagnostic::Sink;
+use crate::model::{Argument, Operation};
 use crate::model::{AttributeMap, DataSource, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
 use crate::source::Tree;
@@ -91,9 +90,19 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
         // Another call than the update tells of their changes.
         if then.when.is_after_update() {
-            for carried in then.carried().into_iter().chain(then.edited()) { excuse_replacement(name, carried, findings); } } }
-let updated = resource.operations.update.iter().flat_map(Operation::arguments);
-for carried in updated.filter_map(Argument::attribute) { excuse_replacement(name, carried, findings); }
+            for carried in then.carried().into_iter().chain(then.edited()) {
+                excuse_replacement(name, carried, findings);
+            }
+        }
+    }
+    let updated = resource
+        .operations
+        .update
+        .iter()
+        .flat_map(Operation::arguments);
+    for carried in updated.filter_map(Argument::attribute) {
+        excuse_replacement(name, carried, findings);
+    }
     roots(name, &resource.attributes, findings);
     attribute::check(
         name,

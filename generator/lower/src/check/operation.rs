@@ -1,10 +1,10 @@
 //! Calls: every parameter of the path stands for an attribute that exists.
 
-use tfsdk_conventions::placeholder;
 use super::findings::{Findings, type_words};
 use crate::model::{
     Argument, Attribute, AttributeMap, Body, Kind, Operation, mentioned, set_of_element,
 };
+use tfsdk_conventions::placeholder;
 
 pub(super) fn check(
     owner: &str,
@@ -66,7 +66,9 @@ pub(super) fn check(
         }
         Body::Fixed(text) => {
             for name in mentioned(text) {
-                if at(name, attributes).is_none() { let what = format!("the body of `{call}` refers to `{{{name}}}`, which is not an attribute"
+                if at(name, attributes).is_none() {
+                    let what = format!(
+                        "the body of `{call}` refers to `{{{name}}}`, which is not an attribute"
                     );
                     findings.add(owner, key, &what);
                 }
@@ -77,14 +79,25 @@ pub(super) fn check(
     for name in operation.among.values() {
         scalar((owner, key), &call, name, attributes, findings);
     }
-    let inner = attributes.values().flat_map(|one| [&one.wire, &one.sent_at]).chain(operation.among.keys());
-let pointers = [&operation.wraps, &operation.unwraps].into_iter().chain(inner.filter(|_| key == "create"));
-for name in pointers.flat_map(|pointer| placeholder::in_pointer(pointer)) {
-    if at(name, attributes).is_none() {
-        findings.add(owner, key, &format!("a property path of `{call}` refers to `{{{name}}}`, which is not an attribute"));
+    let inner = attributes
+        .values()
+        .flat_map(|one| [&one.wire, &one.sent_at])
+        .chain(operation.among.keys());
+    let pointers = [&operation.wraps, &operation.unwraps]
+        .into_iter()
+        .chain(inner.filter(|_| key == "create"));
+    for name in pointers.flat_map(|pointer| placeholder::in_pointer(pointer)) {
+        if at(name, attributes).is_none() {
+            findings.add(
+                owner,
+                key,
+                &format!(
+                    "a property path of `{call}` refers to `{{{name}}}`, which is not an attribute"
+                ),
+            );
+        }
     }
-}
-if let Some(whole) = &operation.content {
+    if let Some(whole) = &operation.content {
         scalar((owner, key), &call, whole.attribute(), attributes, findings);
     }
     let pointer = &operation.unwraps;

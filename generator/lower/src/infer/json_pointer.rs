@@ -18,12 +18,16 @@ pub fn schema_at(api: &Api, schema: &Position, pointer: &str) -> Option<Position
         .segments()
         .try_fold(schema.clone(), |place, step| {
             let is_any = step == "*" || tfsdk_conventions::placeholder::address(&step).is_some();
-let selected = match &api.schema(&place).shape {
-    Shape::Array(element) if step == "*" || step.parse::<usize>().is_ok() => element.clone(),
-    Shape::Object(map) if is_any && let Additional::Schema(value) = &map.additional => Some(value.clone()),
-    _ => None,
-};
-member(api, &place, &step).or(selected)
+            let selected = match &api.schema(&place).shape {
+                Shape::Array(element) if step == "*" || step.parse::<usize>().is_ok() => {
+                    element.clone()
+                }
+                Shape::Object(map) if is_any && let Additional::Schema(value) = &map.additional => {
+                    Some(value.clone())
+                }
+                _ => None,
+            };
+            member(api, &place, &step).or(selected)
         })
 }
 

@@ -20,7 +20,10 @@ impl Operation {
         };
         let arguments = self.arguments().filter_map(Argument::attribute);
         let named = self.path_parameters.values().chain(arguments).chain(listed);
-        let in_body = self.template().into_iter().flat_map(placeholder::in_template);
+        let in_body = self
+            .template()
+            .into_iter()
+            .flat_map(placeholder::in_template);
         named.map(String::as_str).chain(in_body)
     }
 
@@ -49,12 +52,15 @@ impl Operation {
         self.path_parameters.values_mut().for_each(rename);
         self.among.values_mut().for_each(rename);
         self.always.iter_mut().for_each(rename);
-        self.arguments_mut().filter_map(Argument::attribute_mut).for_each(rename);
+        self.arguments_mut()
+            .filter_map(Argument::attribute_mut)
+            .for_each(rename);
         let whole = [&mut self.content, &mut self.answers].into_iter().flatten();
         whole.map(Whole::attribute_mut).for_each(rename);
         let between = |text: &str, separator: &str| {
             let parts = text.split(separator).map(|part| {
-                placeholder::address(part).map_or(part.to_owned(), |one| format!("{{{}}}", renamed(one)))
+                placeholder::address(part)
+                    .map_or(part.to_owned(), |one| format!("{{{}}}", renamed(one)))
             });
             Vec::from_iter(parts).join(separator)
         };

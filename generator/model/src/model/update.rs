@@ -88,8 +88,9 @@ impl When {
 impl Then {
     /// The attributes that its body has, by their dotted addresses.
     pub fn carried(&self) -> Vec<&str> {
-        match &self.call.body { _ if !self.supplied().is_empty() => Vec::new(),
-Body::Only(names) => names.iter().map(String::as_str).collect(),
+        match &self.call.body {
+            _ if !self.supplied().is_empty() => Vec::new(),
+            Body::Only(names) => names.iter().map(String::as_str).collect(),
             Body::Fixed(text) => mentioned(text),
             _ => Vec::new(),
         }
@@ -98,10 +99,11 @@ Body::Only(names) => names.iter().map(String::as_str).collect(),
     /// The attributes that it returns, if it is a further read.
     pub fn supplied(&self) -> &[String] {
         let has_no_object = !self.call.sends_object() && !matches!(self.call.body, Body::Only(_));
-match self.call.method {
-    Method::Get => &self.call.always,
-    Method::Post if has_no_object => &self.call.always,
-    _ => &[], }
+        match self.call.method {
+            Method::Get => &self.call.always,
+            Method::Post if has_no_object => &self.call.always,
+            _ => &[],
+        }
     }
 
     /// The set of which it adds or removes one element: `NAME.added` or `NAME.removed` stands for that.
@@ -133,5 +135,7 @@ pub fn set_of_element(placeholder: &str) -> Option<&str> {
 /// The dotted addresses of the attributes for which strings of a fixed body stand.
 pub fn mentioned(text: &str) -> Vec<&str> {
     let addresses = tfsdk_conventions::placeholder::in_template(text);
-    addresses.filter(|one| set_of_element(one).is_none()).collect()
+    addresses
+        .filter(|one| set_of_element(one).is_none())
+        .collect()
 }

@@ -47,10 +47,19 @@ impl Attribute {
         }
         let place = |wire: &str, form: Option<&str>| match form {
             None => wire.to_owned(),
-            Some(form) if wire.starts_with('/') => format!("{wire}/{{as {}}}", Pointer::escape(form)),
-            Some(form) => Pointer::root().child(wire).child(&format!("{{as {form}}}")).to_string(),
+            Some(form) if wire.starts_with('/') => {
+                format!("{wire}/{{as {}}}", Pointer::escape(form))
+            }
+            Some(form) => Pointer::root()
+                .child(wire)
+                .child(&format!("{{as {form}}}"))
+                .to_string(),
         };
-        let sent_at = if self.sent_at.is_empty() { &self.wire } else { &self.sent_at };
+        let sent_at = if self.sent_at.is_empty() {
+            &self.wire
+        } else {
+            &self.sent_at
+        };
         Some([place(&self.wire, read), place(sent_at, sent)])
     }
 }

@@ -33,7 +33,9 @@ pub fn is_ambiguous(text: &str) -> bool {
 fn with_indices(mut name: &str) -> Vec<&str> {
     let is_index = |index: &str| index == "*" || index.parse::<u32>().is_ok();
     let mut steps = Vec::new();
-    while let Some((before, index)) = name.strip_suffix(']').and_then(|open| open.rsplit_once('['))
+    while let Some((before, index)) = name
+        .strip_suffix(']')
+        .and_then(|open| open.rsplit_once('['))
         && is_index(index)
     {
         steps.insert(0, index);
@@ -53,12 +55,17 @@ mod tests {
     fn every_spelling_of_every_short_path_has_the_same_steps() {
         const STEPS: [&str; 6] = ["a", "page[size]", "0", "12", "*", "{spec.name}"];
         for number in 0..6_usize.pow(4) {
-            let path = Vec::from_iter((0..=number % 4).map(|at| STEPS[number / 6_usize.pow(at as u32) % 6]));
-            let bracketed = path.iter().map(|step| match step.starts_with(['0', '1', '*']) {
-                true => format!("[{step}]"),
-                false => format!(".{step}"),
-            });
-            let (bracketed, slashed) = (String::from_iter(bracketed), format!("/{}", path.join("/")));
+            let path = Vec::from_iter(
+                (0..=number % 4).map(|at| STEPS[number / 6_usize.pow(at as u32) % 6]),
+            );
+            let bracketed = path
+                .iter()
+                .map(|step| match step.starts_with(['0', '1', '*']) {
+                    true => format!("[{step}]"),
+                    false => format!(".{step}"),
+                });
+            let (bracketed, slashed) =
+                (String::from_iter(bracketed), format!("/{}", path.join("/")));
             for text in [&path.join("."), bracketed.trim_start_matches('.'), &slashed] {
                 assert_eq!(steps(text), path, "{text}");
                 assert_eq!(pointer(text), slashed, "{text}");

@@ -129,7 +129,8 @@ impl Client {
         });
         let (mut media_type, headers): (Vec<_>, _) =
             headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
-        let request = Request { keyed: Default::default(),
+        let request = Request {
+            keyed: Default::default(),
             method: request.method,
             path: request.path.clone(),
             fixed_query: None,

@@ -9,7 +9,7 @@ use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
-use crate::wire::response::{lacks_object, is_disguised, is_excluded,  unwrap};
+use crate::wire::response::{is_disguised, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -266,8 +266,14 @@ impl RestDataSource {
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
-        let is_missing = json.as_ref().is_some_and(|json| lacks_object(read, accepted.response.status, json));
-match json.as_ref().filter(|_| !is_missing).and_then(|json| unwrap(json, read.unwraps)) {
+        let is_missing = json
+            .as_ref()
+            .is_some_and(|json| lacks_object(read, accepted.response.status, json));
+        match json
+            .as_ref()
+            .filter(|_| !is_missing)
+            .and_then(|json| unwrap(json, read.unwraps))
+        {
             Some(object)
                 if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
             {
@@ -297,14 +303,14 @@ match json.as_ref().filter(|_| !is_missing).and_then(|json| unwrap(json, read.un
                 other.noun()
             ))),
             // An association has nothing to return but its existence.
-            None if !is_missing && declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
-            None => {
-                Err(Failure::new(format!(
-                    "{} returned no object. Check the data source's arguments.",
-                    accepted.call
-                ))
-                .missing(is_missing))
+            None if !is_missing && declaration.attributes.iter().all(|one| !one.returned) => {
+                Ok(BTreeMap::new())
             }
+            None => Err(Failure::new(format!(
+                "{} returned no object. Check the data source's arguments.",
+                accepted.call
+            ))
+            .missing(is_missing)),
         }
     }
 

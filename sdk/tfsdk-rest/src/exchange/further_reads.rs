@@ -1,18 +1,21 @@
 //! Reads of attributes that the response of the main read lacks.
 
-use crate::wire::request::is_further_read;
 use super::elements::{Elements, Found};
 use super::{Exchange, Reply};
 use crate::declaration::{Operation, Resource};
 use crate::failure::Failure;
 use crate::value::{Misfit, pointer, put};
+use crate::wire::request::is_further_read;
 use crate::wire::response::{self, Decoded};
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
 
 /// The attributes that `operation` reads, if it is a further read.
 pub(crate) fn supplied(operation: &Operation) -> &'static [&'static str] {
-    match is_further_read(operation) { true => operation.always, false => &[] }
+    match is_further_read(operation) {
+        true => operation.always,
+        false => &[],
+    }
 }
 
 pub(crate) fn of(resource: &Resource) -> impl Iterator<Item = &'static Operation> + use<> {

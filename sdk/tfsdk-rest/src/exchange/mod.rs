@@ -307,7 +307,9 @@ impl<'a> Exchange<'a> {
         let gone = response::says_gone(request.gone, &response)
             || self.names_missing_object(request, &response);
         if response.is_success() && !gone {
-if let Some(body) = request.keyed.resolved(&response.body) { response.body = body.into(); }
+            if let Some(body) = request.keyed.resolved(&response.body) {
+                response.body = body.into();
+            }
             Reply::Accepted(Box::new(Accepted {
                 response,
                 call: self.describe(request),

@@ -92,7 +92,8 @@ pub(crate) fn request(
     let Some(((name, hook), encoded)) = owner.before(hooks, operation) else {
         return Ok(());
     };
-    let encoded = encoded == Encoded::Yes && !matches!(crate::wire::request::kind(operation), Body::Fixed(_));
+    let encoded =
+        encoded == Encoded::Yes && !matches!(crate::wire::request::kind(operation), Body::Fixed(_));
     let encode = if encoded { hooks.encode } else { &[] };
     if hook.is_none() && encode.is_empty() {
         return Ok(());
@@ -165,7 +166,9 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
 fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     let attribute = attributes.iter().find(|one| one.name == name)?;
     Some(
-        match crate::value::projection::split(crate::value::wire_form::split(attribute.wire.in_response()).0) {
+        match crate::value::projection::split(
+            crate::value::wire_form::split(attribute.wire.in_response()).0,
+        ) {
             (_, "") => pointer::of_attribute(attribute),
             (array, _) => array.to_owned(),
         },

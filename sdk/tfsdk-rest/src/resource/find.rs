@@ -1,15 +1,15 @@
 //! Objects found among the elements of a list, by what they have.
 
-use crate::value::wire_form;
-use std::borrow::Cow;
 use super::RestResource;
 use super::read::Lookup;
 use crate::declaration::{Attribute, Equality, Kind, Operation};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
+use crate::value::wire_form;
 use crate::value::{View, declared, decode_exactly, equal, look_up, pointer};
 use crate::wire::response::{self, Decoded};
+use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -28,8 +28,10 @@ pub(super) struct Wanted<'a> {
 impl Wanted<'_> {
     pub(super) fn is_in(&self, element: &Json) -> bool {
         let mut found = element.pointer(&self.pointer).map(Cow::Borrowed);
-if let Some(attribute) = self.attribute { found = wire_form::decode(attribute, found); }
-let Some(found) = found.as_deref().filter(|one| !one.is_null()) else {
+        if let Some(attribute) = self.attribute {
+            found = wire_form::decode(attribute, found);
+        }
+        let Some(found) = found.as_deref().filter(|one| !one.is_null()) else {
             return false;
         };
         let kind = self.attribute.map_or(&Kind::String, |one| &one.kind);

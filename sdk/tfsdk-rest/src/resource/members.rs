@@ -60,8 +60,10 @@ fn performs(resource: &Resource, operation: &Operation, attribute: &Attribute, e
     let bound = resource.binding.path_parameters;
     let in_path = path::parameters(operation.path)
         .filter_map(|parameter| parameter_attribute(parameter, resource.attributes, bound));
-    let arguments = [operation.query, operation.headers, operation.cookies].into_iter().flatten();
-let in_query = arguments.filter_map(|(_, one)| one.source());
+    let arguments = [operation.query, operation.headers, operation.cookies]
+        .into_iter()
+        .flatten();
+    let in_query = arguments.filter_map(|(_, one)| one.source());
     in_path.chain(in_query).any(|name| name == placeholder)
         || matches!(operation.body, Body::Fixed(text) if text.contains(&format!("\"{{{placeholder}}}\"")))
 }

@@ -214,7 +214,9 @@ impl RestResource {
         {
             return Ok(Lookup::Absent);
         }
-        if response::may_lack_object(read) && response::parse_quietly(&accepted.response.body).is_some_and(|json| response::lacks_object(read, accepted.response.status, &json))
+        if response::may_lack_object(read)
+            && response::parse_quietly(&accepted.response.body)
+                .is_some_and(|json| response::lacks_object(read, accepted.response.status, &json))
         {
             return Ok(Lookup::Absent);
         }

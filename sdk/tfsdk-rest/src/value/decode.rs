@@ -177,7 +177,7 @@ pub(crate) fn object(
     Value::object(attributes.iter().filter(|a| a.is_shown()).map(|attribute| {
         let pointer = pointer::of_attribute(attribute);
         let found = wire_form::decode(attribute, projection::read(attribute, json));
-let found = match found.as_deref() {
+        let found = match found.as_deref() {
             Some(_) if attribute.is_form() && !variants.contains(&attribute.name) => {
                 variant::contracted(attribute, attributes, json, at).unwrap_or_default()
             }
@@ -268,8 +268,12 @@ fn scalar(kind: &Kind, json: &Json) -> Option<Value> {
         }
         (Kind::Boolean, Json::Bool(value)) => Some(Value::Bool(*value)),
         (Kind::Boolean, Json::String(_) | Json::Number(_)) => {
-match json.scalar_text()?.to_ascii_lowercase().as_str() {
-"true" | "1" => Some(Value::Bool(true)), "false" | "0" => Some(Value::Bool(false)), _ => None, }}
+            match json.scalar_text()?.to_ascii_lowercase().as_str() {
+                "true" | "1" => Some(Value::Bool(true)),
+                "false" | "0" => Some(Value::Bool(false)),
+                _ => None,
+            }
+        }
         _ => None,
     }
 }

@@ -30,15 +30,16 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
         return String::new();
     }
     of(match attribute.wire.in_response() {
-        "" => attribute.name, wire => super::wire_form::split(wire).0,
+        "" => attribute.name,
+        wire => super::wire_form::split(wire).0,
     })
 }
 
 /// A document that has nothing but `json`, at `wire`. In a pointer, `0` is the only element of a list.
 pub(crate) fn wrap(wire: &str, json: Json) -> Json {
     let mut outer = Json::Null;
-insert(&mut outer, &of(wire), json, wire.starts_with('/'));
-outer
+    insert(&mut outer, &of(wire), json, wire.starts_with('/'));
+    outer
 }
 
 /// Puts `value` at `pointer`. With `has_indices`, a missing container is an array if the step into it is `0`.

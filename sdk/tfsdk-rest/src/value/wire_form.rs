@@ -8,19 +8,27 @@ use tfsdk::value::json::Json;
 
 /// The pointer without its wire form, and that form.
 pub(crate) fn split(wire: &str) -> (&str, Option<&str>) {
-    let parts = wire.strip_suffix('}').and_then(|open| open.rsplit_once("/{as "));
+    let parts = wire
+        .strip_suffix('}')
+        .and_then(|open| open.rsplit_once("/{as "));
     parts.map_or((wire, None), |(place, form)| (place, Some(form)))
 }
 
 /// `value` as requests have it; `None` if they omit it.
 pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
-    let Wire::Different([_, sent]) = attribute.wire else { return Some(value) };
-    let Some(form) = split(sent).1.filter(|_| !value.is_null()) else { return Some(value) };
+    let Wire::Different([_, sent]) = attribute.wire else {
+        return Some(value);
+    };
+    let Some(form) = split(sent).1.filter(|_| !value.is_null()) else {
+        return Some(value);
+    };
     let table = table(form);
     let encoded = each_scalar(value, &|scalar| match (form, scalar) {
         ("string", scalar) => scalar.scalar_text().map_or(scalar, Json::String),
         ("number", Json::Bool(value)) => Json::Number(Number::from(i64::from(value))),
-        ("number", Json::String(text)) => Number::parse(&text).map_or(Json::String(text), Json::Number),
+        ("number", Json::String(text)) => {
+            Number::parse(&text).map_or(Json::String(text), Json::Number)
+        }
         ("uppercase", Json::String(text)) => Json::String(text.to_uppercase()),
         ("lowercase", Json::String(text)) => Json::String(text.to_lowercase()),
         (_, scalar) => {
@@ -34,17 +42,22 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
 
 /// What a response has for `attribute`, as Terraform spells it. Decoding converts between strings, numbers and
 /// booleans anyway.
-pub(crate) fn decode<'a>(attribute: &Attribute, found: Option<Cow<'a, Json>>) -> Option<Cow<'a, Json>> {
-    let Some(form) = split(attribute.wire.in_response()).1 else { return found };
+pub(crate) fn decode<'a>(
+    attribute: &Attribute,
+    found: Option<Cow<'a, Json>>,
+) -> Option<Cow<'a, Json>> {
+    let Some(form) = split(attribute.wire.in_response()).1 else {
+        return found;
+    };
     let table = table(form);
     let natural = |scalar: Json| match (form, scalar) {
-        ("uppercase" | "lowercase", Json::String(text)) => Json::String(
-            match (allowed_spelling(attribute, &text), form) {
+        ("uppercase" | "lowercase", Json::String(text)) => {
+            Json::String(match (allowed_spelling(attribute, &text), form) {
                 (Some(allowed), _) => allowed.to_owned(),
                 (None, "uppercase") => text.to_lowercase(),
                 (None, _) => text.to_uppercase(),
-            },
-        ),
+            })
+        }
         (_, scalar) => {
             let mut rows = table.iter();
             let row = rows.find(|(_, wire)| is_same(wire, &scalar));
@@ -65,10 +78,16 @@ pub(crate) fn has_omitted_value(attribute: &Attribute) -> bool {
 }
 
 fn allowed_spelling(attribute: &Attribute, text: &str) -> Option<&'static str> {
-    attribute.validators.iter().find_map(|validator| match validator {
-        Validator::OneOf(values) => values.iter().copied().find(|one| one.eq_ignore_ascii_case(text)),
-        _ => None,
-    })
+    attribute
+        .validators
+        .iter()
+        .find_map(|validator| match validator {
+            Validator::OneOf(values) => values
+                .iter()
+                .copied()
+                .find(|one| one.eq_ignore_ascii_case(text)),
+            _ => None,
+        })
 }
 
 /// Pairs of Terraform's value and the API's; empty for a form that is a word.
@@ -84,13 +103,23 @@ fn table(form: &str) -> Vec<(Json, Json)> {
 
 /// Servers mix up `1` and `"1"`.
 fn is_same(one: &Json, other: &Json) -> bool {
-    one == other || one.scalar_text().is_some_and(|text| Some(text) == other.scalar_text())
+    one == other
+        || one
+            .scalar_text()
+            .is_some_and(|text| Some(text) == other.scalar_text())
 }
 
 fn each_scalar(json: Json, convert: &dyn Fn(Json) -> Json) -> Json {
     match json {
-        Json::Array(all) => Json::Array(all.into_iter().map(|one| each_scalar(one, convert)).collect()),
-        Json::Object(all) => all.into_iter().map(|(key, one)| (key, each_scalar(one, convert))).collect(),
+        Json::Array(all) => Json::Array(
+            all.into_iter()
+                .map(|one| each_scalar(one, convert))
+                .collect(),
+        ),
+        Json::Object(all) => all
+            .into_iter()
+            .map(|(key, one)| (key, each_scalar(one, convert)))
+            .collect(),
         scalar => convert(scalar),
     }
 }
@@ -108,21 +137,56 @@ mod tests {
         }
         const MODE: Attribute = string("a").validate(&[Validator::OneOf(&["readOnly"])]);
         const CASES: [(Attribute, &str, Option<&str>); 8] = [
-            (both(boolean("a"), &["/a/{as number}"; 2]), "true", Some("1")),
-            (both(boolean("a"), &["/a/{as string}"; 2]), "false", Some(r#""false""#)),
-            (both(boolean("a"), &[r#"/a/{as [[true,"Y"],[false,"n~1a"]]}"#; 2]), "false", Some(r#""n/a""#)),
-            (both(integer("a"), &["/a/{as string}"; 2]), "7", Some(r#""7""#)),
-            (both(string("a"), &["/a/{as number}"; 2]), r#""7""#, Some("7")),
-            (both(MODE, &["/a/{as uppercase}"; 2]), r#""readOnly""#, Some(r#""READONLY""#)),
-            (both(list("a", &STRING), &["/a/{as lowercase}"; 2]), r#"["A"]"#, Some(r#"["a"]"#)),
-            (both(string("a"), &[r#"/a/{as [["READ",null]]}"#; 2]), r#""READ""#, None),
+            (
+                both(boolean("a"), &["/a/{as number}"; 2]),
+                "true",
+                Some("1"),
+            ),
+            (
+                both(boolean("a"), &["/a/{as string}"; 2]),
+                "false",
+                Some(r#""false""#),
+            ),
+            (
+                both(boolean("a"), &[r#"/a/{as [[true,"Y"],[false,"n~1a"]]}"#; 2]),
+                "false",
+                Some(r#""n/a""#),
+            ),
+            (
+                both(integer("a"), &["/a/{as string}"; 2]),
+                "7",
+                Some(r#""7""#),
+            ),
+            (
+                both(string("a"), &["/a/{as number}"; 2]),
+                r#""7""#,
+                Some("7"),
+            ),
+            (
+                both(MODE, &["/a/{as uppercase}"; 2]),
+                r#""readOnly""#,
+                Some(r#""READONLY""#),
+            ),
+            (
+                both(list("a", &STRING), &["/a/{as lowercase}"; 2]),
+                r#"["A"]"#,
+                Some(r#"["a"]"#),
+            ),
+            (
+                both(string("a"), &[r#"/a/{as [["READ",null]]}"#; 2]),
+                r#""READ""#,
+                None,
+            ),
         ];
         for (attribute, natural, wire) in CASES {
             let natural = Json::parse(natural).unwrap();
             let sent = encode(&attribute, natural.clone());
             assert_eq!(sent.as_ref().map(Json::to_string).as_deref(), wire);
             let read = decode(&attribute, sent.map(Cow::Owned)).unwrap();
-            assert_eq!(decode_exactly(&attribute.kind, &read).unwrap(), decode_exactly(&attribute.kind, &natural).unwrap());
+            assert_eq!(
+                decode_exactly(&attribute.kind, &read).unwrap(),
+                decode_exactly(&attribute.kind, &natural).unwrap()
+            );
         }
     }
 }

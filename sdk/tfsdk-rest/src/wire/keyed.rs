@@ -29,20 +29,29 @@ impl Keyed {
     /// `known` are objects with the attributes' values; the first that has one counts.
     pub(super) fn of(operation: &Operation, attributes: &[Attribute], known: &[&Value]) -> Self {
         let steps = |pointer: &str, is_envelope: bool| {
-            let steps = pointer.split('/').skip(1).map(|step| match placeholder::address(step) {
-                Some(address) => Step::Named(step.to_owned(), name(address, known)),
-                None if is_envelope && step == ONLY => Step::Only,
-                None => Step::Plain(pointer::unescape(step)),
-            });
+            let steps = pointer
+                .split('/')
+                .skip(1)
+                .map(|step| match placeholder::address(step) {
+                    Some(address) => Step::Named(step.to_owned(), name(address, known)),
+                    None if is_envelope && step == ONLY => Step::Only,
+                    None => Step::Plain(pointer::unescape(step)),
+                });
             Vec::from_iter(steps)
         };
         let envelope = || steps(&pointer::of(operation.unwraps), true);
-        let told = match operation.told { Some(Told::Answer(at)) => *at, _ => "" };
+        let told = match operation.told {
+            Some(Told::Answer(at)) => *at,
+            _ => "",
+        };
         let whole = [operation.unwraps, told].into_iter();
-        let whole = whole.filter(|one| is_keyed(one) || one.split('/').skip(1).any(|step| step == ONLY));
+        let whole =
+            whole.filter(|one| is_keyed(one) || one.split('/').skip(1).any(|step| step == ONLY));
         let inner = attributes.iter().map(|one| one.wire.in_response());
         let inner = inner.chain(operation.among.iter().map(|(property, _)| *property));
-        let inner = inner.filter(|one| is_keyed(one)).map(|one| [envelope(), steps(one, false)].concat());
+        let inner = inner
+            .filter(|one| is_keyed(one))
+            .map(|one| [envelope(), steps(one, false)].concat());
         Self(whole.map(|one| steps(one, true)).chain(inner).collect())
     }
 
@@ -50,7 +59,9 @@ impl Keyed {
     pub(crate) fn resolved(&self, body: &[u8]) -> Option<String> {
         self.0.first()?;
         let mut json = super::response::parse_quietly(body)?;
-        for steps in &self.0 { alias(&mut json, steps); }
+        for steps in &self.0 {
+            alias(&mut json, steps);
+        }
         Some(json.to_string())
     }
 }
@@ -60,7 +71,9 @@ fn is_keyed(pointer: &str) -> bool {
 }
 
 fn name(address: &str, known: &[&Value]) -> Option<String> {
-    known.iter().find_map(|object| super::request::argument(look_up(object, address)?))
+    known
+        .iter()
+        .find_map(|object| super::request::argument(look_up(object, address)?))
 }
 
 fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
@@ -76,16 +89,34 @@ fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
         }
         // The elements of a list, or of a projection.
         (_, Json::Array(elements)) => {
-            let steps = if matches!(step, Step::Plain(each) if each == ONLY) { rest } else { steps };
-            for element in elements { alias(element, steps); }
+            let steps = if matches!(step, Step::Plain(each) if each == ONLY) {
+                rest
+            } else {
+                steps
+            };
+            for element in elements {
+                alias(element, steps);
+            }
             return None;
         }
         (Step::Plain(name), Json::Object(members)) => return alias(members.get_mut(name)?, rest),
-        (Step::Named(step, Some(name)), Json::Object(members)) => (step.as_str(), members.get(name)?.clone()),
-        (Step::Only, Json::Object(members)) if members.contains_key(ONLY) => return alias(members.get_mut(ONLY)?, rest),
+        (Step::Named(step, Some(name)), Json::Object(members)) => {
+            (step.as_str(), members.get(name)?.clone())
+        }
+        (Step::Only, Json::Object(members)) if members.contains_key(ONLY) => {
+            return alias(members.get_mut(ONLY)?, rest);
+        }
         (Step::Only, Json::Object(members)) => {
-            let mut containers = members.values().filter(|one| matches!(one, Json::Object(_) | Json::Array(_)));
-            (ONLY, containers.next().filter(|_| containers.next().is_none())?.clone())
+            let mut containers = members
+                .values()
+                .filter(|one| matches!(one, Json::Object(_) | Json::Array(_)));
+            (
+                ONLY,
+                containers
+                    .next()
+                    .filter(|_| containers.next().is_none())?
+                    .clone(),
+            )
         }
         _ => return None,
     };
@@ -106,12 +137,18 @@ pub(super) fn of_requests(attributes: &[Attribute]) -> impl Iterator<Item = Stri
 }
 
 /// Gives the members on the way to `places` their real names.
-pub(super) fn name_members(body: &mut Json, places: impl IntoIterator<Item = String>, known: &[&Value]) -> Result<(), Failure> {
+pub(super) fn name_members(
+    body: &mut Json,
+    places: impl IntoIterator<Item = String>,
+    known: &[&Value],
+) -> Result<(), Failure> {
     let mut members = Vec::new();
     for place in places.into_iter().filter(|one| is_keyed(one)) {
         for (at, _) in place.match_indices('/') {
             let step = place[at + 1..].split('/').next().unwrap_or_default();
-            members.extend(placeholder::address(step).map(|one| (place[..at].to_owned(), one.to_owned())));
+            members.extend(
+                placeholder::address(step).map(|one| (place[..at].to_owned(), one.to_owned())),
+            );
         }
     }
     // Inner ones first, while the way to them has its steps.

@@ -137,7 +137,8 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.replaces {
         words = words.method("forces_replacement", []);
     }
-    if let Some(places) = attribute.places() { let places = places.iter().map(|place| string(place)).collect();
+    if let Some(places) = attribute.places() {
+        let places = places.iter().map(|place| string(place)).collect();
         words = words.method("read_and_sent_at", [slice(places)]);
     } else if attribute.wire != name && !attribute.inline && !attribute.wire.is_empty() {
         words = words.method("wire", [string(&attribute.wire)]);

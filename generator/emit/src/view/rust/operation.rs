@@ -110,7 +110,10 @@ pub fn operation(operation: &model::Operation) -> Expression {
     }
     if !operation.always.is_empty() {
         let names = operation.always.iter().map(|name| string(name));
-        let method = match operation.method { model::Method::Get => "supplies", _ => "always", };
+        let method = match operation.method {
+            model::Method::Get => "supplies",
+            _ => "always",
+        };
         words = words.method(method, [slice(names.collect())]);
     }
     if !operation.gone.is_empty() {

@@ -1,10 +1,10 @@
 //! What the mapping says of bodies and of values that are removed or fixed.
 
-use tfsdk_conventions::placeholder::{self, OTHERS};
 use crate::mapping::AttributeMapping;
 use crate::mapping::read::Reader;
 use crate::model::{Body, Clear};
 use crate::source::{Position, Tree};
+use tfsdk_conventions::placeholder::{self, OTHERS};
 
 impl Reader<'_> {
     /// A word, the names of attributes, or the body itself.
@@ -59,4 +59,3 @@ fn is_template(tree: &Tree) -> bool {
         other => matches!(other, Tree::Object(_)),
     }
 }
-

@@ -17,8 +17,12 @@ impl Reader<'_> {
             match key {
                 "at" => path = self.text(value, &place),
                 _ if form(value).is_some() => {}
-                _ => self.wrong(&place, value, "`string`, `number`, `uppercase`, `lowercase`, or a map from \
-                    Terraform's values to distinct scalars of the API"),
+                _ => self.wrong(
+                    &place,
+                    value,
+                    "`string`, `number`, `uppercase`, `lowercase`, or a map from \
+                    Terraform's values to distinct scalars of the API",
+                ),
             }
         }
         path
@@ -37,7 +41,8 @@ impl AttributeMapping {
 
 fn form(tree: &Tree) -> Option<WireForm> {
     let rows = tree.members().iter();
-    let rows = Vec::from_iter(rows.map(|(natural, wire)| (natural.to_string().into(), wire.to_value())));
+    let rows =
+        Vec::from_iter(rows.map(|(natural, wire)| (natural.to_string().into(), wire.to_value())));
     let is_distinct_scalar = |(at, (_, wire)): (usize, &(_, serde_json::Value))| {
         !wire.is_array() && !wire.is_object() && rows[..at].iter().all(|(_, other)| other != wire)
     };

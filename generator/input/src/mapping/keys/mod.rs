@@ -20,9 +20,9 @@ pub enum Value {
     /// Lower-case letters, digits and underscores.
     Name,
     ProviderName,
-/// An attribute in braces.
-Placeholder,
-Words(&'static [&'static str]),
+    /// An attribute in braces.
+    Placeholder,
+    Words(&'static [&'static str]),
     List(&'static Value),
     /// An object whose keys the user chooses.
     Map(&'static Value),

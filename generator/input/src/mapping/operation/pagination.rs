@@ -1,9 +1,9 @@
 //! How a list goes on, as the mapping says it.
 
-use crate::source::property_path::pointer;
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
 use crate::model::Pages;
+use crate::source::property_path::pointer;
 use crate::source::{Position, Tree};
 
 /// `none`, `link_header`, or an object.
@@ -192,7 +192,6 @@ impl Reader<'_> {
         number
     }
 }
-
 
 /// A parameter that turns pages: of the query, or `body:` and a place in the body.
 fn turned(name: &str) -> (String, Place) {

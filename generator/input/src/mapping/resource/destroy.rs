@@ -38,10 +38,13 @@ impl Reader<'_> {
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {
         let mut gone = Vec::new();
         let listed = tree.elements().iter().enumerate();
-let mut all = Vec::from_iter(listed.map(|(index, one)| (one, at.child(&index.to_string()))));
-all.extend(tree.get("status").map(|_| (tree, at.clone())));
-if all.is_empty() { self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`"); }
-for (element, place) in all {
+        let mut all =
+            Vec::from_iter(listed.map(|(index, one)| (one, at.child(&index.to_string()))));
+        all.extend(tree.get("status").map(|_| (tree, at.clone())));
+        if all.is_empty() {
+            self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`");
+        }
+        for (element, place) in all {
             let mut found = Gone {
                 status: 0,
                 body: String::new(),

@@ -53,12 +53,19 @@ impl Schema {
     /// An object that has this property alone.
     pub fn around(property: Property, position: &Position) -> Self {
         Self::of_properties(vec![property], position)
-}
+    }
 
-/// An object with these properties. Of several with one name, the first counts.
-pub fn of_properties(mut properties: Vec<Property>, position: &Position) -> Self {
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
-    properties.dedup_by(|later, earlier| later.name == earlier.name);
-    Self { position: position.clone(), shape: Shape::Object(Object { properties, ..Object::default() }), ..Self::default() }
-}
+    /// An object with these properties. Of several with one name, the first counts.
+    pub fn of_properties(mut properties: Vec<Property>, position: &Position) -> Self {
+        properties.sort_by(|a, b| a.name.cmp(&b.name));
+        properties.dedup_by(|later, earlier| later.name == earlier.name);
+        Self {
+            position: position.clone(),
+            shape: Shape::Object(Object {
+                properties,
+                ..Object::default()
+            }),
+            ..Self::default()
+        }
+    }
 }

@@ -96,10 +96,15 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
     if let [Some(old), Some(new)] = [&old.kind, &new.kind].map(string_encoding) {
         found.extend(structure::compare("kind", [old, new], &log.renames));
     }
-    for (key, (old, new)) in ["wire", "sent_at"].into_iter().zip(old.wire_forms().into_iter().zip(new.wire_forms())) {
-    found.extend(structure::compare(key, [&old, &new], &log.renames));
-}
-log.renames = renames; found.retain(|one| match one.path[0].as_str() { "wire" => !old.wire.starts_with(MOVED),
+    for (key, (old, new)) in ["wire", "sent_at"]
+        .into_iter()
+        .zip(old.wire_forms().into_iter().zip(new.wire_forms()))
+    {
+        found.extend(structure::compare(key, [&old, &new], &log.renames));
+    }
+    log.renames = renames;
+    found.retain(|one| match one.path[0].as_str() {
+        "wire" => !old.wire.starts_with(MOVED),
         "plan" => log.kind == "resource" && old.presence == new.presence,
         "returned" => log.kind == "resource",
         "inline" | "whole" => true,

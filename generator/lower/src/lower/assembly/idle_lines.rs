@@ -1,33 +1,47 @@
 //! Finds the lines of the mapping that have no effect: each entry is lowered again without each of its lines.
 
-use crate::lower::attribute::cache::Objects;
-use std::cell::LazyCell;
-use crate::lower::reference::lookup;
 use super::proposals;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
+use crate::lower::attribute::cache::Objects;
 use crate::lower::body::restated;
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral};
 use crate::lower::overrides::rules::Rules;
+use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
 use crate::source::{Pointer, Position, Tree};
+use std::cell::LazyCell;
 use std::rc::Rc;
 
 /// Keys that take effect elsewhere than in the lowering of their type, or that name an operation or a type, which
 /// keeps it when the document changes.
 const UNCHECKED: [&str; 14] = [
-    "at", "call", "list", "skip", "element", "description", "docs", "examples", "import", "identity", "schema_version",
-    "upgrades", "moved_from", "takes_over",
+    "at",
+    "call",
+    "list",
+    "skip",
+    "element",
+    "description",
+    "docs",
+    "examples",
+    "import",
+    "identity",
+    "schema_version",
+    "upgrades",
+    "moved_from",
+    "takes_over",
 ];
 
 /// Keys under which lines are operations, attributes or sets with keys of their own.
 const GROUPS: [&str; 4] = ["then", "read", "attributes", "members"];
 
 /// The operations of an entry.
-const STEPS: [&str; 11] = ["create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close"];
+const STEPS: [&str; 11] = [
+    "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
+];
 
 /// Warns of each line without effect. `proposals` are the selected ones.
 pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, sink: &mut Sink) {
@@ -37,27 +51,55 @@ pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, si
     let actions = mapping.actions.values().map(|own| &own.operation.position);
     let ephemeral = mapping.ephemeral.values().map(|own| &own.position);
     // Objects of their own, so that the model shares none that only a trial has.
-let shared = LazyCell::new(|| (without_types(mapping), Rc::new(Objects::new(context.objects.pinned.clone()))));
+    let shared = LazyCell::new(|| {
+        (
+            without_types(mapping),
+            Rc::new(Objects::new(context.objects.pinned.clone())),
+        )
+    });
     for position in resources.chain(sources).chain(actions).chain(ephemeral) {
         let file = api.sources.file(position.file);
-        let Some(entry) = file.at(&position.pointer) else { continue };
+        let Some(entry) = file.at(&position.pointer) else {
+            continue;
+        };
         let lines = lines(entry, &Pointer::root());
         if lines.is_empty() {
             continue;
         }
-        let trial = Trial { context: Context { objects: &shared.1, ..context }, base: &shared.0, proposals, empty, position };
-        let Some(whole) = trial.outcome(entry) else { continue };
+        let trial = Trial {
+            context: Context {
+                objects: &shared.1,
+                ..context
+            },
+            base: &shared.0,
+            proposals,
+            empty,
+            position,
+        };
+        let Some(whole) = trial.outcome(entry) else {
+            continue;
+        };
         for line in lines {
             let mut without = entry.clone();
             without.remove(&line);
             if trial.outcome(&without).as_ref() == Some(&whole) {
-                let at = Position { file: position.file, pointer: position.pointer.join(line.as_str()) };
+                let at = Position {
+                    file: position.file,
+                    pointer: position.pointer.join(line.as_str()),
+                };
                 let (key, name) = (line.last(), position.pointer.last());
-                let warning = Diagnostic::warning(Code::MappingKey, format!("`{key}` has no effect: `{name}` is the same without it"));
-                sink.push(warning.at(&at, "").help(format!("remove it, or see where it applies with `gen explain {key}`"))); } }
-// The schemas that the entry derives are kept by position, and later reports read them.
-trial.outcome(entry);
-}
+                let warning = Diagnostic::warning(
+                    Code::MappingKey,
+                    format!("`{key}` has no effect: `{name}` is the same without it"),
+                );
+                sink.push(warning.at(&at, "").help(format!(
+                    "remove it, or see where it applies with `gen explain {key}`"
+                )));
+            }
+        }
+        // The schemas that the entry derives are kept by position, and later reports read them.
+        trial.outcome(entry);
+    }
 }
 
 /// The lines of an entry, or of an operation, attribute or set in it.
@@ -69,9 +111,20 @@ fn lines(object: &Tree, at: &Pointer) -> Vec<Pointer> {
         if is_step && !matches!(value, Tree::Array(_)) {
             all.extend(lines(value, &place));
         } else if GROUPS.contains(&key) && *at == Pointer::root() {
-            let elements = value.elements().iter().enumerate().map(|(index, one)| (index.to_string(), one));
-            let members = value.members().iter().map(|(name, one)| (name.to_string(), one));
-            all.extend(elements.chain(members).flat_map(|(step, one)| lines(one, &place.child(&step))));
+            let elements = value
+                .elements()
+                .iter()
+                .enumerate()
+                .map(|(index, one)| (index.to_string(), one));
+            let members = value
+                .members()
+                .iter()
+                .map(|(name, one)| (name.to_string(), one));
+            all.extend(
+                elements
+                    .chain(members)
+                    .flat_map(|(step, one)| lines(one, &place.child(&step))),
+            );
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }
@@ -85,7 +138,7 @@ fn without_types(mapping: &Mapping) -> Mapping {
     base.data_sources.clear();
     base.actions.clear();
     base.ephemeral.clear();
-    
+
     base
 }
 
@@ -103,18 +156,36 @@ impl Trial<'_> {
     fn outcome(&self, entry: &Tree) -> Option<(Provider, Vec<String>)> {
         let (api, pointer) = (self.context.api, &self.position.pointer);
         let (section, name) = (pointer.parent().last(), pointer.last());
-        let (mut mapping, mut provider, mut sink) = (self.base.clone(), self.empty.clone(), Sink::default());
-        mapping.read_entry(&section, &name, entry, self.position.file).then_some(())?;
+        let (mut mapping, mut provider, mut sink) =
+            (self.base.clone(), self.empty.clone(), Sink::default());
+        mapping
+            .read_entry(&section, &name, entry, self.position.file)
+            .then_some(())?;
         // Such an operation was added before anything was lowered.
-let is_added = |own: &crate::mapping::OperationMapping| {
-    let index = own.named().and_then(|call| lookup::index(api, call));
-    index.is_some_and(|index| api.operations[index].position == own.position.child("undocumented") )
-};
-mapping.calls().all(|own| own.undocumented || !is_added(own)).then_some(())?;
+        let is_added = |own: &crate::mapping::OperationMapping| {
+            let index = own.named().and_then(|call| lookup::index(api, call));
+            index.is_some_and(|index| {
+                api.operations[index].position == own.position.child("undocumented")
+            })
+        };
+        mapping
+            .calls()
+            .all(|own| own.undocumented || !is_added(own))
+            .then_some(())?;
         restated::other_types(api, &mut mapping, &mut sink);
-        let (undeleted, uncalled, rules) = (Default::default(), Default::default(), Rules::new(api, &mapping));
-        
-        let context = Context { mapping: &mapping, undeleted: &undeleted, uncalled: &uncalled, rules: &rules, ..self.context };
+        let (undeleted, uncalled, rules) = (
+            Default::default(),
+            Default::default(),
+            Rules::new(api, &mapping),
+        );
+
+        let context = Context {
+            mapping: &mapping,
+            undeleted: &undeleted,
+            uncalled: &uncalled,
+            rules: &rules,
+            ..self.context
+        };
         let used = &mut vec![false; api.operations.len()];
         if mapping.resources.contains_key(&name) {
             let proposal = self.proposals.iter().find(|one| one.name == name)?;
@@ -125,7 +196,11 @@ mapping.calls().all(|own| own.undocumented || !is_added(own)).then_some(())?;
         ephemeral::add(context, &mut provider, used, &mut sink);
         action::add(context, &mut provider, used, |_| false, &mut sink);
         undeleted.report(&provider, &mut sink);
-        let messages = sink.diagnostics().iter().map(|one| one.message.clone()).collect();
+        let messages = sink
+            .diagnostics()
+            .iter()
+            .map(|one| one.message.clone())
+            .collect();
         reduce(&mut provider);
         (!sink.has_errors()).then_some((provider, messages))
     }
@@ -138,13 +213,28 @@ fn reduce(provider: &mut Provider) {
         keep_facts(&mut resource.reasons);
         reduce_attributes(&mut resource.attributes);
         let operations = &mut resource.operations;
-        let unread = operations.then.iter_mut().filter(|then| then.supplied().is_empty());
-        for call in unread.map(|then| &mut then.call).chain(&mut operations.delete) {
+        let unread = operations
+            .then
+            .iter_mut()
+            .filter(|then| then.supplied().is_empty());
+        for call in unread
+            .map(|then| &mut then.call)
+            .chain(&mut operations.delete)
+        {
             call.unwraps.clear();
             reduce_request(call);
         }
-        let others = [&mut operations.read, &mut operations.update, &mut operations.list, &mut resource.find];
-        others.into_iter().flatten().chain([&mut operations.create]).for_each(reduce_request);
+        let others = [
+            &mut operations.read,
+            &mut operations.update,
+            &mut operations.list,
+            &mut resource.find,
+        ];
+        others
+            .into_iter()
+            .flatten()
+            .chain([&mut operations.create])
+            .for_each(reduce_request);
     }
     for source in provider.data_sources.values_mut() {
         keep_facts(&mut source.reasons);
@@ -160,7 +250,10 @@ fn reduce(provider: &mut Provider) {
         reduce_attributes(&mut ephemeral.attributes);
         let later = ephemeral.renew.iter_mut().chain(&mut ephemeral.close);
         later.chain([&mut ephemeral.open]).for_each(reduce_request);
-        ephemeral.close.iter_mut().for_each(|close| close.unwraps.clear());
+        ephemeral
+            .close
+            .iter_mut()
+            .for_each(|close| close.unwraps.clear());
     }
 }
 
@@ -180,13 +273,16 @@ fn reduce_request(call: &mut model::Operation) {
 fn reduce_attributes(attributes: &mut AttributeMap) {
     for attribute in attributes.values_mut() {
         keep_facts(&mut attribute.reasons);
-        if !matches!(attribute.presence, Presence::Computed | Presence::OptionalComputed) {
+        if !matches!(
+            attribute.presence,
+            Presence::Computed | Presence::OptionalComputed
+        ) {
             attribute.plan = PlanRule::AsConfigured;
         }
         if attribute.presence == Presence::Computed {
             attribute.validators.clear();
         }
-        
+
         if let Some(members) = attribute.kind.object_mut() {
             reduce_attributes(members);
         }
@@ -195,6 +291,14 @@ fn reduce_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 7] = [Fact::Key, Fact::MaybeReturned, Fact::SurvivesRenames, Fact::StrictlyEqual, Fact::ReadAs, Fact::SentAs, Fact::RefreshesFromList];
+    const FACTS: [Fact; 7] = [
+        Fact::Key,
+        Fact::MaybeReturned,
+        Fact::SurvivesRenames,
+        Fact::StrictlyEqual,
+        Fact::ReadAs,
+        Fact::SentAs,
+        Fact::RefreshesFromList,
+    ];
     reasons.retain(|reason| FACTS.iter().any(|fact| reason.is(*fact)));
 }

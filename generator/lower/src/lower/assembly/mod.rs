@@ -1,5 +1,6 @@
 //! Fills the provider with its resources, data sources, actions and ephemeral resources.
 
+mod constants_in_braces;
 pub mod custom;
 mod idle_lines;
 pub mod import_lists;
@@ -38,14 +39,14 @@ pub(super) fn add_types(
     let mut proposals = selection::without_claimed(api, proposals, mapping);
     let named = named_sources::claim(context, &mut proposals, sink);
     let empty = provider.clone();
-let mut used = vec![false; api.operations.len()];
+    let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
     proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
     for proposal in &proposals {
         of_forms.extend(proposals::add(context, proposal, provider, &mut used, sink));
     }
     if only.is_some() {
-        return;
+        return constants_in_braces::restore(provider, mapping);
     }
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);
@@ -60,8 +61,11 @@ let mut used = vec![false; api.operations.len()];
     ephemeral::add(context, provider, &mut used, sink);
     sessions::add(context, provider, &mut used, is_open, sink);
     action::add(context, provider, &mut used, is_open, sink);
-    if !sink.has_errors() { idle_lines::report(context, &proposals, &empty, sink); }
-let called = operation_index::called(provider);
+    constants_in_braces::restore(provider, mapping);
+    if !sink.has_errors() {
+        idle_lines::report(context, &proposals, &empty, sink);
+    }
+    let called = operation_index::called(provider);
     extent::apply(provider, mapping, &of_forms);
     let before = unused_operations::Before {
         chosen: &used,

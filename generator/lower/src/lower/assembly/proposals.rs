@@ -27,11 +27,18 @@ pub fn add(
     context.objects.pinned.enter(proposal.operations());
     let own = context.mapping.resources.get(&proposal.name);
     let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, own, sink));
-let own = own.as_ref();
-let stated_list = context.mapping.resources.get(&proposal.name).and_then(|own| own.list.as_ref());
-if let Some((list, own)) = context.operation(proposal.list).zip(stated_list.and(own.and_then(|own| own.list.as_ref()))) {
-    envelope::report_list(context.api, list, own, sink);
-}
+    let own = own.as_ref();
+    let stated_list = context
+        .mapping
+        .resources
+        .get(&proposal.name)
+        .and_then(|own| own.list.as_ref());
+    if let Some((list, own)) = context
+        .operation(proposal.list)
+        .zip(stated_list.and(own.and_then(|own| own.list.as_ref())))
+    {
+        envelope::report_list(context.api, list, own, sink);
+    }
     let subject = Subject {
         context,
         proposal,

@@ -1,8 +1,8 @@
 //! Finds attributes by dotted address, such as `metadata.name`.
 
 use crate::infer::json_pointer;
-use crate::source::Pointer;
 use crate::model::{Attribute, AttributeMap, Kind};
+use crate::source::Pointer;
 
 /// The attribute `name`, which may lead into objects, if it has a single value.
 pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
@@ -99,12 +99,22 @@ pub fn all(attributes: &AttributeMap) -> Vec<String> {
 /// The address of the attribute that a path of the mapping means: by attribute names, or by the API's properties.
 pub fn resolve(attributes: &AttributeMap, path: &str) -> Option<String> {
     fn follow(attributes: &AttributeMap, steps: &[String]) -> Option<String> {
-        let named = attributes.iter().filter(|(name, _)| Some(*name) == steps.first());
+        let named = attributes
+            .iter()
+            .filter(|(name, _)| Some(*name) == steps.first());
         let wired = attributes.iter().filter_map(|(name, one)| {
             let wire = Pointer::parse(&json_pointer::normalize(&one.wire));
-            Some((name, one, steps.strip_prefix(&Vec::from_iter(wire.segments())[..]).filter(|rest| rest.len() < steps.len())?))
+            Some((
+                name,
+                one,
+                steps
+                    .strip_prefix(&Vec::from_iter(wire.segments())[..])
+                    .filter(|rest| rest.len() < steps.len())?,
+            ))
         });
-        let mut found = named.map(|(name, one)| (name, one, &steps[1..])).chain(wired);
+        let mut found = named
+            .map(|(name, one)| (name, one, &steps[1..]))
+            .chain(wired);
         found.find_map(|(name, one, rest)| match (&one.kind, rest) {
             (_, []) => Some(name.clone()),
             (Kind::Object(inner), _) => Some(format!("{name}.{}", follow(inner, rest)?)),
@@ -113,4 +123,3 @@ pub fn resolve(attributes: &AttributeMap, path: &str) -> Option<String> {
     }
     follow(attributes, &json_pointer::steps(path))
 }
-

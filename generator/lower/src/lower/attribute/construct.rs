@@ -1,7 +1,7 @@
 //! Attributes that do not come from a field.
 
-use crate::model::Fact;
 use crate::lower::schema::description;
+use crate::model::Fact;
 use crate::model::{
     Attribute, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
 };
@@ -70,6 +70,12 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         default: None,
         validators: Vec::new(),
         example: None,
-        reasons: attribute.reasons.iter().filter(|one| one.is(Fact::ReadAs) || one.is(Fact::SentAs)).cloned().collect(), ..attribute.clone()
+        reasons: attribute
+            .reasons
+            .iter()
+            .filter(|one| one.is(Fact::ReadAs) || one.is(Fact::SentAs))
+            .cloned()
+            .collect(),
+        ..attribute.clone()
     }
 }

@@ -6,16 +6,16 @@
 use super::from_field;
 use super::scope::Scope;
 use crate::diagnostic::Sink;
+use crate::diagnostic::surely;
+use crate::infer;
 use crate::infer::json_pointer;
+use crate::lower::field::Occurrence;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{self, Field, projection, secrets};
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence};
-use crate::diagnostic::surely;
-use crate::lower::field::Occurrence;
 use crate::mapping::version::Rule;
-use crate::infer;
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
@@ -51,18 +51,36 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
             readings(to.as_deref(), scope),
         );
         let all = shapes.all().flat_map(|side| side.properties());
-let named = Vec::from_iter(all.filter(|one| is_called(&one.name, name)).map(|one| vec![one.name.clone()]));
-let is_stated = scope.follows(Rule::StatedPlaces);
-let is_trusted = scope.wishes.is_open || is_stated && from.get(1).is_some_and(|path| !is_misspelled(api, shapes, path, name));
-let is_observed = scope.wishes.observed.contains(address);
-let documented = find(responses, &from).or_else(|| find(requests, &from).filter(|_| to.is_empty()));
-let is_assumed = documented.is_none() && is_trusted;
-let read = documented.or_else(|| from.get(1).filter(|_| is_observed || is_trusted).cloned());
-let sent = find(requests, &to);
-// The name of a property alone only chooses it, unless requests have the attribute under its own.
-let keeps_argument = (is_stated || is_assumed || is_observed && find(responses, &from).is_none())
-    && find(requests, &from).is_none() && find(requests, &named).is_some();
-if to.is_empty() && !keeps_argument && read.as_ref().is_some_and(|path| path.len() == 1 && path[0] == from[0][0]) { continue; }
+        let named = Vec::from_iter(
+            all.filter(|one| is_called(&one.name, name))
+                .map(|one| vec![one.name.clone()]),
+        );
+        let is_stated = scope.follows(Rule::StatedPlaces);
+        let is_trusted = scope.wishes.is_open
+            || is_stated
+                && from
+                    .get(1)
+                    .is_some_and(|path| !is_misspelled(api, shapes, path, name));
+        let is_observed = scope.wishes.observed.contains(address);
+        let documented =
+            find(responses, &from).or_else(|| find(requests, &from).filter(|_| to.is_empty()));
+        let is_assumed = documented.is_none() && is_trusted;
+        let read =
+            documented.or_else(|| from.get(1).filter(|_| is_observed || is_trusted).cloned());
+        let sent = find(requests, &to);
+        // The name of a property alone only chooses it, unless requests have the attribute under its own.
+        let keeps_argument =
+            (is_stated || is_assumed || is_observed && find(responses, &from).is_none())
+                && find(requests, &from).is_none()
+                && find(requests, &named).is_some();
+        if to.is_empty()
+            && !keeps_argument
+            && read
+                .as_ref()
+                .is_some_and(|path| path.len() == 1 && path[0] == from[0][0])
+        {
+            continue;
+        }
         let Some(said) = read.as_ref().or(sent.as_ref()) else {
             continue;
         };
@@ -83,6 +101,16 @@ if to.is_empty() && !keeps_argument && read.as_ref().is_some_and(|path| path.len
             );
         }
         let (read, sent) = paths;
+        // The document may have a scalar where the API has an object around the value.
+        let mut outer = (1..read.len()).map(|length| read[..length].to_vec());
+        let is_scalar = |path: &Path| {
+            responses
+                .into_iter()
+                .flatten()
+                .filter_map(|body| projection::in_body(api, body, path))
+                .any(|one| infer::is_single(&api.schema(&one.schema).shape))
+        };
+        let read = &outer.find(is_scalar).unwrap_or_else(|| read.clone());
         left = left.by_direction(
             |body| Some(without(api, body, name, sent, read)),
             |body| Some(without(api, body, name, read, sent)),
@@ -94,9 +122,16 @@ if to.is_empty() && !keeps_argument && read.as_ref().is_some_and(|path| path.len
 
 /// Whether responses have a property that is spelled nearly like the end of `path`, other than the attribute's own.
 fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
-    let (Some(read), Some((last, outer))) = (&shapes.read, path.split_last()) else { return false };
+    let (Some(read), Some((last, outer))) = (&shapes.read, path.split_last()) else {
+        return false;
+    };
     let object = projection::in_body(api, read, outer).map(|one| infer::flat(api, &one.schema));
-    let properties = object.as_ref().unwrap_or(read).properties().iter().map(|one| &one.name);
+    let properties = object
+        .as_ref()
+        .unwrap_or(read)
+        .properties()
+        .iter()
+        .map(|one| &one.name);
     let step = if object.is_some() { last } else { &path[0] };
     surely(properties.filter(|one| !is_called(one, name)), step).is_some()
 }
@@ -120,8 +155,11 @@ pub fn add(moved: Vec<(String, Attribute)>, scope: &Scope, attributes: &mut Attr
             attribute.wire
         );
         // The mapping has chosen another property for what responses have under this name.
-let is_read_elsewhere = attribute.is(Fact::MappedFrom);
-if let Some(other) = attributes.insert(name, attribute).filter(|one| !is_read_elsewhere || one.presence != Presence::Computed) {
+        let is_read_elsewhere = attribute.is(Fact::MappedFrom);
+        if let Some(other) = attributes
+            .insert(name, attribute)
+            .filter(|one| !is_read_elsewhere || one.presence != Presence::Computed)
+        {
             scope.dropped.borrow_mut().push((other.wire, because));
         }
     }
@@ -132,11 +170,23 @@ fn lower(
     shapes: &Shapes,
     scope: &Scope,
     name: &str,
-    (read, sent): (&Path, &Path), is_assumed: bool) -> Option<Attribute> { let mut field = Field::at(api, shapes, read, sent);
-if is_assumed && !(scope.wishes.observed.contains(&format!("{}{name}", scope.address)) && !scope.follows(Rule::StatedPlaces)) {
-    let returned = field.bodies.request().map(|one| Occurrence { required: false, ..one.clone() });
-    field.bodies.read = returned;
-}
+    (read, sent): (&Path, &Path),
+    is_assumed: bool,
+) -> Option<Attribute> {
+    let mut field = Field::at(api, shapes, read, sent);
+    if is_assumed
+        && !(scope
+            .wishes
+            .observed
+            .contains(&format!("{}{name}", scope.address))
+            && !scope.follows(Rule::StatedPlaces))
+    {
+        let returned = field.bodies.request().map(|one| Occurrence {
+            required: false,
+            ..one.clone()
+        });
+        field.bodies.read = returned;
+    }
     // The object's example and `additionalProperties` do not describe a field at another location.
     let parent = field.bodies.by_direction(|_| Some(Rc::default()), |_| None);
     let mut attribute = from_field::lower(api, &field, &parent, scope, name)?;

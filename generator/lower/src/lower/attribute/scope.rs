@@ -230,8 +230,8 @@ pub struct TreeOverrides {
     /// All attributes that have an entry.
     pub named: Vec<String>,
     /// Whether the document does not describe responses, so that `from` may name any property.
-pub is_open: bool,
-/// An element is written back as it was read, so its fields cannot move.
+    pub is_open: bool,
+    /// An element is written back as it was read, so its fields cannot move.
     pub is_element: bool,
 }
 

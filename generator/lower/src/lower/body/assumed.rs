@@ -13,7 +13,6 @@ use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::cell::LazyCell;
 
-
 /// What the requests show of a resource's object.
 pub struct Object {
     sent: Vec<Property>,
@@ -30,9 +29,22 @@ impl Object {
             let object = envelope::request(api, operation, &inside, own.create.as_ref()).1;
             let object = object.map(|schema| infer::flat(api, &schema));
             let stated = own.create.as_ref().and_then(|own| {
-                template::Request { api, operation, own, known: &Shapes::default(), echoes: false }.schema(object.as_ref())
+                template::Request {
+                    api,
+                    operation,
+                    own,
+                    known: &Shapes::default(),
+                    echoes: false,
+                }
+                .schema(object.as_ref())
             });
-            sent.extend(stated.or(object).iter().flat_map(|one| one.properties()).cloned());
+            sent.extend(
+                stated
+                    .or(object)
+                    .iter()
+                    .flat_map(|one| one.properties())
+                    .cloned(),
+            );
         }
         Self { sent }
     }
@@ -40,36 +52,82 @@ impl Object {
     /// Whether `schema` has most of the arguments, so that it is the object and no envelope.
     pub fn is(&self, api: &Api, schema: &Position) -> bool {
         let schema = infer::flat(api, schema);
-        let names = Vec::from_iter(schema.properties().iter().map(|one| naming::fold(&one.name)));
-        let shared = self.sent.iter().filter(|one| names.contains(&naming::fold(&one.name)));
+        let names = Vec::from_iter(
+            schema
+                .properties()
+                .iter()
+                .map(|one| naming::fold(&one.name)),
+        );
+        let shared = self
+            .sent
+            .iter()
+            .filter(|one| names.contains(&naming::fold(&one.name)));
         // Only an object has an `id` beside other properties, in whichever sections the rest is.
-        2 * shared.count() > self.sent.len() || self.sent.iter().any(|one| schema.property(&one.name).is_some()) && schema.property("id").is_some()
+        2 * shared.count() > self.sent.len()
+            || self
+                .sent
+                .iter()
+                .any(|one| schema.property(&one.name).is_some())
+                && schema.property("id").is_some()
     }
 
     /// Whether the response may have the object at `unwrap`, although the document has nothing there.
     pub fn may_be_wrapped(&self, api: &Api, operation: &Operation, unwrap: &str) -> bool {
-        operation.success().is_none_or(|schema| match response_property::find(api, schema, &json_pointer::normalize(unwrap)) {
-            Found::At(_) => false,
-            Found::Open => true,
-            Found::Missing => self.is(api, schema),
+        operation.success().is_none_or(|schema| {
+            match response_property::find(api, schema, &json_pointer::normalize(unwrap)) {
+                Found::At(_) => false,
+                Found::Open => true,
+                Found::Missing => self.is(api, schema),
+            }
         })
     }
 
     /// The arguments that are no secrets, and a string for each key that is none of them.
     fn schema(&self, api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Position {
-        let is_public = |one: &&Property| !secrets::is_secret_key(&one.name) && !api.schema(&one.schema).write_only;
-        let mut properties = Vec::from_iter(self.sent.iter().filter(is_public).map(|one| super::untyped::as_returned(api, one)));
-        let parents = proposal.create.map(|index| infer::parameters(&api.operations[index].path)).unwrap_or_default();
+        let is_public = |one: &&Property| {
+            !secrets::is_secret_key(&one.name) && !api.schema(&one.schema).write_only
+        };
+        let mut properties = Vec::from_iter(
+            self.sent
+                .iter()
+                .filter(is_public)
+                .map(|one| super::untyped::as_returned(api, one)),
+        );
+        let parents = proposal
+            .create
+            .map(|index| infer::parameters(&api.operations[index].path))
+            .unwrap_or_default();
         for key in keys(api, own) {
             let mut known = properties.iter().map(|one| &one.name).chain(&parents);
-            let is_declared = own.attributes.iter().any(|(name, one)| one.rename.as_ref() == Some(&key) || *name == key && one.extra);
-            if !known.any(|one| template::is_called(one, &key)) && !is_declared && !key.contains('.') {
-                let schema = api.derive(&own.position, &key, Schema { shape: key_shape(api, own, &key), ..Schema::default() });
-                properties.push(Property { name: key, required: true, schema });
+            let is_declared = own
+                .attributes
+                .iter()
+                .any(|(name, one)| one.rename.as_ref() == Some(&key) || *name == key && one.extra);
+            if !known.any(|one| template::is_called(one, &key))
+                && !is_declared
+                && !key.contains('.')
+            {
+                let schema = api.derive(
+                    &own.position,
+                    &key,
+                    Schema {
+                        shape: key_shape(api, own, &key),
+                        ..Schema::default()
+                    },
+                );
+                properties.push(Property {
+                    name: key,
+                    required: true,
+                    schema,
+                });
             }
         }
         let position = own.position.child("assumed");
-        api.derive(&position, "object", Schema::of_properties(properties, &position))
+        api.derive(
+            &position,
+            "object",
+            Schema::of_properties(properties, &position),
+        )
     }
 }
 
@@ -77,9 +135,15 @@ impl Object {
 fn keys(api: &Api, own: &ResourceMapping) -> Vec<String> {
     let mut keys = Vec::new();
     for call in [&own.read, &own.delete].into_iter().flatten() {
-        keys.extend(call.placeholders().map(str::to_owned).chain(call.same.values().cloned()));
+        keys.extend(
+            call.placeholders()
+                .map(str::to_owned)
+                .chain(call.same.values().cloned()),
+        );
         let operation = call.named().and_then(|name| lookup::index(api, name));
-        keys.extend(operation.into_iter().flat_map(|index| stated_path::bound(Some(call), &api.operations[index]).into_values()));
+        keys.extend(operation.into_iter().flat_map(|index| {
+            stated_path::bound(Some(call), &api.operations[index]).into_values()
+        }));
     }
     keys
 }
@@ -88,49 +152,106 @@ fn keys(api: &Api, own: &ResourceMapping) -> Vec<String> {
 fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
     let of_call = |own: &OperationMapping| {
         let operation = &api.operations[lookup::index(api, own.named()?)?];
-        let request = template::Request { api, operation, own, known: &Shapes::default(), echoes: false };
+        let request = template::Request {
+            api,
+            operation,
+            own,
+            known: &Shapes::default(),
+            echoes: false,
+        };
         let schema = request.schema(None)?;
-        let property = schema.properties().iter().find(|one| template::is_called(&one.name, key))?;
+        let property = schema
+            .properties()
+            .iter()
+            .find(|one| template::is_called(&one.name, key))?;
         Some(api.schema(&property.schema).shape.clone()).filter(infer::is_single)
     };
-    [&own.read, &own.delete, &own.update].into_iter().flatten().find_map(of_call).unwrap_or(Shape::String)
+    [&own.read, &own.delete, &own.update]
+        .into_iter()
+        .flatten()
+        .find_map(of_call)
+        .unwrap_or(Shape::String)
 }
 
 /// Makes the `unwrap` of each step hold, and gives reads and lists without a usable schema that of the requests.
-pub fn complete(api: &Api, mapping: &Mapping, (proposal, object): (&Proposal, &Object), own: &mut ResourceMapping) {
+pub fn complete(
+    api: &Api,
+    mapping: &Mapping,
+    (proposal, object): (&Proposal, &Object),
+    own: &mut ResourceMapping,
+) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
-    for (call, index) in [(&mut own.create, proposal.create), (&mut own.read, proposal.read), (&mut own.update, proposal.update)] {
+    for (call, index) in [
+        (&mut own.create, proposal.create),
+        (&mut own.read, proposal.read),
+        (&mut own.update, proposal.update),
+    ] {
         if let Some((call, operation)) = call.as_mut().zip(at(index)) {
             let unwrap = call.unwrap.as_ref().filter(|unwrap| !unwrap.is_empty());
-            call.undocumented |= unwrap.is_some_and(|unwrap| object.may_be_wrapped(api, operation, unwrap));
+            if unwrap.is_some_and(|unwrap| object.may_be_wrapped(api, operation, unwrap)) {
+                mark_undocumented(call);
+            }
         }
     }
-    let Some(create) = at(proposal.create).filter(|_| !object.sent.is_empty()) else { return };
+    let Some(create) = at(proposal.create).filter(|_| !object.sent.is_empty()) else {
+        return;
+    };
     let schema = LazyCell::new(|| object.schema(api, proposal, own));
     let mut assumed = Vec::new();
     if let Some((call, read)) = own.read.as_ref().zip(at(proposal.read)) {
         // Earlier versions take the create's bodies for a response without a schema, and keep their models.
-        let is_released = !mapping.follows(Rule::StatedPlaces) && call.placeholders().next().is_none() && responses::assumed(api, create, read).is_some();
+        let is_released = !mapping.follows(Rule::StatedPlaces)
+            && call.placeholders().next().is_none()
+            && responses::assumed(api, create, read).is_some();
         let is_undescribed = |response: &Position| {
-            let found = infer::flat(api, &envelope::answer(api, response, &infer::inside(api, proposal), Some(call)).1);
-            let is_open = api.takes_any_object(&found) && (call.undocumented || call.placeholders().next().is_some()) && mapping.follows(Rule::StatedPlaces);
+            let found = infer::flat(
+                api,
+                &envelope::answer(api, response, &infer::inside(api, proposal), Some(call)).1,
+            );
+            let is_open = api.takes_any_object(&found)
+                && (call.undocumented || call.placeholders().next().is_some())
+                && mapping.follows(Rule::StatedPlaces);
             is_open || matches!(found.shape, Shape::Any | Shape::Union(_))
         };
         let is_json = read.whole_answer().is_none() && read.unsupported().is_none();
-        if read.success().map_or(is_json && !is_released, is_undescribed) {
+        if read
+            .success()
+            .map_or(is_json && !is_released, is_undescribed)
+        {
             assumed.push((call.position.clone(), Position::clone(&schema)));
         }
     }
-    for call in [&own.read, &own.list, &own.identity.find].into_iter().flatten() {
-        let is_list = call.list.is_some() || own.list.as_ref().is_some_and(|list| std::ptr::eq(list, call));
-        let list = at(call.named().and_then(|name| lookup::index(api, name)).or(proposal.list));
+    for call in [&own.read, &own.list, &own.identity.find]
+        .into_iter()
+        .flatten()
+    {
+        let is_list = call.list.is_some()
+            || own
+                .list
+                .as_ref()
+                .is_some_and(|list| std::ptr::eq(list, call));
+        let list = at(call
+            .named()
+            .and_then(|name| lookup::index(api, name))
+            .or(proposal.list));
         let is_open = |schema: &Position| {
-            let pointer = json_pointer::normalize(call.unwrap.as_deref().unwrap_or_default()) + "/0";
+            let pointer =
+                json_pointer::normalize(call.unwrap.as_deref().unwrap_or_default()) + "/0";
             response_property::find(api, schema, &pointer) == Found::Open
         };
-        if list.is_some_and(|list| is_list && list_response::elements(api, list, Some(call)).is_none() && list.success().is_none_or(is_open)) {
-            let array = Schema { shape: Shape::Array(Some(Position::clone(&schema))), ..Schema::default() };
-            assumed.push((call.position.clone(), api.derive(&call.position, "list", array)));
+        if list.is_some_and(|list| {
+            is_list
+                && list_response::elements(api, list, Some(call)).is_none()
+                && list.success().is_none_or(is_open)
+        }) {
+            let array = Schema {
+                shape: Shape::Array(Some(Position::clone(&schema))),
+                ..Schema::default()
+            };
+            assumed.push((
+                call.position.clone(),
+                api.derive(&call.position, "list", array),
+            ));
         }
     }
     for (entry, returned) in assumed {
@@ -142,6 +263,20 @@ pub fn complete(api: &Api, mapping: &Mapping, (proposal, object): (&Proposal, &O
 pub fn response(api: &Api, own: Option<&OperationMapping>) -> Option<(String, Position)> {
     let own = own?;
     let returned = api.assumed(&own.position)?;
-    Some((json_pointer::normalize(own.unwrap.as_deref().unwrap_or_default()), returned))
+    Some((
+        json_pointer::normalize(own.unwrap.as_deref().unwrap_or_default()),
+        returned,
+    ))
 }
 
+/// Lets the paths of `own` hold. Beside `undocumented`, a `wrap` that is a name would never be the document's property.
+pub fn mark_undocumented(own: &mut OperationMapping) {
+    let name = own
+        .wrap
+        .as_mut()
+        .filter(|wrap| !own.undocumented && !wrap.is_empty() && !wrap.starts_with('/'));
+    if let Some(name) = name {
+        *name = json_pointer::of(&[&name]);
+    }
+    own.undocumented = true;
+}

@@ -25,6 +25,7 @@ pub fn request(
         // Beside other properties, one of that name is the object's own.
         Some(name)
             if own.is_some_and(|own| own.undocumented)
+                && !name.starts_with('/')
                 && api.schema(schema).properties().len() > 1 =>
         {
             (name.to_owned(), schema.clone())
@@ -73,8 +74,10 @@ pub fn answer(
     object: &infer::Inside<'_>,
     own: Option<&OperationMapping>,
 ) -> (String, Position) {
-if let Some(assumed) = super::assumed::response(api, own) { return assumed; }
-match own.and_then(|own| own.unwrap.as_deref()) {
+    if let Some(assumed) = super::assumed::response(api, own) {
+        return assumed;
+    }
+    match own.and_then(|own| own.unwrap.as_deref()) {
         Some(name) => {
             let pointer = json_pointer::normalize(name);
             let described = match own.is_some_and(|own| own.undocumented) {
@@ -147,7 +150,10 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
 
 /// Tells of an `unwrap` of a list that leads to no list of objects.
 pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &mut Sink) {
-    let Some(name) = own.unwrap.as_deref() else { return; }; if list_response::elements(api, list, Some(own)).is_some() || list.success().is_none() {
+    let Some(name) = own.unwrap.as_deref() else {
+        return;
+    };
+    if list_response::elements(api, list, Some(own)).is_some() || list.success().is_none() {
         return;
     }
     let place = own.position.child("unwrap");

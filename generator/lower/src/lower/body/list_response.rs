@@ -31,9 +31,9 @@ fn array(
     own: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
     if let Some((pointer, array)) = super::assumed::response(api, own) {
-    return Some((pointer, infer::elements_of_part(api, &array)?.1));
-}
-let answer = list.success()?;
+        return Some((pointer, infer::elements_of_part(api, &array)?.1));
+    }
+    let answer = list.success()?;
     let (pointer, element) = match own.and_then(|own| own.unwrap.as_ref()) {
         Some(_) => {
             let (pointer, inner) = envelope::answer(api, answer, &"".into(), own);

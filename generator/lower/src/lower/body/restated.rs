@@ -24,12 +24,21 @@ pub struct Paths<'a> {
 
 impl<'a> Paths<'a> {
     pub fn new(api: &'a Api, mapping: &Mapping) -> Self {
-        Self { api, always_splits: mapping.follows(Rule::StatedPlaces) }
+        Self {
+            api,
+            always_splits: mapping.follows(Rule::StatedPlaces),
+        }
     }
 
     /// Makes a pointer of `text`, unless one of the `bodies` has a property of that name. Before version 4, that is
     /// also assumed of a dotted name that is `undocumented`.
-    pub fn resolve<'b>(self, text: &mut String, bodies: impl IntoIterator<Item = &'b Position>, (undocumented, position): (bool, &Position), sink: &mut Sink) {
+    pub fn resolve<'b>(
+        self,
+        text: &mut String,
+        bodies: impl IntoIterator<Item = &'b Position>,
+        (undocumented, position): (bool, &Position),
+        sink: &mut Sink,
+    ) {
         let is_property = |body| json_pointer::member(self.api, body, text).is_some();
         if !property_path::is_ambiguous(text) || bodies.into_iter().any(is_property) {
             return;
@@ -39,57 +48,105 @@ impl<'a> Paths<'a> {
             *text = pointer;
             return;
         }
-        let line = Suggestion::at(position.pointer.parent().segments()).set(&position.pointer.last(), pointer);
-        let message = format!("`{text}` is taken as the name of one property, as it always was beside `undocumented`");
+        let line = Suggestion::at(position.pointer.parent().segments())
+            .set(&position.pointer.last(), pointer);
+        let message = format!(
+            "`{text}` is taken as the name of one property, as it always was beside `undocumented`"
+        );
         let help = format!("for a path, write {line}; for one property, put a `/` before its name");
-        sink.push(Diagnostic::warning(Code::MappingValue, message).at(position, "").help(help));
+        sink.push(
+            Diagnostic::warning(Code::MappingValue, message)
+                .at(position, "")
+                .help(help),
+        );
     }
 
     fn call(self, operation: &Operation, own: &mut OperationMapping, sink: &mut Sink) {
         let api = self.api;
         let request = operation.body().and_then(|body| body.schema.as_ref());
-        for (key, path, body) in [("wrap", &mut own.wrap, request), ("unwrap", &mut own.unwrap, operation.success())] {
+        for (key, path, body) in [
+            ("wrap", &mut own.wrap, request),
+            ("unwrap", &mut own.unwrap, operation.success()),
+        ] {
             if let Some(text) = path {
-                self.resolve(text, body, (own.undocumented, &own.position.child(key)), sink);
+                self.resolve(
+                    text,
+                    body,
+                    (own.undocumented, &own.position.child(key)),
+                    sink,
+                );
             }
         }
-        let element = super::list_response::elements(api, operation, Some(own)).filter(|_| !own.same.is_empty());
-        own.same = std::mem::take(&mut own.same).into_iter().map(|(mut property, name)| {
-            self.resolve(&mut property, element.iter().map(|(_, one)| one), (false, &own.position), sink);
-            (property, name)
-        }).collect();
+        let element = super::list_response::elements(api, operation, Some(own))
+            .filter(|_| !own.same.is_empty());
+        own.same = std::mem::take(&mut own.same)
+            .into_iter()
+            .map(|(mut property, name)| {
+                self.resolve(
+                    &mut property,
+                    element.iter().map(|(_, one)| one),
+                    (false, &own.position),
+                    sink,
+                );
+                (property, name)
+            })
+            .collect();
         wrap_others(own, sink);
-        let is_open = |body: Option<&Position>, path: &Option<String>| {
-            let find = |path: &String| body.map(|body| response_property::find(api, body, &json_pointer::normalize(path)));
-            path.as_ref().filter(|path| !path.is_empty()).map(find).map(|found| found.unwrap_or(Found::Open))
+        let find = |body: Option<&Position>, path: &Option<String>| {
+            let pointer = json_pointer::normalize(path.as_ref().filter(|path| !path.is_empty())?);
+            Some(body.map_or(Found::Open, |body| {
+                response_property::find(api, body, &pointer)
+            }))
         };
-        let found = [is_open(request, &own.wrap), is_open(operation.success(), &own.unwrap)];
-        let is_documented = matches!(found[1], Some(Found::At(_)));
-        own.undocumented |= found.contains(&Some(Found::Open)) && !found.contains(&Some(Found::Missing)) && !is_documented;
+        let found = [
+            find(request, &own.wrap),
+            find(operation.success(), &own.unwrap),
+        ];
+        if found.contains(&Some(Found::Open))
+            && !found.contains(&Some(Found::Missing))
+            && !matches!(found[1], Some(Found::At(_)))
+        {
+            assumed::mark_undocumented(own);
+        }
     }
 }
 
 /// Moves `wrap` into a template with `"{*}"`, and then points it to that.
 fn wrap_others(own: &mut OperationMapping, sink: &mut Sink) {
-    let Some(body) = template::parse(own).filter(|_| own.template().is_some_and(placeholder::has_others)) else { return };
+    let Some(body) =
+        template::parse(own).filter(|_| own.template().is_some_and(placeholder::has_others))
+    else {
+        return;
+    };
     let body = template::wrapped(own.wrap.as_deref().unwrap_or_default(), body);
     match &template::places_of_others(&body)[..] {
-        [place] => (own.wrap, own.body) = (Some(place.clone()), Some(Body::Fixed(body.to_string()))),
+        [place] => {
+            (own.wrap, own.body) = (Some(place.clone()), Some(Body::Fixed(body.to_string())))
+        }
         _ => sink.push(
-            Diagnostic::error(Code::MappingValue, "a template takes `\"{*}\"` once, as a value")
-                .at(&own.position.child("body"), "")
-                .help("to send the other arguments beside named ones, write `\"...\": \"{*}\"`"),
+            Diagnostic::error(
+                Code::MappingValue,
+                "a template takes `\"{*}\"` once, as a value",
+            )
+            .at(&own.position.child("body"), "")
+            .help("to send the other arguments beside named ones, write `\"...\": \"{*}\"`"),
         ),
     }
 }
 
 /// Reports `"{*}"` in a request that sets no arguments.
 fn refuse_others<'a>(calls: impl IntoIterator<Item = &'a OperationMapping>, sink: &mut Sink) {
-    for own in calls.into_iter().filter(|own| own.template().is_some_and(placeholder::has_others)) {
+    for own in calls
+        .into_iter()
+        .filter(|own| own.template().is_some_and(placeholder::has_others))
+    {
         sink.push(
-            Diagnostic::error(Code::MappingValue, "`\"{*}\"` does not apply to a request that writes no object")
-                .at(&own.position.child("body"), "")
-                .help("name each attribute that it takes, as in `{name: \"{name}\"}`"),
+            Diagnostic::error(
+                Code::MappingValue,
+                "`\"{*}\"` does not apply to a request that writes no object",
+            )
+            .at(&own.position.child("body"), "")
+            .help("name each attribute that it takes, as in `{name: \"{name}\"}`"),
         );
     }
 }
@@ -101,8 +158,20 @@ fn named<'a>(api: &'a Api, own: &OperationMapping) -> Option<&'a Operation> {
 /// Restates the operations of data sources, actions and ephemeral resources.
 pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
     let paths = Paths::new(api, mapping);
-    refuse_others(mapping.data_sources.values().filter_map(|one| one.read.as_ref()), sink);
-    refuse_others(mapping.ephemeral.values().flat_map(|one| one.renew.iter().chain(&one.close)), sink);
+    refuse_others(
+        mapping
+            .data_sources
+            .values()
+            .filter_map(|one| one.read.as_ref()),
+        sink,
+    );
+    refuse_others(
+        mapping
+            .ephemeral
+            .values()
+            .flat_map(|one| one.renew.iter().chain(&one.close)),
+        sink,
+    );
     for own in mapping.other_calls_mut() {
         if let Some(operation) = named(api, own) {
             paths.call(operation, own, sink);
@@ -111,27 +180,59 @@ pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
 }
 
 /// The entry of a resource, restated for the operations of its proposal.
-pub fn resource(api: &Api, mapping: &Mapping, proposal: &Proposal, own: &ResourceMapping, sink: &mut Sink) -> ResourceMapping {
+pub fn resource(
+    api: &Api,
+    mapping: &Mapping,
+    proposal: &Proposal,
+    own: &ResourceMapping,
+    sink: &mut Sink,
+) -> ResourceMapping {
     let (paths, mut own) = (Paths::new(api, mapping), own.clone());
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
-    let unwriting = [&own.read, &own.delete, &own.list, &own.identity.find].into_iter().flatten();
-    let members = own.parts.members.values().flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
-    refuse_others(unwriting.chain(members).chain(own.parts.reads.iter().map(|one| &one.operation)), sink);
+    let unwriting = [&own.read, &own.delete, &own.list, &own.identity.find]
+        .into_iter()
+        .flatten();
+    let members = own
+        .parts
+        .members
+        .values()
+        .flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
+    refuse_others(
+        unwriting
+            .chain(members)
+            .chain(own.parts.reads.iter().map(|one| &one.operation)),
+        sink,
+    );
     let steps = [
-        (&own.create, proposal.create), (&own.read, proposal.read.or(proposal.list)), (&own.update, proposal.update),
-        (&own.delete, proposal.delete), (&own.list, proposal.list), (&own.identity.find, proposal.list),
+        (&own.create, proposal.create),
+        (&own.read, proposal.read.or(proposal.list)),
+        (&own.update, proposal.update),
+        (&own.delete, proposal.delete),
+        (&own.list, proposal.list),
+        (&own.identity.find, proposal.list),
     ];
-    let steps = steps.map(|(step, index)| (step.as_ref().map(|step| step.position.clone()), at(index)));
+    let steps =
+        steps.map(|(step, index)| (step.as_ref().map(|step| step.position.clone()), at(index)));
     for call in own.calls_mut() {
         api.assume(&call.position, None);
-        let inferred = || steps.iter().find(|(position, _)| position.as_ref() == Some(&call.position))?.1;
+        let inferred = || {
+            steps
+                .iter()
+                .find(|(position, _)| position.as_ref() == Some(&call.position))?
+                .1
+        };
         if let Some(operation) = named(api, call).or_else(inferred) {
             paths.call(operation, call, sink);
         }
     }
     if let Some(element) = &mut own.element {
         let parent = at(proposal.read).and_then(Operation::success);
-        paths.resolve(&mut element.at.value, parent, (false, &element.at.position), sink);
+        paths.resolve(
+            &mut element.at.value,
+            parent,
+            (false, &element.at.position),
+            sink,
+        );
     }
     let object = assumed::Object::of(api, proposal, &own);
     shared_envelope::spread(paths, api, (proposal, &object), &mut own, sink);
@@ -142,22 +243,38 @@ pub fn resource(api: &Api, mapping: &Mapping, proposal: &Proposal, own: &Resourc
 
 /// Sends each argument with `replace: false` under the update's own spelling of its property.
 fn respell_update(api: &Api, proposal: &Proposal, own: &mut ResourceMapping) -> Option<()> {
-    let mut kept = own.attributes.iter().filter(|(_, entry)| entry.replace == Some(false)).peekable();
+    let mut kept = own
+        .attributes
+        .iter()
+        .filter(|(_, entry)| entry.replace == Some(false))
+        .peekable();
     kept.peek()?;
     let inside = infer::inside(api, proposal);
     let request = |index: Option<usize>, own: &Option<OperationMapping>| {
         let (wrap, schema) = envelope::request(api, &api.operations[index?], &inside, own.as_ref());
         Some((wrap, infer::flat(api, &schema?)))
     };
-    let ((_, create), (wrap, update)) = (request(proposal.create, &own.create)?, request(proposal.update, &own.update)?);
+    let ((_, create), (wrap, update)) = (
+        request(proposal.create, &own.create)?,
+        request(proposal.update, &own.update)?,
+    );
     let respelled = kept.filter_map(|(name, _)| {
-        let created = create.properties().iter().find(|one| template::is_called(&one.name, name))?;
-        let mut candidates = update.properties().iter().filter(|_| update.property(&created.name).is_none());
-        let found = candidates.find(|one| naming::fold(&one.name) == naming::fold(&created.name))?;
+        let created = create
+            .properties()
+            .iter()
+            .find(|one| template::is_called(&one.name, name))?;
+        let mut candidates = update
+            .properties()
+            .iter()
+            .filter(|_| update.property(&created.name).is_none());
+        let found =
+            candidates.find(|one| naming::fold(&one.name) == naming::fold(&created.name))?;
         Some((found.name.clone(), name.clone()))
     });
     let body = Some(template::others_with(respelled)).filter(|body| body.is_object())?;
-    let call = own.update.get_or_insert_with(|| OperationMapping::at(&own.position.child("attributes")));
+    let call = own
+        .update
+        .get_or_insert_with(|| OperationMapping::at(&own.position.child("attributes")));
     if call.body.is_none() {
         (call.wrap, call.body) = (Some(wrap), Some(Body::Fixed(body.to_string())));
         wrap_others(call, &mut Sink::default());

@@ -20,8 +20,15 @@ fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
     }
     match template {
         Value::String(text) => vec![(Vec::new(), text)],
-        Value::Array(all) => all.iter().enumerate().flat_map(|(at, one)| below(at.to_string(), one)).collect(),
-        Value::Object(all) => all.iter().flat_map(|(key, one)| below(key.clone(), one)).collect(),
+        Value::Array(all) => all
+            .iter()
+            .enumerate()
+            .flat_map(|(at, one)| below(at.to_string(), one))
+            .collect(),
+        Value::Object(all) => all
+            .iter()
+            .flat_map(|(key, one)| below(key.clone(), one))
+            .collect(),
         _ => Vec::new(),
     }
 }
@@ -32,7 +39,9 @@ pub fn parse(own: &OperationMapping) -> Option<Value> {
 
 /// The JSON pointers to each `"{*}"`.
 pub fn places_of_others(template: &Value) -> Vec<String> {
-    let others = strings(template).into_iter().filter(|(_, text)| *text == OTHERS);
+    let others = strings(template)
+        .into_iter()
+        .filter(|(_, text)| *text == OTHERS);
     others.map(|(steps, _)| json_pointer::of(&steps)).collect()
 }
 
@@ -42,15 +51,21 @@ pub fn wrapped(wrap: &str, inner: Value) -> Value {
         true => json_pointer::steps(wrap),
         false => Vec::from_iter((!wrap.is_empty()).then(|| wrap.to_owned())),
     };
-    steps.into_iter().rfold(inner, |inner, step| match step == "0" && wrap.starts_with('/') {
-        true => Value::Array(vec![inner]),
-        false => Value::Object([(step, inner)].into_iter().collect()),
+    steps.into_iter().rfold(inner, |inner, step| {
+        match step == "0" && wrap.starts_with('/') {
+            true => Value::Array(vec![inner]),
+            false => Value::Object([(step, inner)].into_iter().collect()),
+        }
     })
 }
 
 /// The object of all other arguments, with these attributes by property.
 pub fn others_with(slots: impl IntoIterator<Item = (String, String)>) -> Value {
-    let mut object = serde_json::Map::from_iter(slots.into_iter().map(|(property, name)| (property, format!("{{{name}}}").into())));
+    let mut object = serde_json::Map::from_iter(
+        slots
+            .into_iter()
+            .map(|(property, name)| (property, format!("{{{name}}}").into())),
+    );
     if object.is_empty() {
         return OTHERS.into();
     }
@@ -87,46 +102,101 @@ impl Request<'_> {
         };
         // Lowered objects are cached by position.
         schema.position = position;
-        let Shape::Object(members) = &mut schema.shape else { return None };
+        let Shape::Object(members) = &mut schema.shape else {
+            return None;
+        };
         let filled = others.and_then(|at| template.pointer(&at)?.as_object());
-        members.properties.retain(|one| filled.is_none_or(|filled| !filled.contains_key(&one.name)));
+        members
+            .properties
+            .retain(|one| filled.is_none_or(|filled| !filled.contains_key(&one.name)));
         let strings = strings(&template);
-        let slots = strings.iter().filter_map(|(steps, text)| Some((placeholder::address(text)?, &steps[..])));
+        let slots = strings
+            .iter()
+            .filter_map(|(steps, text)| Some((placeholder::address(text)?, &steps[..])));
         let mut properties = self.properties(Vec::from_iter(slots), self.known, &schema.position);
         properties.append(&mut members.properties);
-        members.properties = Schema::of_properties(properties, &schema.position).properties().to_vec();
+        members.properties = Schema::of_properties(properties, &schema.position)
+            .properties()
+            .to_vec();
         let required = members.properties.iter().filter(|one| one.required);
         members.required = required.map(|one| one.name.clone()).collect();
         Some(Rc::new(schema))
     }
 
     /// The properties of one object, for placeholders by their address in it.
-    fn properties(&self, slots: Vec<(&str, &[String])>, known: &Shapes, object: &Position) -> Vec<Property> {
+    fn properties(
+        &self,
+        slots: Vec<(&str, &[String])>,
+        known: &Shapes,
+        object: &Position,
+    ) -> Vec<Property> {
         let first = |address: &str| address.split('.').next().unwrap_or_default().to_owned();
         let property = |(address, steps): &(&str, &[String])| {
             let name = first(address);
-            let find = |body: &Rc<Schema>| body.properties().iter().find(|one| is_called(&one.name, &name)).cloned();
+            let find = |body: &Rc<Schema>| {
+                body.properties()
+                    .iter()
+                    .find(|one| is_called(&one.name, &name))
+                    .cloned()
+            };
             let namesakes = known.by_direction(find, find);
-            let is_in_path = infer::parameters(&self.operation.path).iter().any(|one| is_called(one, &name));
-            if namesakes.create.is_none() && (is_in_path || self.echoes && namesakes.read.is_some()) {
+            let is_in_path = infer::parameters(&self.operation.path)
+                .iter()
+                .any(|one| is_called(one, &name));
+            if namesakes.create.is_none() && (is_in_path || self.echoes && namesakes.read.is_some())
+            {
                 return None;
             }
             let spelled = steps.last().filter(|last| is_called(last, &name));
-            let wire = namesakes.first().map(|one| &one.name).or(spelled).unwrap_or(&name).clone();
+            let wire = namesakes
+                .first()
+                .map(|one| &one.name)
+                .or(spelled)
+                .unwrap_or(&name)
+                .clone();
             let (required, schema) = match address.contains('.') {
-                false => self.slot(steps).or_else(|| Some((false, namesakes.first()?.schema.clone()))).unwrap_or_else(|| {
-                    (false, self.api.derive(object, &name, Schema { shape: Shape::String, ..Schema::default() }))
-                }),
+                false => self
+                    .slot(steps)
+                    .or_else(|| Some((false, namesakes.first()?.schema.clone())))
+                    .unwrap_or_else(|| {
+                        (
+                            false,
+                            self.api.derive(
+                                object,
+                                &name,
+                                Schema {
+                                    shape: Shape::String,
+                                    ..Schema::default()
+                                },
+                            ),
+                        )
+                    }),
                 true => {
                     let inner = slots.iter().filter(|(other, _)| first(other) == name);
-                    let inner = inner.filter_map(|(other, steps)| Some((other.split_once('.')?.1, *steps)));
+                    let inner =
+                        inner.filter_map(|(other, steps)| Some((other.split_once('.')?.1, *steps)));
                     let flat = |one: &Property| Some(infer::flat(self.api, &one.schema));
-                    let members = self.properties(inner.collect(), &namesakes.by_direction(flat, flat), &object.child(&name));
+                    let members = self.properties(
+                        inner.collect(),
+                        &namesakes.by_direction(flat, flat),
+                        &object.child(&name),
+                    );
                     let required = members.iter().any(|one| one.required);
-                    (required, self.api.derive(object, &name, Schema::of_properties(members, &object.child(&name))))
+                    (
+                        required,
+                        self.api.derive(
+                            object,
+                            &name,
+                            Schema::of_properties(members, &object.child(&name)),
+                        ),
+                    )
                 }
             };
-            Some(Property { name: wire, required, schema })
+            Some(Property {
+                name: wire,
+                required,
+                schema,
+            })
         };
         slots.iter().filter_map(property).collect()
     }
@@ -134,12 +204,22 @@ impl Request<'_> {
     /// Whether the document requires the place that `steps` lead to, and its schema.
     fn slot(&self, steps: &[String]) -> Option<(bool, Position)> {
         let mut root = self.operation.body()?.schema.clone()?;
-        if let Some(wrap) = self.own.wrap.as_ref().filter(|_| !self.own.template().is_some_and(placeholder::has_others)) {
+        if let Some(wrap) = self
+            .own
+            .wrap
+            .as_ref()
+            .filter(|_| !self.own.template().is_some_and(placeholder::has_others))
+        {
             root = json_pointer::schema_at(self.api, &root, &json_pointer::normalize(wrap))?;
         }
-        steps.iter().try_fold((true, root), |(_, outer), step| match infer::flat(self.api, &outer).property(step) {
-            Some(one) => Some((one.required, one.schema.clone())),
-            None => Some((true, json_pointer::schema_at(self.api, &outer, &json_pointer::of(&[step]))?)),
+        steps.iter().try_fold((true, root), |(_, outer), step| {
+            match infer::flat(self.api, &outer).property(step) {
+                Some(one) => Some((one.required, one.schema.clone())),
+                None => Some((
+                    true,
+                    json_pointer::schema_at(self.api, &outer, &json_pointer::of(&[step]))?,
+                )),
+            }
         })
     }
 }
@@ -149,4 +229,3 @@ pub fn spelled_out(template: &str, slots: impl Iterator<Item = (String, String)>
     let object = Value::from_iter(slots.map(|(property, name)| (property, format!("{{{name}}}"))));
     template.replace(&format!("\"{OTHERS}\""), &object.to_string())
 }
-

@@ -3,8 +3,6 @@
 pub mod skip_reasons;
 pub mod undeleted;
 
-use crate::mapping::version::Rule;
-use tfsdk_conventions::placeholder;
 use self::skip_reasons::Uncalled;
 use self::undeleted::Undeleted;
 use crate::infer::Proposal;
@@ -14,11 +12,13 @@ use crate::lower::overrides::entry;
 use crate::lower::overrides::rules::Rules;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::operation_index::Calls;
+use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::{Attributes, Provider};
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::rc::Rc;
+use tfsdk_conventions::placeholder;
 
 /// What every type of the provider is lowered with.
 #[derive(Clone, Copy)]
@@ -76,7 +76,9 @@ impl<'a> Subject<'a> {
 
     /// `own`, if its body template decides which arguments the request has.
     pub fn template(self, own: Option<&'a OperationMapping>) -> Option<&'a OperationMapping> {
-        let decides = |text| self.context.mapping.follows(Rule::StatedRequests) || placeholder::has_others(text);
+        let decides = |text| {
+            self.context.mapping.follows(Rule::StatedRequests) || placeholder::has_others(text)
+        };
         own.filter(|own| own.template().is_some_and(decides))
     }
 

@@ -117,7 +117,9 @@ pub fn lift_nested_ids(read: &mut Operation, known: &AttributeMap, arguments: &m
         _ => name.replace('.', "_"),
     };
     for name in read.inputs().filter(|name| name.contains('.')) {
-        arguments.extend(address::find_id(known, name).map(|one| (flat(name), construct::argument(one))));
+        arguments.extend(
+            address::find_id(known, name).map(|one| (flat(name), construct::argument(one))),
+        );
     }
     read.rename_attributes(&flat);
 }

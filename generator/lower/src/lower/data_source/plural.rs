@@ -50,7 +50,7 @@ pub fn add(
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(&name, sink)?;
     let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
-filters::add_stated(subject.own, &mut read, &mut arguments);
+    filters::add_stated(subject, &mut read, &mut arguments);
     if tree.attributes.is_empty() {
         return Err("the schema of its elements declares no properties".to_owned());
     }

@@ -122,7 +122,7 @@ fn read_request(
     }
     let mut call = request::lower(api, servers, read, &bound, own_read);
     filters::add(context, read, noun, own, &mut call, &mut arguments, sink);
-filters::add_stated(own, &mut call, &mut arguments);
+    filters::add_stated(subject, &mut call, &mut arguments);
     for (name, value) in &arguments {
         attributes
             .entry(name.clone())

@@ -1,9 +1,9 @@
 //! Property paths that may lead through each element of an array or value of a map: `roles.*.id`.
 
-use tfsdk_conventions::placeholder;
 use super::Occurrence;
 use crate::infer;
 use crate::openapi::{Additional, Api, Schema, Shape};
+use tfsdk_conventions::placeholder;
 
 /// The step for each element of an array.
 pub const EACH: &str = "*";
@@ -40,10 +40,15 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
         schema: element.clone(),
     };
     let is_array = matches!(outer.shape, Shape::Array(_));
-if is_array && step.parse::<usize>().is_ok() || !is_array && placeholder::address(step).is_some() {
-    return Some(Occurrence { required: false, ..follow(api, &element, rest)? });
-}
-let selected = follow(api, &element, rest).filter(|_| step == EACH)?;
+    if is_array && step.parse::<usize>().is_ok()
+        || !is_array && placeholder::address(step).is_some()
+    {
+        return Some(Occurrence {
+            required: false,
+            ..follow(api, &element, rest)?
+        });
+    }
+    let selected = follow(api, &element, rest).filter(|_| step == EACH)?;
     Some(whole.changed(api, &format!("{steps:?}"), |list| {
         match &mut list.shape {
             Shape::Object(map) => map.additional = Additional::Schema(selected.schema),

@@ -90,7 +90,12 @@ impl Finding<'_> {
             return None;
         }
         let element = infer::flat(self.api, &element);
-        let same = list_match::said((own, self.api.assumed(&own.position).is_some()), &element, self.attributes, sink);
+        let same = list_match::said(
+            (own, self.api.assumed(&own.position).is_some()),
+            &element,
+            self.attributes,
+            sink,
+        );
         let Some(mut call) = self.call(list, Some(own)) else {
             let message = format!(
                 "a path parameter of `{}` has no matching attribute in the resource",

@@ -118,7 +118,9 @@ pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) ->
 }
 
 /// What the mapping says that tells an element.
-pub fn said((own, is_assumed): (&OperationMapping, bool), element: &Schema,
+pub fn said(
+    (own, is_assumed): (&OperationMapping, bool),
+    element: &Schema,
     attributes: &AttributeMap,
     sink: &mut Sink,
 ) -> BTreeMap<String, String> {
@@ -127,7 +129,8 @@ pub fn said((own, is_assumed): (&OperationMapping, bool), element: &Schema,
         let place = own.position.child("where").child(property);
         let first = property.trim_start_matches('/').split('/').next();
         let first = first.unwrap_or_default();
-        let has_property = element.property(first).is_some() || is_assumed || first.starts_with('{');
+        let has_property =
+            element.property(first).is_some() || is_assumed || first.starts_with('{');
         if !has_property {
             let known = element.properties().iter().map(|one| one.name.clone());
             let message = format!("the elements of the list have no property `{first}`");

@@ -49,7 +49,8 @@ impl Identity {
         let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
         let item = crud.reading.named;
         let is_mapped = own.is_some_and(|own| own.identity.id.is_some());
-        let unbound = (is_mapped && !stated_keys::are_keys(subject, crud)).then(|| attributes.clone());
+        let unbound =
+            (is_mapped && !stated_keys::are_keys(subject, crud)).then(|| attributes.clone());
         let marked = extensions::identity(context.api, shapes, attributes);
         let rivals = match marked {
             None if !is_mapped => previous_id::rivals(context, proposal, item, attributes),
@@ -82,9 +83,14 @@ impl Identity {
             mapped_id::nested(id, &proposal.noun, attributes, &mut bound);
         }
         mapped_id::rebind(own, &parameters, unbound, attributes, &mut bound, sink);
-        let mut identity = Self { parameters, bound, is_id_picked, candidates };
-stated_keys::add(subject, crud, &mut identity, attributes);
-identity
+        let mut identity = Self {
+            parameters,
+            bound,
+            is_id_picked,
+            candidates,
+        };
+        stated_keys::add(subject, crud, &mut identity, attributes);
+        identity
     }
 
     /// The attribute of the last path parameter.

@@ -1,7 +1,5 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use crate::lower::overrides::renaming;
-use crate::lower::reference::stated_path;
 use super::{Identity, id_attribute, id_evidence, parent_in_response, parent_name, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
@@ -9,6 +7,8 @@ use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
+use crate::lower::overrides::renaming;
+use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Operations, PlanRule, Presence, Sent, Topic,
@@ -72,14 +72,37 @@ impl Paths<'_> {
                 in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
-            is_id_picked |= self.stated(parameter).is_none() && self.is_strict() && slot.is_id && !slot.in_create && extension.is_none();
-            if let Some(attribute) = address::find_mut(attributes, &name) { self.constrain(&slot, &name, attribute);
+            is_id_picked |= self.stated(parameter).is_none()
+                && self.is_strict()
+                && slot.is_id
+                && !slot.in_create
+                && extension.is_none();
+            if let Some(attribute) = address::find_mut(attributes, &name) {
+                self.constrain(&slot, &name, attribute);
                 attribute.reasons.extend(extension.map(extensions::reason));
             }
             bound.insert(parameter.clone(), name);
         }
         let of_create = stated_path::bound(self.subject.step(|own| &own.create), self.create);
-for parameter in foreign.into_iter().filter(|one| !of_create.contains_key(one)) {
+        for (parameter, name) in &of_create {
+            let name = self
+                .subject
+                .own
+                .map_or(&**name, |own| renaming::original(own, attributes, name))
+                .to_owned();
+            if !name.contains('.') {
+                attributes
+                    .entry(name.clone())
+                    .or_insert_with(|| made(self.create, parameter, false));
+            }
+            address::find_mut(attributes, &name)
+                .into_iter()
+                .for_each(require);
+        }
+        for parameter in foreign
+            .into_iter()
+            .filter(|one| !of_create.contains_key(one))
+        {
             let is_namesake = parameters.contains(&parameter);
             let short = self.parent_name(self.create, &parameter, attributes);
             if let Some(name) = parent_of_create(
@@ -179,7 +202,9 @@ for parameter in foreign.into_iter().filter(|one| !of_create.contains_key(one)) 
     fn stated(&self, parameter: &str) -> Option<String> {
         let own = self.subject.own?;
         let steps = [&own.read, &own.delete, &own.create];
-        steps.into_iter().find_map(|step| stated_path::bound(step.as_ref(), self.item).remove(parameter))
+        steps
+            .into_iter()
+            .find_map(|step| stated_path::bound(step.as_ref(), self.item).remove(parameter))
     }
 
     /// Finds or adds the attribute. Returns its name, and the extension that chose it.
@@ -193,14 +218,18 @@ for parameter in foreign.into_iter().filter(|one| !of_create.contains_key(one)) 
         let (api, item) = (self.subject.context.api, self.item);
         let (parameter, position) = (slot.parameter, slot.position);
         let by_server = slot.is_id && !slot.in_create;
-if let Some(name) = self.stated(parameter) {
-    let name = self.subject.own.map_or(&*name, |own| renaming::original(own, attributes, &name)).to_owned();
-    if attributes.find(&name).is_none() && !name.contains('.') {
-        attributes.insert(name.clone(), made(item, parameter, by_server));
-    }
-    return (name, None);
-}
-let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
+        if let Some(name) = self.stated(parameter) {
+            let name = self
+                .subject
+                .own
+                .map_or(&*name, |own| renaming::original(own, attributes, &name))
+                .to_owned();
+            if attributes.find(&name).is_none() && !name.contains('.') {
+                attributes.insert(name.clone(), made(item, parameter, by_server));
+            }
+            return (name, None);
+        }
+        let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
         let marked = || Some((self.marked.clone().filter(|_| by_server)?, "x-terraform-id"));
         let (matched, extension) = extensions::binding(api, &all, position, attributes, sink)
             .or_else(marked)

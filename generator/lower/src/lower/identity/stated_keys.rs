@@ -15,24 +15,56 @@ use crate::source::property_path;
 use tfsdk_conventions::placeholder;
 
 /// The entry with an `id` that is a path resolved: to an attribute, or else to a place in the create's response.
-pub fn with_resolved_id(subject: Subject<'_>, crud: &Crud<'_>, envelopes: [&str; 2], attributes: &AttributeMap) -> Option<ResourceMapping> {
+pub fn with_resolved_id(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    envelopes: [&str; 2],
+    attributes: &AttributeMap,
+) -> Option<ResourceMapping> {
     let own = subject.own?;
-    let Id::Attributes(names) = &own.identity.id.as_ref()?.value else { return None };
-    let is_parameter = |name: &str| infer::parameters(&crud.reading.named.path).iter().any(|one| crate::naming::attribute(one).is_ok_and(|one| one.ends_with(name)));
-    let is_known = |name: &String| attributes.find(renaming::original(own, attributes, name)).is_some() || is_parameter(name);
+    let Id::Attributes(names) = &own.identity.id.as_ref()?.value else {
+        return None;
+    };
+    let is_parameter = |name: &str| {
+        infer::parameters(&crud.reading.named.path)
+            .iter()
+            .any(|one| crate::naming::attribute(one).is_ok_and(|one| one.ends_with(name)))
+    };
+    let is_known = |name: &String| {
+        attributes
+            .find(renaming::original(own, attributes, name))
+            .is_some()
+            || is_parameter(name)
+    };
     let attribute = |path: &String| {
         let pointer = property_path::pointer(path);
-        let inner = envelopes.iter().filter_map(|outer| pointer.strip_prefix(&json_pointer::normalize(outer)));
-        let mut paths = [pointer.as_str()].into_iter().chain(inner.filter(|rest| rest.starts_with('/')));
-        if is_known(path) { Some(path.clone()) } else { paths.find_map(|path| address::resolve(attributes, path)) }
+        let inner = envelopes
+            .iter()
+            .filter_map(|outer| pointer.strip_prefix(&json_pointer::normalize(outer)));
+        let mut paths = [pointer.as_str()]
+            .into_iter()
+            .chain(inner.filter(|rest| rest.starts_with('/')));
+        if is_known(path) {
+            Some(path.clone())
+        } else {
+            paths.find_map(|path| address::resolve(attributes, path))
+        }
     };
     let in_response = || {
         let [path] = &names[..] else { return None };
         let pointer = property_path::pointer(path);
-        let found = crud.create.success().map(|schema| response_property::find(subject.context.api, schema, &pointer));
+        let found = crud
+            .create
+            .success()
+            .map(|schema| response_property::find(subject.context.api, schema, &pointer));
         (found != Some(Found::Missing)).then_some(Id::Told(Told::Answer(pointer)))
     };
-    let resolved = names.iter().map(attribute).collect::<Option<_>>().map(Id::Attributes).or_else(in_response)?;
+    let resolved = names
+        .iter()
+        .map(attribute)
+        .collect::<Option<_>>()
+        .map(Id::Attributes)
+        .or_else(in_response)?;
     let mut own = own.clone();
     own.identity.id.as_mut()?.value = resolved;
     Some(own)
@@ -41,20 +73,35 @@ pub fn with_resolved_id(subject: Subject<'_>, crud: &Crud<'_>, envelopes: [&str;
 /// Whether the item's path has a parameter for the object itself, beyond its parents.
 pub fn is_in_path(crud: &Crud<'_>) -> bool {
     let (create, item) = (&crud.create.path, &crud.reading.named.path);
-    infer::parameters(item).len() > infer::shared_parameters(create, item) || infer::without_format(item).trim_end_matches('/').ends_with('}')
+    infer::parameters(item).len() > infer::shared_parameters(create, item)
+        || infer::without_format(item)
+            .trim_end_matches('/')
+            .ends_with('}')
 }
 
 /// Adds the keys to `identity`, the object's own last.
-pub fn add(subject: Subject<'_>, crud: &Crud<'_>, identity: &mut Identity, attributes: &mut AttributeMap) {
+pub fn add(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    identity: &mut Identity,
+    attributes: &mut AttributeMap,
+) {
     let Some(own) = subject.own else { return };
     let is_stated = subject.context.mapping.follows(Rule::StatedRequests);
     let (is_listed, is_in_path) = (crud.reading.listed.is_some(), is_in_path(crud));
     let mut keys = Vec::new();
     if let Some(read) = own.read.as_ref().filter(|_| is_stated || !is_listed) {
         keys.extend(read.placeholders());
-        keys.extend(read.same.values().map(String::as_str).filter(|_| !is_in_path));
+        keys.extend(
+            read.same
+                .values()
+                .map(String::as_str)
+                .filter(|_| !is_in_path),
+        );
         if keys.is_empty() && !is_in_path {
-            keys.extend(placeholder::in_pointer(read.unwrap.as_deref().unwrap_or_default()));
+            keys.extend(placeholder::in_pointer(
+                read.unwrap.as_deref().unwrap_or_default(),
+            ));
         }
     }
     if let Some(Id::Attributes(names)) = own.identity.id.as_ref().map(|id| &id.value)
@@ -64,15 +111,27 @@ pub fn add(subject: Subject<'_>, crud: &Crud<'_>, identity: &mut Identity, attri
         keys.extend(names.iter().map(String::as_str));
     }
     // Only the last key can be assigned by the server.
-    keys.sort_by_key(|key| attributes.find(key).is_some_and(|one| one.presence == Presence::Computed));
+    keys.sort_by_key(|key| {
+        attributes
+            .find(key)
+            .is_some_and(|one| one.presence == Presence::Computed)
+    });
     let last = keys.last().copied().filter(|_| !is_in_path);
     for key in keys {
         let address = renaming::original(own, attributes, key).to_owned();
         let is_new = !identity.bound.values().any(|bound| *bound == address);
-        let found = address::find_mut(attributes, &address).filter(|one| is_new && address::is_scalar(&one.kind));
-        let Some(attribute) = found.filter(|one| Some(key) == last || one.presence != Presence::Computed) else { continue };
+        let found = address::find_mut(attributes, &address)
+            .filter(|one| is_new && address::is_scalar(&one.kind));
+        let Some(attribute) =
+            found.filter(|one| Some(key) == last || one.presence != Presence::Computed)
+        else {
+            continue;
+        };
         identify(attribute, Some(key) == last);
-        let at = identity.parameters.len().saturating_sub(usize::from(is_in_path));
+        let at = identity
+            .parameters
+            .len()
+            .saturating_sub(usize::from(is_in_path));
         identity.parameters.insert(at, address.clone());
         identity.bound.insert(address.clone(), address);
     }
@@ -84,23 +143,47 @@ fn identify(attribute: &mut Attribute, is_own: bool) {
         (attribute.presence, attribute.plan) = (Presence::Required, PlanRule::AsConfigured);
     }
     mapped_id::identify(attribute);
-    attribute.reasons.push(Fact::Key.because("the mapping addresses the object by it"));
+    attribute
+        .reasons
+        .push(Fact::Key.because("the mapping addresses the object by it"));
 }
 
 /// In a response, a member that is named by anything but a known key is the only one: a renamed object is not gone.
 pub fn settle_envelopes(resource: &mut Resource) {
-    let Resource { operations, attributes, import, .. } = resource;
+    let Resource {
+        operations,
+        attributes,
+        import,
+        ..
+    } = resource;
     let is_key = |name: &str, is_create: bool| {
-        let is_computed = || attributes.find(name).is_some_and(|one| one.presence != Presence::Required);
-        attributes.find(name).is_none() || import.iter().any(|key| key == name) && !(is_create && is_computed())
+        let is_computed = || {
+            attributes
+                .find(name)
+                .is_some_and(|one| one.presence != Presence::Required)
+        };
+        attributes.find(name).is_none()
+            || import.iter().any(|key| key == name) && !(is_create && is_computed())
     };
-    let read = operations.read.as_mut().filter(|read| read.among.is_empty());
-    let others = read.into_iter().chain(&mut operations.update).map(|call| (call, false));
-    for (call, is_create) in others.chain([(&mut operations.create, true)]).filter(|(call, _)| call.unwraps.contains('{')) {
-        let steps = call.unwraps.split('/').map(|step| match placeholder::address(step) {
-            Some(name) if !is_key(name, is_create) => "*",
-            _ => step,
-        });
+    let read = operations
+        .read
+        .as_mut()
+        .filter(|read| read.among.is_empty());
+    let others = read
+        .into_iter()
+        .chain(&mut operations.update)
+        .map(|call| (call, false));
+    for (call, is_create) in others
+        .chain([(&mut operations.create, true)])
+        .filter(|(call, _)| call.unwraps.contains('{'))
+    {
+        let steps = call
+            .unwraps
+            .split('/')
+            .map(|step| match placeholder::address(step) {
+                Some(name) if !is_key(name, is_create) => "*",
+                _ => step,
+            });
         call.unwraps = Vec::from_iter(steps).join("/");
     }
 }
@@ -108,9 +191,15 @@ pub fn settle_envelopes(resource: &mut Resource) {
 /// Whether the attributes under `id` are keys beside the path's parameters, instead of filling the last of them.
 /// Before version 4 they filled a parent's if there was one.
 pub fn are_keys(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
-    let Some(Id::Attributes(names)) = subject.own.and_then(|own| own.identity.id.as_ref()).map(|id| &id.value) else { return false };
+    let Some(Id::Attributes(names)) = subject
+        .own
+        .and_then(|own| own.identity.id.as_ref())
+        .map(|id| &id.value)
+    else {
+        return false;
+    };
     let is_too_many = names.len() > infer::parameters(&crud.reading.named.path).len();
-    let is_item = subject.proposal.form == infer::Form::Item && subject.context.mapping.follows(Rule::StatedRequests);
+    let is_item = subject.proposal.form == infer::Form::Item
+        && subject.context.mapping.follows(Rule::StatedRequests);
     !is_in_path(crud) && (is_too_many || is_item)
 }
-

@@ -199,13 +199,16 @@ impl<'a> Followed<'a> {
             *text = text.replace(&placeholder, &format!("\"{{{element}}}\""));
         }
         let mut stated = std::mem::take(&mut call.path_parameters);
-let arguments = call.arguments_mut().filter_map(Argument::attribute_mut);
-for attribute in arguments.chain(stated.values_mut()).filter(|one| *one == name) {
-    (*attribute, is_placed) = (element.clone(), true);
-}
+        let arguments = call.arguments_mut().filter_map(Argument::attribute_mut);
+        for attribute in arguments
+            .chain(stated.values_mut())
+            .filter(|one| *one == name)
+        {
+            (*attribute, is_placed) = (element.clone(), true);
+        }
         let mut bound = self.shared_parameters(operation);
-bound.extend(stated);
-let mut others = infer::parameters(&operation.path);
+        bound.extend(stated);
+        let mut others = infer::parameters(&operation.path);
         others.retain(|parameter| !bound.contains_key(parameter));
         // Beside a body that has the element, the path may repeat it.
         if let Some(last) = others.pop_if(|last| !is_placed || by_name(last, attributes).is_none())

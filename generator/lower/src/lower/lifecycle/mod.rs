@@ -36,7 +36,7 @@ pub fn decide(
     sink: &mut Sink,
 ) {
     further_reads::drop_unused(resource);
-stated_update::settle(subject, resource);
+    stated_update::settle(subject, resource);
     import_id::complete(
         &mut resource.import,
         &resource.operations,

@@ -1,12 +1,11 @@
 //! The property that marks a deleted object which can still be read.
 
-use crate::lower::attribute::address;
-use crate::lower::operation::bodies::Bodies;
-use crate::source::property_path;
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, keywords};
+use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
+use crate::lower::operation::bodies::Bodies;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::Placed;
@@ -14,6 +13,7 @@ use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, SoftDelete};
 use crate::naming::fold;
 use crate::openapi::{Api, Schema};
+use crate::source::property_path;
 
 /// Folded names of the time of deletion.
 const TIMES: [&str; 9] = [
@@ -32,11 +32,20 @@ const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"
 const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
 
 /// The mapping's `soft_delete`, else what the read's schema shows.
-pub fn decide(subject: Subject<'_>, Bodies { shapes, is_assumed, .. }: &Bodies<'_>, resource: &mut Resource, sink: &mut Sink) {
+pub fn decide(
+    subject: Subject<'_>,
+    Bodies {
+        shapes, is_assumed, ..
+    }: &Bodies<'_>,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
     let (api, attributes) = (subject.context.api, &resource.attributes);
     match subject.own.and_then(|own| own.soft_delete.as_ref()) {
         Some(stated) if stated.value.field == "none" && !attributes.contains_key("none") => {}
-        Some(stated) => resource.soft_delete = mapped(api, stated, attributes, (shapes, *is_assumed), sink),
+        Some(stated) => {
+            resource.soft_delete = mapped(api, stated, attributes, (shapes, *is_assumed), sink)
+        }
         None if subject.context.mapping.follows(Rule::InferredSoftDelete)
             && resource.operations.delete.is_some() =>
         {
@@ -90,15 +99,20 @@ fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<Strin
 fn mapped(
     api: &Api,
     stated: &Placed<SoftDelete>,
-    attributes: &AttributeMap, (shapes, is_assumed): (&Shapes, bool), sink: &mut Sink,
+    attributes: &AttributeMap,
+    (shapes, is_assumed): (&Shapes, bool),
+    sink: &mut Sink,
 ) -> Option<SoftDelete> {
     let in_response = || {
-    let field = property_path::pointer(&stated.value.field);
-    let found = response_property::find(api, &shapes.read.as_ref()?.position, &field);
-    (is_assumed || found != Found::Missing).then_some(field)
-};
-let address = address::resolve(attributes, &stated.value.field);
-match address.and_then(|address| pointer(attributes, &address)).or_else(in_response) {
+        let field = property_path::pointer(&stated.value.field);
+        let found = response_property::find(api, &shapes.read.as_ref()?.position, &field);
+        (is_assumed || found != Found::Missing).then_some(field)
+    };
+    let address = address::resolve(attributes, &stated.value.field);
+    match address
+        .and_then(|address| pointer(attributes, &address))
+        .or_else(in_response)
+    {
         Some(field) => {
             let read = shapes.read.as_ref().map(|read| &read.position);
             let found = read.map(|read| response_property::find(api, read, &field));

@@ -4,29 +4,48 @@ use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic};
+use crate::model::{
+    Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic,
+};
 
 /// Applies `replace: false` and `clear: omit`, and updates what the update's parameters name.
 pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
-    let Resource { operations, attributes, import, .. } = resource;
-    let Some((own, update)) = subject.own.zip(operations.update.as_ref()) else { return };
-    let is_omitted = update.sends_full_object() && subject.context.mapping.follows(Rule::OmittedInFullBodies);
+    let Resource {
+        operations,
+        attributes,
+        import,
+        ..
+    } = resource;
+    let Some((own, update)) = subject.own.zip(operations.update.as_ref()) else {
+        return;
+    };
+    let is_omitted =
+        update.sends_full_object() && subject.context.mapping.follows(Rule::OmittedInFullBodies);
     let stated = own.update.iter().flat_map(|update| update.placeholders());
-    for name in stated.map(|name| renaming::followed(name, own)).filter(|name| !import.contains(name)) {
+    for name in stated
+        .map(|name| renaming::followed(name, own))
+        .filter(|name| !import.contains(name))
+    {
         if update.arguments().any(|one| one.attribute() == Some(&name)) {
             update_in_place(attributes, &name);
         }
     }
     for (address, entry) in &own.attributes {
         let address = renaming::followed(address, own);
-        let Some(attribute) = attributes.find_mut(&address) else { continue };
+        let Some(attribute) = attributes.find_mut(&address) else {
+            continue;
+        };
         if entry.clear == Some(Clear::Omit) && is_omitted {
             attribute.clear = Clear::ByBody;
-            if attribute.presence == Presence::OptionalComputed && entry.presence.is_none() && attribute.default.is_none() {
+            if attribute.presence == Presence::OptionalComputed
+                && entry.presence.is_none()
+                && attribute.default.is_none()
+            {
                 (attribute.presence, attribute.plan) = (Presence::Optional, PlanRule::AsConfigured);
             }
         }
-        if entry.replace == Some(false) && attribute.sent == Sent::OnCreate && update.sends_object() {
+        if entry.replace == Some(false) && attribute.sent == Sent::OnCreate && update.sends_object()
+        {
             attribute.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
             release_members(attribute);
@@ -37,10 +56,16 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
 /// A request other than the update's body sends the attribute at `address`, so its change replaces nothing.
 pub fn update_in_place(attributes: &mut AttributeMap, address: &str) {
     if let Some((outer, rest)) = address.split_once('.') {
-        let Some(object) = attributes.get_mut(outer) else { return };
-        let Kind::Object(members) = &mut object.kind else { return };
+        let Some(object) = attributes.get_mut(outer) else {
+            return;
+        };
+        let Kind::Object(members) = &mut object.kind else {
+            return;
+        };
         if std::mem::take(&mut object.replaces) {
-            members.values_mut().for_each(|one| one.replaces = one.presence != Presence::Computed);
+            members
+                .values_mut()
+                .for_each(|one| one.replaces = one.presence != Presence::Computed);
         }
         return update_in_place(members, rest);
     }
@@ -54,13 +79,21 @@ pub fn update_in_place(attributes: &mut AttributeMap, address: &str) {
 fn release_members(attribute: &mut Attribute) {
     let is_held = |one: &Attribute| one.replaces || one.sent == Sent::OnCreate;
     fn holds(attribute: &Attribute, is_held: &dyn Fn(&Attribute) -> bool) -> bool {
-        attribute.kind.object().is_some_and(|all| all.values().any(|one| is_held(one) || holds(one, is_held)))
+        attribute
+            .kind
+            .object()
+            .is_some_and(|all| all.values().any(|one| is_held(one) || holds(one, is_held)))
     }
     // Nested objects are shared until they are changed.
     if !holds(attribute, &is_held) {
         return;
     }
-    for member in attribute.kind.object_mut().into_iter().flat_map(|all| all.values_mut()) {
+    for member in attribute
+        .kind
+        .object_mut()
+        .into_iter()
+        .flat_map(|all| all.values_mut())
+    {
         if member.sent == Sent::OnCreate {
             member.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);

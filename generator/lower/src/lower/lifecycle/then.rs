@@ -1,15 +1,13 @@
 //! Calls that follow the making or changing of an object, and the attributes that they set.
 
-use crate::openapi::Schema;
-use super::stated_update;
-use crate::lower::body::template;
-use tfsdk_conventions::placeholder;
 use super::members;
+use super::stated_update;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::object;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::body::envelope;
+use crate::lower::body::template;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::arguments::Parameters;
@@ -22,10 +20,12 @@ use crate::model::{
     Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Sent, Then, When,
     mentioned,
 };
+use crate::openapi::Schema;
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use tfsdk_conventions::placeholder;
 
 /// The resource whose calls are followed.
 #[derive(Clone, Copy)]
@@ -94,11 +94,11 @@ impl<'a> Followed<'a> {
         };
         let (changed, made) = (carried(true), carried(false));
         for (name, attribute) in &mut *attributes {
-    attribute.replaces |= made.contains(name) && attribute.sent == Sent::Never;
-}
-for address in &changed {
-    stated_update::update_in_place(attributes, address);
-}
+            attribute.replaces |= made.contains(name) && attribute.sent == Sent::Never;
+        }
+        for address in &changed {
+            stated_update::update_in_place(attributes, address);
+        }
         self.lower_parts(&mut operations.then, attributes, sink);
         self.infer_subpaths(operations, attributes);
     }
@@ -184,18 +184,29 @@ for address in &changed {
         let own = &entry.operation;
         let (wrap, schema) = envelope::request(api, call, &self.parameters.noun.into(), Some(own));
         let object = schema.map(|schema| infer::flat(api, &schema));
-let stated = self.subject.template(Some(own)).and_then(|own| {
-    template::Request { api, operation: call, own, known: self.shapes, echoes: false }.schema(object.as_ref())
-});
-let offered = self.offered(stated.or(object));
-let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
-let body = match &own.body {
-Some(Body::Fixed(text)) if placeholder::has_others(text) => {
-    let is_other = |name: &&String| !in_path(name) && !mentioned(text).contains(&name.as_str());
-    let others = offered.iter().filter(|(name, _)| is_other(name));
-    Body::Fixed(template::spelled_out(text, others.map(|(name, one)| (one.request_property(), name.clone()))))
-}
-Some(body) => body.clone(),
+        let stated = self.subject.template(Some(own)).and_then(|own| {
+            template::Request {
+                api,
+                operation: call,
+                own,
+                known: self.shapes,
+                echoes: false,
+            }
+            .schema(object.as_ref())
+        });
+        let offered = self.offered(stated.or(object));
+        let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
+        let body = match &own.body {
+            Some(Body::Fixed(text)) if placeholder::has_others(text) => {
+                let is_other =
+                    |name: &&String| !in_path(name) && !mentioned(text).contains(&name.as_str());
+                let others = offered.iter().filter(|(name, _)| is_other(name));
+                Body::Fixed(template::spelled_out(
+                    text,
+                    others.map(|(name, one)| (one.request_property(), name.clone())),
+                ))
+            }
+            Some(body) => body.clone(),
             None if offered.is_empty() || entry.when.is_of_deletion() => Body::None,
             None => Body::Only(
                 offered
@@ -213,7 +224,9 @@ Some(body) => body.clone(),
         for name in &names {
             // What is in the path already says whose it is, and a deletion sets nothing.
             let is_told = in_path(name) || entry.when.is_of_deletion();
-            if (is_told || name.contains('.')) && attributes.find(name).is_some() { continue; }
+            if (is_told || name.contains('.')) && attributes.find(name).is_some() {
+                continue;
+            }
             let taken = match entry.when.is_of_deletion() {
                 true => None,
                 false => take(name, &offered, attributes),
@@ -242,8 +255,10 @@ Some(body) => body.clone(),
         });
         let bound: BTreeMap<String, String> = bound.collect();
         let mut lowered = request::lower(api, servers, call, &bound, Some(own));
-if own.template().is_some_and(placeholder::has_others) { lowered.wraps.clear(); }
-if !matches!(body, Body::Fixed(_)) {
+        if own.template().is_some_and(placeholder::has_others) {
+            lowered.wraps.clear();
+        }
+        if !matches!(body, Body::Fixed(_)) {
             lowered.wraps = wrap;
         }
         lowered.body = body;
@@ -256,7 +271,9 @@ if !matches!(body, Body::Fixed(_)) {
     }
 
     /// The attributes of what a call takes, as an update would.
-    fn offered(&self, schema: Option<Rc<Schema>>) -> AttributeMap { let api = self.subject.context.api; let Some(schema) = schema else {
+    fn offered(&self, schema: Option<Rc<Schema>>) -> AttributeMap {
+        let api = self.subject.context.api;
+        let Some(schema) = schema else {
             return AttributeMap::default();
         };
         let shapes = Shapes {

@@ -142,8 +142,10 @@ fn repeated_id(
 
 /// The attributes that an update has by convention, although they are unchanged or computed.
 fn repeated_by_convention(call: &model::Operation, attributes: &AttributeMap) -> Vec<String> {
-    if !call.sends_object() || matches!(call.body, Body::JsonPatch | Body::Echo) { return Vec::new(); }
-let is_full = call.sends_full_object();
+    if !call.sends_object() || matches!(call.body, Body::JsonPatch | Body::Echo) {
+        return Vec::new();
+    }
+    let is_full = call.sends_full_object();
 
     let repeated = attributes.iter().filter(|(name, one)| {
         (one.is(Fact::Repeated) || is_full && one.is(Fact::Echoed)) && !call.always.contains(name)
@@ -159,7 +161,11 @@ fn demanded(
 ) -> Vec<String> {
     let partial = match call.body {
         Body::ByMethod => call.method == model::Method::Patch,
-        Body::Fixed(_) => call.sends_object() && !call.sends_full_object(), Body::Changed => true, _ => false, }; let patch = call.media_type == "application/json-patch+json";
+        Body::Fixed(_) => call.sends_object() && !call.sends_full_object(),
+        Body::Changed => true,
+        _ => false,
+    };
+    let patch = call.media_type == "application/json-patch+json";
     let Some(schema) = schema.filter(|_| partial && !patch) else {
         return Vec::new();
     };

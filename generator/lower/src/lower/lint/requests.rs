@@ -24,7 +24,12 @@ struct Lint<'a> {
 
 pub fn report(subject: Subject<'_>, crud: &Crud<'_>, resource: &Resource, sink: &mut Sink) {
     if let Some(own) = subject.own.filter(|_| !sink.has_errors()) {
-        let lint = Lint { subject, own, crud, resource };
+        let lint = Lint {
+            subject,
+            own,
+            crud,
+            resource,
+        };
         lint.keys(sink);
         lint.unsent_arguments(sink);
         lint.displaced_arguments(sink);
@@ -40,65 +45,147 @@ impl Lint<'_> {
     /// Each named read, update and delete must send the key, if it takes anything.
     fn keys(&self, sink: &mut Sink) {
         let (own, crud, operations) = (self.own, self.crud, &self.resource.operations);
-        let read = operations.read.as_ref().filter(|read| read.among.is_empty());
+        let read = operations
+            .read
+            .as_ref()
+            .filter(|read| read.among.is_empty());
         let steps = [
             ("read", &own.read, Some(crud.reading.call), read),
-            ("update", &own.update, crud.update, operations.update.as_ref()),
-            ("delete", &own.delete, crud.delete, operations.delete.as_ref()),
+            (
+                "update",
+                &own.update,
+                crud.update,
+                operations.update.as_ref(),
+            ),
+            (
+                "delete",
+                &own.delete,
+                crud.delete,
+                operations.delete.as_ref(),
+            ),
         ];
         let key = self.key();
-        let is_keyless = key.is_none() && read.is_some_and(|read| self.key_input(crud.reading.call, read).is_some());
+        let is_keyless = key.is_none()
+            && read.is_some_and(|read| self.key_input(crud.reading.call, read).is_some());
         if self.subject.proposal.form != Form::Item || key.is_none() && !is_keyless {
             return;
         }
         for (step, stated, operation, call) in steps {
-            let Some(((stated, operation), call)) = stated.as_ref().zip(operation).zip(call) else { continue };
-            if stated.call.is_none() || key.is_some_and(|_| self.sends_key(call, step)) || step == "delete" && self.resource.deletes_others() && self.key_input(operation, call).is_none() {
+            let Some(((stated, operation), call)) = stated.as_ref().zip(operation).zip(call) else {
+                continue;
+            };
+            if stated.call.is_none()
+                || key.is_some_and(|_| self.sends_key(call, step))
+                || step == "delete"
+                    && self.resource.deletes_others()
+                    && self.key_input(operation, call).is_none()
+            {
                 continue;
             }
             let (name, call_name) = (&self.subject.proposal.name, operation.call());
             let message = match key {
-                Some(key) => format!("`{call_name}` does not send `{key}`, which identifies a `{name}`"),
-                None => format!("no attribute identifies a `{name}`, so `{call_name}` cannot address it"),
+                Some(key) => {
+                    format!("`{call_name}` does not send `{key}`, which identifies a `{name}`")
+                }
+                None => format!(
+                    "no attribute identifies a `{name}`, so `{call_name}` cannot address it"
+                ),
             };
-            let line = key.or_else(|| self.likely_key()).zip(self.key_input(operation, call)).map(|(key, input)| self.with_key(step, stated, call, key, &input));
+            let line = key
+                .or_else(|| self.likely_key())
+                .zip(self.key_input(operation, call))
+                .map(|(key, input)| self.with_key(step, stated, call, key, &input));
             let help = match line {
                 Some(line) => format!("if that is where the key goes, write {line}"),
-                None => "put the key into its `query` or `body`; `gen explain body` shows how".to_owned(),
+                None => "put the key into its `query` or `body`; `gen explain body` shows how"
+                    .to_owned(),
             };
-            let is_error = key.is_none() && self.subject.context.mapping.follows(Rule::StatedRequests);
-            let diagnostic = if is_error { Diagnostic::error } else { Diagnostic::warning };
-            sink.push(diagnostic(Code::IdUntold, message).at(&stated.position, "").help(help));
+            let is_error =
+                key.is_none() && self.subject.context.mapping.follows(Rule::StatedRequests);
+            let diagnostic = if is_error {
+                Diagnostic::error
+            } else {
+                Diagnostic::warning
+            };
+            sink.push(
+                diagnostic(Code::IdUntold, message)
+                    .at(&stated.position, "")
+                    .help(help),
+            );
         }
     }
 
     /// The last attribute of the import ID, unless it only names a parent.
     fn key(&self) -> Option<&str> {
         let parents = &self.resource.operations.create.path_parameters;
-        let is_own = |key: &&String| stated_keys::is_in_path(self.crud) || !parents.values().any(|parent| parent == *key);
-        self.resource.import.last().filter(is_own).map(String::as_str)
+        let is_own = |key: &&String| {
+            stated_keys::is_in_path(self.crud) || !parents.values().any(|parent| parent == *key)
+        };
+        self.resource
+            .import
+            .last()
+            .filter(is_own)
+            .map(String::as_str)
     }
 
     fn likely_key(&self) -> Option<&str> {
         let attributes = &self.resource.attributes;
-        let is_key = |one: &Attribute| one.presence != Presence::Computed && one.sent != Sent::Never && crate::lower::attribute::address::is_id_kind(&one.kind);
-        let mut required = attributes.iter().filter(|(_, one)| is_key(one) && one.presence == Presence::Required);
+        let is_key = |one: &Attribute| {
+            one.presence != Presence::Computed
+                && one.sent != Sent::Never
+                && crate::lower::attribute::address::is_id_kind(&one.kind)
+        };
+        let mut required = attributes
+            .iter()
+            .filter(|(_, one)| is_key(one) && one.presence == Presence::Required);
         let only = required.next().filter(|_| required.next().is_none());
-        let named = ["id", "name"].into_iter().find(|name| attributes.contains_key(*name));
+        let named = ["id", "name"]
+            .into_iter()
+            .find(|name| attributes.contains_key(*name));
         named.or(only.map(|(name, _)| name.as_str()))
     }
 
     /// Any value that tells this object from its siblings will do, such as an id beside a name.
     fn sends_key(&self, call: &model::Operation, step: &str) -> bool {
-        let Resource { operations, attributes, import, .. } = self.resource;
-        let is_parent = |name: &str| operations.create.path_parameters.values().any(|parent| parent == name) && self.key() != Some(name);
-        let is_key = |name: &str| {
-            let is_assigned = attributes.find(name).is_some_and(|one| one.presence == Presence::Computed);
-            !is_parent(name) && (import.iter().any(|key| key == name) || is_assigned || step != "update" && attributes.find(name).is_some_and(|one| one.sent != Sent::Never))
+        let Resource {
+            operations,
+            attributes,
+            import,
+            ..
+        } = self.resource;
+        let is_parent = |name: &str| {
+            operations
+                .create
+                .path_parameters
+                .values()
+                .any(|parent| parent == name)
+                && self.key() != Some(name)
         };
-        let is_in_object = |key: &str| attributes.get(key.split('.').next().unwrap_or(key)).is_some_and(|one| one.presence != Presence::Computed && matches!(one.sent, Sent::Always | Sent::OnUpdate));
+        let is_key = |name: &str| {
+            let is_assigned = attributes
+                .find(name)
+                .is_some_and(|one| one.presence == Presence::Computed);
+            !is_parent(name)
+                && (import.iter().any(|key| key == name)
+                    || is_assigned
+                    || step != "update"
+                        && attributes
+                            .find(name)
+                            .is_some_and(|one| one.sent != Sent::Never))
+        };
+        let is_in_object = |key: &str| {
+            attributes
+                .get(key.split('.').next().unwrap_or(key))
+                .is_some_and(|one| {
+                    one.presence != Presence::Computed
+                        && matches!(one.sent, Sent::Always | Sent::OnUpdate)
+                })
+        };
         let in_names = placeholder::in_pointer(&call.wraps);
-        call.inputs().chain(in_names).chain(call.always.iter().map(String::as_str)).any(is_key)
+        call.inputs()
+            .chain(in_names)
+            .chain(call.always.iter().map(String::as_str))
+            .any(is_key)
             || call.sends_object() && self.key().is_some_and(is_in_object)
     }
 
@@ -108,8 +195,12 @@ impl Lint<'_> {
         let created = fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun);
         let mut inputs = fields::inputs(api, operation);
         inputs.retain(|one| {
-            let is_constant = matches!(call.query.get(&one.name), Some(model::Argument::Constant(_)));
-            let is_value = std::ptr::eq(operation, self.crud.update.unwrap_or(self.crud.create)) && created.all.get(&one.name).is_some();
+            let is_constant = matches!(
+                call.query.get(&one.name),
+                Some(model::Argument::Constant(_))
+            );
+            let is_value = std::ptr::eq(operation, self.crud.update.unwrap_or(self.crud.create))
+                && created.all.get(&one.name).is_some();
             (one.is_scalar || one.is_list_of_scalars) && !is_constant && !is_value
         });
         if inputs.len() > 1 || inputs.iter().any(|one| one.is_in_query) {
@@ -118,35 +209,95 @@ impl Lint<'_> {
         inputs.pop().filter(|_| inputs.is_empty())
     }
 
-    fn with_key(&self, step: &str, stated: &OperationMapping, call: &model::Operation, key: &str, input: &Input) -> Suggestion {
+    fn with_key(
+        &self,
+        step: &str,
+        stated: &OperationMapping,
+        call: &model::Operation,
+        key: &str,
+        input: &Input,
+    ) -> Suggestion {
         let value = Value::from(format!("{{{key}}}"));
-        let mut members = vec![(input.name.clone(), if input.is_scalar { value } else { Value::list([value]) })];
+        let mut members = vec![(
+            input.name.clone(),
+            if input.is_scalar {
+                value
+            } else {
+                Value::list([value])
+            },
+        )];
         if step == "update" && !input.is_in_query && stated.template().is_none() {
             let wrap = infer::json_pointer::normalize(&call.wraps);
-            let outer = infer::json_pointer::steps(&wrap).into_iter().next().filter(|_| !wrap.is_empty() && stated.wrap.is_none());
+            let outer = infer::json_pointer::steps(&wrap)
+                .into_iter()
+                .next()
+                .filter(|_| !wrap.is_empty() && stated.wrap.is_none());
             members.push((outer.unwrap_or_else(|| SPREAD.to_owned()), OTHERS.into()));
         }
         let place = if input.is_in_query { "query" } else { "body" };
         let call = stated.call.as_deref().unwrap_or_default();
-        self.entry().set(step, Value::object([("call", call.into()), (place, Value::Object(members))]))
+        self.entry().set(
+            step,
+            Value::object([("call", call.into()), (place, Value::Object(members))]),
+        )
     }
 
     /// Before version 4, a template leaves the arguments that it does not name in the schema.
     fn unsent_arguments(&self, sink: &mut Sink) {
-        let Resource { operations, attributes, .. } = self.resource;
-        let writes = [("create", &self.own.create, Some(&operations.create), Sent::OnCreate), ("update", &self.own.update, operations.update.as_ref(), Sent::OnUpdate)];
+        let Resource {
+            operations,
+            attributes,
+            ..
+        } = self.resource;
+        let writes = [
+            (
+                "create",
+                &self.own.create,
+                Some(&operations.create),
+                Sent::OnCreate,
+            ),
+            (
+                "update",
+                &self.own.update,
+                operations.update.as_ref(),
+                Sent::OnUpdate,
+            ),
+        ];
         for (step, stated, call, sent) in writes {
-            let Some((stated, call)) = stated.as_ref().zip(call).filter(|(stated, call)| stated.template().is_some() && !call.sends_object()) else { continue };
-            let is_named = |name: &str| call.inputs().chain(operations.then.iter().flat_map(|then| then.call.inputs())).any(|input| input.split('.').next() == Some(name));
+            let Some((stated, call)) = stated
+                .as_ref()
+                .zip(call)
+                .filter(|(stated, call)| stated.template().is_some() && !call.sends_object())
+            else {
+                continue;
+            };
+            let is_named = |name: &str| {
+                call.inputs()
+                    .chain(operations.then.iter().flat_map(|then| then.call.inputs()))
+                    .any(|input| input.split('.').next() == Some(name))
+            };
             let unsent = attributes.iter().filter(|(name, one)| {
                 let is_argument = !matches!(one.presence, Presence::Computed | Presence::Constant);
-                is_argument && [Sent::Always, sent].contains(&one.sent) && !(step == "update" && one.replaces) && !is_named(name)
+                is_argument
+                    && [Sent::Always, sent].contains(&one.sent)
+                    && !(step == "update" && one.replaces)
+                    && !is_named(name)
             });
             let unsent = Vec::from_iter(unsent.map(|(name, _)| name.as_str()));
             if !unsent.is_empty() {
-                let message = format!("the {step} never sends `{}`, which can be configured", unsent.join("`, `"));
-                let help = format!("name each in the template, or add `\"{SPREAD}\": \"{OTHERS}\"` for all others, or write {} to drop them", Suggestion::at::<&str>([]).set("version", 4));
-                sink.push(Diagnostic::warning(Code::MappingContradiction, message).at(&stated.position.child("body"), "").help(help));
+                let message = format!(
+                    "the {step} never sends `{}`, which can be configured",
+                    unsent.join("`, `")
+                );
+                let help = format!(
+                    "name each in the template, or add `\"{SPREAD}\": \"{OTHERS}\"` for all others, or write {} to drop them",
+                    Suggestion::at::<&str>([]).set("version", 4)
+                );
+                sink.push(
+                    Diagnostic::warning(Code::MappingContradiction, message)
+                        .at(&stated.position.child("body"), "")
+                        .help(help),
+                );
             }
         }
     }
@@ -154,28 +305,81 @@ impl Lint<'_> {
     /// Before version 4, `from` alone gives the name to a property of responses, and the argument loses it.
     fn displaced_arguments(&self, sink: &mut Sink) {
         let api = self.subject.context.api;
-        let created = std::cell::LazyCell::new(|| fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun));
-        for (name, entry) in self.own.attributes.iter().filter(|(_, one)| one.from.is_some() && one.to.is_none() && one.presence.is_none()) {
-            let attribute = self.resource.attributes.get(&renaming::followed(name, self.own));
+        let created = std::cell::LazyCell::new(|| {
+            fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun)
+        });
+        for (name, entry) in self
+            .own
+            .attributes
+            .iter()
+            .filter(|(_, one)| one.from.is_some() && one.to.is_none() && one.presence.is_none())
+        {
+            let attribute = self
+                .resource
+                .attributes
+                .get(&renaming::followed(name, self.own));
             let is_lost = attribute.is_some_and(|one| one.presence == Presence::Computed);
-            if let Some(property) = is_lost.then(|| created.own.iter().find(|one| template::is_called(one, name))).flatten() {
+            if let Some(property) = is_lost
+                .then(|| {
+                    created
+                        .own
+                        .iter()
+                        .find(|one| template::is_called(one, name))
+                })
+                .flatten()
+            {
                 let line = Suggestion::at(entry.position.pointer.segments()).set("to", property);
-                let message = format!("`from` without `to` removes the argument `{name}`: requests no longer have `{property}`");
-                let help = format!("to keep it, write {line}; if it is read-only, add `computed: true`");
-                sink.push(Diagnostic::warning(Code::MappingContradiction, message).at(&entry.position.child("from"), "").help(help));
+                let message = format!(
+                    "`from` without `to` removes the argument `{name}`: requests no longer have `{property}`"
+                );
+                let help =
+                    format!("to keep it, write {line}; if it is read-only, add `computed: true`");
+                sink.push(
+                    Diagnostic::warning(Code::MappingContradiction, message)
+                        .at(&entry.position.child("from"), "")
+                        .help(help),
+                );
             }
         }
     }
 
     /// Before version 4, `clear: omit` sends no request, although a full body would remove the value.
     fn silent_removals(&self, sink: &mut Sink) {
-        let Some(update) = self.resource.operations.update.as_ref().filter(|one| one.method == model::Method::Put && one.sends_full_object()) else { return };
-        for (name, entry) in self.own.attributes.iter().filter(|(name, _)| !name.contains('.')) {
-            let attribute = self.resource.attributes.get(&renaming::followed(name, self.own));
-            if entry.clear == Some(Clear::Omit) && attribute.is_some_and(|one| one.clear == Clear::Omit) {
-                let message = format!("with `clear: omit`, removing `{name}` sends no request, but the next `PUT {}` lacks it", update.path);
-                let help = format!("write {} to send that request at once", Suggestion::at::<&str>([]).set("version", 4));
-                sink.push(Diagnostic::warning(Code::MappingKey, message).at(&entry.position.child("clear"), "").help(help));
+        let Some(update) = self
+            .resource
+            .operations
+            .update
+            .as_ref()
+            .filter(|one| one.method == model::Method::Put && one.sends_full_object())
+        else {
+            return;
+        };
+        for (name, entry) in self
+            .own
+            .attributes
+            .iter()
+            .filter(|(name, _)| !name.contains('.'))
+        {
+            let attribute = self
+                .resource
+                .attributes
+                .get(&renaming::followed(name, self.own));
+            if entry.clear == Some(Clear::Omit)
+                && attribute.is_some_and(|one| one.clear == Clear::Omit)
+            {
+                let message = format!(
+                    "with `clear: omit`, removing `{name}` sends no request, but the next `PUT {}` lacks it",
+                    update.path
+                );
+                let help = format!(
+                    "write {} to send that request at once",
+                    Suggestion::at::<&str>([]).set("version", 4)
+                );
+                sink.push(
+                    Diagnostic::warning(Code::MappingKey, message)
+                        .at(&entry.position.child("clear"), "")
+                        .help(help),
+                );
             }
         }
     }

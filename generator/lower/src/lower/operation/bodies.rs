@@ -51,7 +51,8 @@ pub struct Bodies<'a> {
     /// Whether the request's fields have shown the envelope, which no name did.
     is_located: bool,
     /// Whether the document leaves the read response open, so that `object` is assumed.
-    pub is_assumed: bool, }
+    pub is_assumed: bool,
+}
 
 /// The object in a request.
 #[derive(Default)]
@@ -145,7 +146,8 @@ impl<'a> Bodies<'a> {
         bodies.shapes = bodies.schemas(subject, crud);
         placed_values::reshape(subject, crud, bodies.values.as_ref(), &mut bodies.shapes);
         bodies.follow_templates(subject, crud);
-if proposal.is(Fact::WholeSet) { bodies.read_as_sent(api, crud);
+        if proposal.is(Fact::WholeSet) {
+            bodies.read_as_sent(api, crud);
         }
         if subject.context.mapping.follows(Rule::BareLists)
             && crud.reading.listed.is_none()
@@ -173,7 +175,8 @@ if proposal.is(Fact::WholeSet) { bodies.read_as_sent(api, crud);
             bodies.assume_untyped(subject, crud);
         }
         bodies.is_assumed |= assumed::response(api, own_read).is_some();
-match bodies.object.shape { Shape::Object(_) => Ok(bodies),
+        match bodies.object.shape {
+            Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
                 "its GET returns {}",
                 unsupported::instead(&bodies.object)
@@ -195,14 +198,41 @@ match bodies.object.shape { Shape::Object(_) => Ok(bodies),
     fn follow_templates(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
         let stated = |operation, own, known: &Shapes, object: &Option<Rc<Schema>>, echoes| {
             let own = subject.template(own)?;
-            template::Request { api: subject.context.api, operation, own, known, echoes }.schema(object.as_ref())
+            template::Request {
+                api: subject.context.api,
+                operation,
+                own,
+                known,
+                echoes,
+            }
+            .schema(object.as_ref())
         };
         let shapes = &mut self.shapes;
-        let responses = Shapes { read: shapes.read.clone(), ..Shapes::default() };
-        let create = stated(crud.create, subject.step(|own| &own.create), &responses, &shapes.create, false);
+        let responses = Shapes {
+            read: shapes.read.clone(),
+            ..Shapes::default()
+        };
+        let create = stated(
+            crud.create,
+            subject.step(|own| &own.create),
+            &responses,
+            &shapes.create,
+            false,
+        );
         shapes.create = create.or(shapes.create.take());
-        let known = Shapes { create: shapes.create.clone(), ..responses };
-        let update = crud.update.and_then(|update| stated(update, subject.step(|own| &own.update), &known, &shapes.update, true));
+        let known = Shapes {
+            create: shapes.create.clone(),
+            ..responses
+        };
+        let update = crud.update.and_then(|update| {
+            stated(
+                update,
+                subject.step(|own| &own.update),
+                &known,
+                &shapes.update,
+                true,
+            )
+        });
         shapes.update = update.or(shapes.update.take());
     }
 

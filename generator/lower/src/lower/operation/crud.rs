@@ -1,7 +1,7 @@
 //! The operations pass: the operations of a resource, if their bodies are supported.
 
-use crate::lower::body::assumed;
 use crate::infer::{self, Form, Proposal, bulk, responses};
+use crate::lower::body::assumed;
 use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
 use crate::mapping::ResourceMapping;
@@ -28,11 +28,17 @@ impl<'a> Crud<'a> {
         let (read, update) = (reading.call, context.operation(proposal.update));
         let raw_response = unsupported::body_value(create, read);
         let own_read = subject.step(|own| &own.read);
-let response = assumed::response(context.api, own_read).map(|(_, returned)| returned).or_else(|| {
-    let described = read.success().or(raw_response.and_then(|media| media.schema.as_ref()));
-    described.or_else(|| responses::assumed(context.api, create, read)).cloned()
-});
-let response = response.ok_or_else(|| unsupported::unreadable(read))?;
+        let response = assumed::response(context.api, own_read)
+            .map(|(_, returned)| returned)
+            .or_else(|| {
+                let described = read
+                    .success()
+                    .or(raw_response.and_then(|media| media.schema.as_ref()));
+                described
+                    .or_else(|| responses::assumed(context.api, create, read))
+                    .cloned()
+            });
+        let response = response.ok_or_else(|| unsupported::unreadable(read))?;
         if let Some(refused) =
             unsupported::unsendable(create).or(update.and_then(unsupported::unsendable))
         {
@@ -57,7 +63,11 @@ let response = response.ok_or_else(|| unsupported::unreadable(read))?;
             named: item.unwrap_or(self.reading.named),
             ..self.reading.clone()
         };
-        Crud { reading, response: self.response.clone(), ..*self }
+        Crud {
+            reading,
+            response: self.response.clone(),
+            ..*self
+        }
     }
 
     /// The whole read response, if the supposed envelope at `pointer` is a free-form field that the create
@@ -146,7 +156,9 @@ pub fn reading<'a>(
     };
     let own_read = own.and_then(|own| own.read.as_ref());
     let own_list = own.and_then(|own| own.list.as_ref());
-    let own = own_read.filter(|read| read.unwrap.is_some() || api.assumed(&read.position).is_some()).or(own_list);
+    let own = own_read
+        .filter(|read| read.unwrap.is_some() || api.assumed(&read.position).is_some())
+        .or(own_list);
     let named = at(proposal.delete).or(at(proposal.update)).ok_or(UNREAD)?;
     let listed = list_response::elements(api, list, own).ok_or(UNREAD)?;
     Ok(Reading {

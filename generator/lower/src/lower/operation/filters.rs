@@ -1,20 +1,21 @@
 //! What lists and single objects can be asked for: parameters that become arguments.
 
-use crate::mapping::version::Rule;
-use crate::model::{Attribute, Kind, Literal, Returned, Sent};
-use tfsdk_conventions::placeholder;
 use super::arguments::Parameters;
 use super::parameter;
 use super::parameter_names::{Names, Owner};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::undescribed;
 use crate::lower::context::Context;
+use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
+use crate::mapping::version::Rule;
 use crate::mapping::{Placed, ResourceMapping};
 use crate::model::{self, Argument, AttributeMap, Presence};
+use crate::model::{Attribute, Kind, Literal, Returned, Sent};
 use crate::openapi::{self, Api, Location};
 use crate::{infer, naming};
+use tfsdk_conventions::placeholder;
 
 /// Query parameters that filter become optional arguments, and everything that is required.
 pub fn add(
@@ -57,13 +58,17 @@ pub fn add(
             continue;
         };
         // Before version 4, a query parameter with a constant is an argument all the same, and the constant its default.
-let given_constant = match filled.get(&parameter.name) {
-    Some(Argument::Constant(text)) if !mapping.follows(Rule::StatedRequests) && !is_constant => Some(text.clone()),
-    
-    Some(_) => continue,
-    None => None,
-};
-// Headers and cookies say how to call; queries say what is looked for.
+        let given_constant = match filled.get(&parameter.name) {
+            Some(Argument::Constant(text))
+                if !mapping.follows(Rule::StatedRequests) && !is_constant =>
+            {
+                Some(text.clone())
+            }
+
+            Some(_) => continue,
+            None => None,
+        };
+        // Headers and cookies say how to call; queries say what is looked for.
         if let Some(text) = parameter::constant(api, parameter).filter(|_| is_constant) {
             filled.insert(parameter.name.clone(), Argument::Constant(text));
             continue;
@@ -79,14 +84,16 @@ let given_constant = match filled.get(&parameter.name) {
         let value = arguments.entry(name.to_owned()).or_insert_with(|| {
             let mut value = parameter::attribute(api, parameter, name, presence, None);
             value.sensitive |= is_sensitive(own, &given);
-if let Some(default) = given_constant.and_then(|text| literal(text, &value.kind)) {
-    (value.presence, value.default) = (Presence::OptionalComputed, Some(default));
-}
-value });
+            if let Some(default) = given_constant.and_then(|text| literal(text, &value.kind)) {
+                (value.presence, value.default) = (Presence::OptionalComputed, Some(default));
+            }
+            value
+        });
         let argument = parameter::argument(parameter, name, &value.kind);
         filled.insert(parameter.name.clone(), argument);
     }
-    arguments.shrink_to_fit(); }
+    arguments.shrink_to_fit();
+}
 
 fn literal(text: String, kind: &Kind) -> Option<Literal> {
     match kind {
@@ -98,16 +105,28 @@ fn literal(text: String, kind: &Kind) -> Option<Literal> {
 }
 
 /// Gives a data source a required string for each attribute that the mapping puts into its request.
-pub fn add_stated(own: Option<&ResourceMapping>, call: &mut model::Operation, arguments: &mut AttributeMap) {
-    let Some(own) = own else { return };
+pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: &mut AttributeMap) {
+    let Some(own) = subject.own else { return };
+    let is_stated = subject.context.mapping.follows(Rule::StatedRequests);
     let flat = |name: &str| match arguments.contains_key(name) {
         true => name.to_owned(),
         false => renaming::followed(name, own).replace('.', "_"),
     };
     call.rename_attributes(&flat);
     for name in call.inputs().chain(placeholder::in_pointer(&call.unwraps)) {
-        if !arguments.contains_key(name) {
-            let argument = Attribute { wire: name.to_owned(), presence: Presence::Required, sent: Sent::Never, returned: Returned::Never, sensitive: is_sensitive(Some(own), name), ..Attribute::default() };
+        let may_be_constant = !is_stated
+            && call
+                .arguments()
+                .any(|one| one.attribute().is_some_and(|one| one == name));
+        if !arguments.contains_key(name) && !may_be_constant {
+            let argument = Attribute {
+                wire: name.to_owned(),
+                presence: Presence::Required,
+                sent: Sent::Never,
+                returned: Returned::Never,
+                sensitive: is_sensitive(Some(own), name),
+                ..Attribute::default()
+            };
             arguments.insert(name.to_owned(), argument);
         }
     }

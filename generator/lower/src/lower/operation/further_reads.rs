@@ -1,20 +1,20 @@
 //! Reads after the main one: their responses become properties of the object that a read returns.
 
-use crate::lower::body::template;
-use crate::lower::field::secrets;
-use crate::mapping::version::Rule;
-use crate::model::{self, Body};
-use crate::naming;
-use crate::openapi::Schema;
 use super::{pagination, request};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lower::body::envelope;
+use crate::lower::body::template;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
+use crate::lower::field::secrets;
 use crate::lower::reference::lookup;
+use crate::mapping::version::Rule;
 use crate::mapping::{FurtherRead, OperationMapping};
+use crate::model::{self, Body};
 use crate::model::{Attribute, AttributeMap, Resource, Returned, Then, When};
+use crate::naming;
+use crate::openapi::Schema;
 use crate::openapi::{Method, Operation, Property, Shape};
 use crate::source::Position;
 use std::collections::BTreeMap;
@@ -74,12 +74,15 @@ impl Part<'_> {
         let mut call = request::lower(api, context.servers, self.call, bound, own);
         call.unwraps.clone_from(&self.unwraps);
         call.always = attributes;
-// `wraps` is the place of the response.
-if let Some((wrap, body)) = self.own.wrap.as_ref().zip(template::parse(self.own)) {
-    call.body = Body::Fixed(template::wrapped(wrap, body).to_string());
-} else if call.method == model::Method::Post && self.own.body.is_none() {
-    call.body = self.call.body().map_or(Body::None, |_| Body::Fixed("{}".to_owned()));
-}
+        // `wraps` is the place of the response.
+        if let Some((wrap, body)) = self.own.wrap.as_ref().zip(template::parse(self.own)) {
+            call.body = Body::Fixed(template::wrapped(wrap, body).to_string());
+        } else if call.method == model::Method::Post && self.own.body.is_none() {
+            call.body = self
+                .call
+                .body()
+                .map_or(Body::None, |_| Body::Fixed("{}".to_owned()));
+        }
         call.wraps = match &self.place {
             Place::Merged(_) => String::new(),
             Place::Value(name) => json_pointer::of(&[name]),
@@ -108,7 +111,7 @@ pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> 
         return Vec::new();
     };
     let sent = sent(subject, shapes);
-let add = |read| add(subject, read, &sent, &mut object.properties, sink);
+    let add = |read| add(subject, read, &sent, &mut object.properties, sink);
     let parts = reads.iter().filter_map(add).collect();
     object.properties.sort_by(|a, b| a.name.cmp(&b.name));
     shapes.read = Some(Rc::new(merged));
@@ -117,18 +120,32 @@ let add = |read| add(subject, read, &sent, &mut object.properties, sink);
 
 fn add<'a>(
     subject: Subject<'a>,
-    read: &'a FurtherRead, sent: &[Property], properties: &mut Vec<Property>,
+    read: &'a FurtherRead,
+    sent: &[Property],
+    properties: &mut Vec<Property>,
     sink: &mut Sink,
 ) -> Option<Part<'a>> {
     let (api, own) = (subject.context.api, &read.operation);
     let call = get(subject, own, sink)?;
-let is_described = |schema: &&Position| !api.takes_any_object(&api.schema(schema));
-let described = call.success().filter(is_described).cloned();
-let response = described.or_else(|| assumed(subject, read, (sent, properties)).filter(|_| call.success().is_none() || subject.context.mapping.follows(Rule::StatedPlaces) || has_undocumented_from(subject, sent, properties)));
-let Some(response) = &response.or_else(|| call.success().cloned()) else {
-    refuse(call, own, "has no response schema, and earlier reads return all arguments", "add `into: NAME` to keep its response in an attribute, or remove it", sink);
-    return None;
-};
+    let is_described = |schema: &&Position| !api.takes_any_object(&api.schema(schema));
+    let described = call.success().filter(is_described).cloned();
+    let response = described.or_else(|| {
+        assumed(subject, read, (sent, properties)).filter(|_| {
+            call.success().is_none()
+                || subject.context.mapping.follows(Rule::StatedPlaces)
+                || has_undocumented_from(subject, sent, properties)
+        })
+    });
+    let Some(response) = &response.or_else(|| call.success().cloned()) else {
+        refuse(
+            call,
+            own,
+            "has no response schema, and earlier reads return all arguments",
+            "add `into: NAME` to keep its response in an attribute, or remove it",
+            sink,
+        );
+        return None;
+    };
     envelope::report(api, call, Some(own), sink);
     let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
     let (unwraps, position) = envelope::answer(api, response, &noun.into(), Some(own));
@@ -188,32 +205,66 @@ let Some(response) = &response.or_else(|| call.success().cloned()) else {
 }
 
 /// The operation that `own` names, if it can be a read.
-pub fn get<'a>(subject: Subject<'a>, own: &OperationMapping, sink: &mut Sink) -> Option<&'a Operation> {
+pub fn get<'a>(
+    subject: Subject<'a>,
+    own: &OperationMapping,
+    sink: &mut Sink,
+) -> Option<&'a Operation> {
     let api = subject.context.api;
     let call = &api.operations[lookup::find(api, own, sink)?];
     let (problem, help) = match (call.method, &own.body) {
-        (Method::Get | Method::Post, None | Some(Body::Fixed(_) | Body::None)) => return Some(call),
-        (Method::Get | Method::Post, _) => ("reads, so its `body` must be a template", "write it as in `{name: \"{name}\"}`"),
-        _ => ("is neither a `GET` nor a `POST`", "name an operation that reads"),
+        (Method::Get | Method::Post, None | Some(Body::Fixed(_) | Body::None)) => {
+            return Some(call);
+        }
+        (Method::Get | Method::Post, _) => (
+            "reads, so its `body` must be a template",
+            "write it as in `{name: \"{name}\"}`",
+        ),
+        _ => (
+            "is neither a `GET` nor a `POST`",
+            "name an operation that reads",
+        ),
     };
     refuse(call, own, problem, help, sink);
     None
 }
 
 /// What a response without a schema is taken to have: the arguments that earlier reads lack, where `from` says.
-fn assumed(subject: Subject<'_>, read: &FurtherRead, (sent, known): (&[Property], &[Property])) -> Option<Position> {
+fn assumed(
+    subject: Subject<'_>,
+    read: &FurtherRead,
+    (sent, known): (&[Property], &[Property]),
+) -> Option<Position> {
     let (api, position) = (subject.context.api, &read.operation.position);
     let place = |property: &Property| {
-        let entry = subject.own?.attributes.get(&naming::property(&property.name).ok()?)?;
-        <[String; 1]>::try_from(json_pointer::steps(entry.from.as_ref()?)).ok().map(|[only]| only)
+        let entry = subject
+            .own?
+            .attributes
+            .get(&naming::property(&property.name).ok()?)?;
+        <[String; 1]>::try_from(json_pointer::steps(entry.from.as_ref()?))
+            .ok()
+            .map(|[only]| only)
     };
-    let placed = sent.iter().map(|one| Property { name: place(one).unwrap_or_else(|| one.name.clone()), required: false, schema: one.schema.clone() });
-    let mut lacking = placed.filter(|one| known.iter().all(|other| other.name != one.name) && !secrets::is_secret_key(&one.name));
+    let placed = sent.iter().map(|one| Property {
+        name: place(one).unwrap_or_else(|| one.name.clone()),
+        required: false,
+        schema: one.schema.clone(),
+    });
+    let mut lacking = placed.filter(|one| {
+        known.iter().all(|other| other.name != one.name) && !secrets::is_secret_key(&one.name)
+    });
     match &read.into {
-        Some(into) => Some(lacking.find(|one| one.name == *into).map_or_else(|| api.derive(position, "any", Schema::default()), |one| one.schema)),
+        Some(into) => Some(lacking.find(|one| one.name == *into).map_or_else(
+            || api.derive(position, "any", Schema::default()),
+            |one| one.schema,
+        )),
         None => {
             let properties = Some(Vec::from_iter(lacking)).filter(|all| !all.is_empty())?;
-            Some(api.derive(position, "assumed", Schema::of_properties(properties, position)))
+            Some(api.derive(
+                position,
+                "assumed",
+                Schema::of_properties(properties, position),
+            ))
         }
     }
 }
@@ -221,13 +272,46 @@ fn assumed(subject: Subject<'_>, read: &FurtherRead, (sent, known): (&[Property]
 /// The properties of all requests that write the object.
 fn sent(subject: Subject<'_>, shapes: &Shapes) -> Vec<Property> {
     let api = subject.context.api;
-    let following = subject.own.iter().flat_map(|own| &own.then).filter_map(|then| {
-        let (own, operation) = (&then.operation, &api.operations[lookup::index(api, then.operation.named()?)?]);
-        let object = envelope::request(api, operation, &subject.proposal.noun.as_str().into(), Some(own)).1.map(|one| infer::flat(api, &one));
-        template::Request { api, operation, own, known: shapes, echoes: false }.schema(object.as_ref()).or(object)
-    });
-    let bodies = Vec::from_iter(shapes.create.iter().chain(&shapes.update).cloned().chain(following));
-    bodies.iter().flat_map(|body| body.properties()).cloned().collect()
+    let following = subject
+        .own
+        .iter()
+        .flat_map(|own| &own.then)
+        .filter_map(|then| {
+            let (own, operation) = (
+                &then.operation,
+                &api.operations[lookup::index(api, then.operation.named()?)?],
+            );
+            let object = envelope::request(
+                api,
+                operation,
+                &subject.proposal.noun.as_str().into(),
+                Some(own),
+            )
+            .1
+            .map(|one| infer::flat(api, &one));
+            template::Request {
+                api,
+                operation,
+                own,
+                known: shapes,
+                echoes: false,
+            }
+            .schema(object.as_ref())
+            .or(object)
+        });
+    let bodies = Vec::from_iter(
+        shapes
+            .create
+            .iter()
+            .chain(&shapes.update)
+            .cloned()
+            .chain(following),
+    );
+    bodies
+        .iter()
+        .flat_map(|body| body.properties())
+        .cloned()
+        .collect()
 }
 
 pub fn refuse(
@@ -262,7 +346,12 @@ pub fn drop_unused(resource: &mut Resource) {
 /// Whether an argument is read from a property that no earlier read has.
 fn has_undocumented_from(subject: Subject<'_>, sent: &[Property], known: &[Property]) -> bool {
     let entries = subject.own.iter().flat_map(|own| &own.attributes);
-    let mut moved = entries.filter(|(name, _)| sent.iter().any(|one| template::is_called(&one.name, name))).filter_map(|(_, entry)| entry.from.as_ref());
-    moved.any(|from| known.iter().all(|one| json_pointer::steps(from).first() != Some(&one.name)))
+    let mut moved = entries
+        .filter(|(name, _)| sent.iter().any(|one| template::is_called(&one.name, name)))
+        .filter_map(|(_, entry)| entry.from.as_ref());
+    moved.any(|from| {
+        known
+            .iter()
+            .all(|one| json_pointer::steps(from).first() != Some(&one.name))
+    })
 }
-

@@ -1,6 +1,5 @@
 //! Ids and other keys that operations take in the query or the body instead of the path.
 
-use tfsdk_conventions::placeholder;
 use crate::infer::evidence::address::Producer;
 use crate::infer::evidence::fields::{self, Input, Names};
 use crate::infer::{Form, json_pointer};
@@ -9,6 +8,7 @@ use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{Body, Fact};
 use crate::openapi::{Location, Operation, Parameter, Written};
+use tfsdk_conventions::placeholder;
 
 /// The mapping of one step, and the fact that evidence has chosen its operation.
 pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
@@ -20,8 +20,13 @@ pub const DELETE: Step = (|own| &own.delete, Fact::DeleteByEvidence);
 /// Whether the keys of a step are inferred. A mapping that states the body has placed them itself.
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
     let own = subject.step(pick);
-    let is_placed = own
-        .is_some_and(|own| matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None)) || own.query.values().any(|value| placeholder::address(value).is_some()));
+    let is_placed = own.is_some_and(|own| {
+        matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None))
+            || own
+                .query
+                .values()
+                .any(|value| placeholder::address(value).is_some())
+    });
     let applies = match own.is_some_and(|own| own.call.is_some()) {
         true => subject.context.mapping.follows(Rule::OperationsByEvidence),
         false => subject.proposal.is(fact),

@@ -1,18 +1,18 @@
 //! One call: its path parameters bound to attributes, its envelopes named.
 
-use crate::lower::reference::stated_path;
-use tfsdk_conventions::placeholder;
 use super::conditional_headers;
 use crate::infer::{self, json_pointer};
 use crate::lower::body::envelope;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::operation_index;
+use crate::lower::reference::stated_path;
 use crate::mapping::OperationMapping;
 use crate::model::{
     Argument, AttributeMap, BYTES, Body, Method, Operation, Operations, Part, Sent, Whole,
 };
 use crate::openapi::{self, Api, Encoding, MediaType, Schema, Shape, WHOLE};
 use std::collections::BTreeMap;
+use tfsdk_conventions::placeholder;
 
 /// The call without its body; `bound` says which attribute stands for which parameter.
 pub fn lower(
@@ -31,20 +31,26 @@ pub fn lower(
         .or_else(|| operation.commands())
         .filter(|media| !media.is_plain() && !matches!(method, Method::Get | Method::Delete));
     let arguments = |texts: &BTreeMap<String, String>| {
-    let argument = |text: &String| match placeholder::address(text) {
-        Some(address) => Argument::Attribute(address.to_owned()),
-        None => Argument::Constant(text.clone()),
+        let argument = |text: &String| match placeholder::address(text) {
+            Some(address) => Argument::Attribute(address.to_owned()),
+            None => Argument::Constant(text.clone()),
+        };
+        texts
+            .iter()
+            .map(|(name, text)| (name.clone(), argument(text)))
+            .collect()
     };
-    texts.iter().map(|(name, text)| (name.clone(), argument(text))).collect()
-};
-let stated_path = stated_path::bound(own, operation);
+    let stated_path = stated_path::bound(own, operation);
     let mut call = Operation {
         method,
         path: operation_index::path(operation),
         path_parameters: infer::parameters(&operation.path)
             .into_iter()
             .filter_map(|parameter| {
-                let attribute = stated_path.get(&parameter).or(bound.get(&parameter))?.clone();
+                let attribute = stated_path
+                    .get(&parameter)
+                    .or(bound.get(&parameter))?
+                    .clone();
                 Some((parameter, attribute))
             })
             .collect(),

@@ -11,7 +11,13 @@ pub fn resolve(own: &mut ResourceMapping, attributes: &AttributeMap) {
             *path = address;
         }
     };
-    for wait in own.waiting.waits.iter_mut().flatten().map(|wait| &mut wait.value) {
+    for wait in own
+        .waiting
+        .waits
+        .iter_mut()
+        .flatten()
+        .map(|wait| &mut wait.value)
+    {
         if let Sign::Attribute(field) = &mut wait.sign {
             resolve(field);
             resolve(&mut wait.message);

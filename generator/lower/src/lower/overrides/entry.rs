@@ -78,8 +78,14 @@ pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, si
         let entry = AttributeMapping {
             presence: None,
             replace: None,
-            replace_when: Vec::new(), to: None,
-written: entry.written.iter().filter(|(key, _)| **key != *"to").cloned().collect(),
+            replace_when: Vec::new(),
+            to: None,
+            written: entry
+                .written
+                .iter()
+                .filter(|(key, _)| **key != *"to")
+                .cloned()
+                .collect(),
             validators: Vec::new(),
             stable: None,
             default: None,
@@ -125,7 +131,11 @@ fn change(
     // Before `const`, whose value has to pass the mapping's checks and not the replaced ones.
     constraints::validate(attribute, entry);
     set(attribute, entry);
-    if let Some(of) = entry.of.filter(|_| !super::wire_form::convert(attribute, entry)) { match retype(attribute, of, around) {
+    if let Some(of) = entry
+        .of
+        .filter(|_| !super::wire_form::convert(attribute, entry))
+    {
+        match retype(attribute, of, around) {
             Ok(()) => {}
             Err(_) if !entry.typed_by_rule && retype::convert(attribute, of) => {}
             Err(why) if entry.typed_by_rule => attribute.reasons.push(infer::reason(
@@ -134,9 +144,12 @@ fn change(
             )),
             Err(why) => return Err(Refusal::NoType(why)),
         }
-        attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive); }
-if entry.of.is_some() && !entry.validators.is_empty() { constraints::validate(attribute, entry); }
-super::wire_form::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
+        attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
+    }
+    if entry.of.is_some() && !entry.validators.is_empty() {
+        constraints::validate(attribute, entry);
+    }
+    super::wire_form::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
     if let Some(equality) = &entry.equality {
         equality::set(attribute, equality);
     }

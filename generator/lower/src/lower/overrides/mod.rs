@@ -11,5 +11,5 @@ pub mod renaming;
 mod retype;
 pub mod rules;
 pub mod secrets;
-pub mod write_only_version;
 mod wire_form;
+pub mod write_only_version;

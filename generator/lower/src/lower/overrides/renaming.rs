@@ -65,7 +65,10 @@ pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
 
 /// The address before `rename` of what the mapping calls `name`, by either name.
 pub fn original<'a>(own: &'a ResourceMapping, attributes: &AttributeMap, name: &'a str) -> &'a str {
-    let renamed = own.attributes.keys().find(|old| attributes.find(name).is_none() && followed(old, own) == name);
+    let renamed = own
+        .attributes
+        .keys()
+        .find(|old| attributes.find(name).is_none() && followed(old, own) == name);
     renamed.map_or(name, String::as_str)
 }
 

@@ -1,12 +1,18 @@
 //! `as` under `from` and `to`, and the wire forms that `type` and `default` imply.
 
 use crate::mapping::{AttributeMapping, Primitive, Typed};
-use crate::model::{Attribute, Fact, Kind, Literal, Presence, Reset, Returned, Validator, WireForm};
+use crate::model::{
+    Attribute, Fact, Kind, Literal, Presence, Reset, Returned, Validator, WireForm,
+};
 use serde_json::Value;
 
 /// Whether the attribute has scalars that a wire form could convert.
 pub fn fits(attribute: &Attribute) -> bool {
-    !attribute.inline && !matches!(attribute.kind.innermost(), Kind::Object(_) | Kind::Json | Kind::Dynamic)
+    !attribute.inline
+        && !matches!(
+            attribute.kind.innermost(),
+            Kind::Object(_) | Kind::Json | Kind::Dynamic
+        )
 }
 
 /// Gives the attribute another scalar type than the document's, which stays that of the API. Returns whether `type`
@@ -26,13 +32,19 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
         (Kind::Integer | Kind::Number, Kind::Boolean) => [None, Some(WireForm::Number)],
         (Kind::String, Kind::Boolean) => [None, Some(WireForm::String)],
         (Kind::Boolean, Kind::Integer | Kind::Number) => [Some(flags()), Some(flags())],
-        (Kind::String | Kind::Integer | Kind::Number | Kind::Boolean, _) if is_stated && attribute.kind != to => [None, None],
+        (Kind::String | Kind::Integer | Kind::Number | Kind::Boolean, _)
+            if is_stated && attribute.kind != to =>
+        {
+            [None, None]
+        }
         _ => return false,
     };
     record(attribute, forms);
     (attribute.kind, attribute.example) = (to, None);
     attribute.equality = crate::model::Equality::Exact;
-    attribute.validators.retain(|check| !super::constraints::is_of_value(check));
+    attribute
+        .validators
+        .retain(|check| !super::constraints::is_of_value(check));
     if entry.default.is_none() && entry.constant.is_none() {
         attribute.default = None;
     }
@@ -43,20 +55,35 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
 }
 
 /// Applies the entry's forms. The error is the key that does not fit, and why.
-pub fn apply(attribute: &mut Attribute, entry: &AttributeMapping) -> Result<(), (&'static str, &'static str)> {
+pub fn apply(
+    attribute: &mut Attribute,
+    entry: &AttributeMapping,
+) -> Result<(), (&'static str, &'static str)> {
     let [read, sent] = entry.wire_forms();
     let stated = |key, form: Option<WireForm>| match form {
-        Some(_) if !fits(attribute) => Err((key, "`as` needs a scalar, or a collection of scalars")),
-        Some(_) if key == "to" && attribute.presence == Presence::Computed && !attribute.is(Fact::Key) && !attribute.is(Fact::FillsId) => {
+        Some(_) if !fits(attribute) => {
+            Err((key, "`as` needs a scalar, or a collection of scalars"))
+        }
+        Some(_)
+            if key == "to"
+                && attribute.presence == Presence::Computed
+                && !attribute.is(Fact::Key)
+                && !attribute.is(Fact::FillsId) =>
+        {
             Err((key, "no request has it"))
         }
-        form => form.map(|form| typed(form, attribute.kind.innermost()).map_err(|why| (key, why))).transpose(),
+        form => form
+            .map(|form| typed(form, attribute.kind.innermost()).map_err(|why| (key, why)))
+            .transpose(),
     };
     let (read, sent) = (stated("from", read)?, stated("to", sent)?);
     if read.is_some() && entry.returned.is_none() && !attribute.write_only {
         attribute.returned = Returned::Always;
     }
-    if let Some(form) = sent.as_ref().or(read.as_ref().filter(|_| attribute.presence == Presence::Computed)) {
+    if let Some(form) = sent.as_ref().or(read
+        .as_ref()
+        .filter(|_| attribute.presence == Presence::Computed))
+    {
         respell(attribute, form, entry);
     }
     let read = read.or_else(|| omitted_default(attribute, entry));
@@ -77,15 +104,20 @@ fn record(attribute: &mut Attribute, forms: [Option<WireForm>; 2]) {
 fn typed(form: WireForm, kind: &Kind) -> Result<WireForm, &'static str> {
     let natural = |text: Value| match (kind, text.as_str().map(serde_json::from_str)) {
         (Kind::String | Kind::Scalar(_), _) => Ok(text),
-        (Kind::Boolean, Some(Ok(value @ Value::Bool(_)))) | (Kind::Integer | Kind::Number, Some(Ok(value @ Value::Number(_)))) => Ok(value),
+        (Kind::Boolean, Some(Ok(value @ Value::Bool(_))))
+        | (Kind::Integer | Kind::Number, Some(Ok(value @ Value::Number(_)))) => Ok(value),
         _ => Err("the keys under `as` must be values of its Terraform type"),
     };
     match form {
         WireForm::Values(rows) => {
-            let rows = rows.into_iter().map(|(key, wire)| Ok((natural(key)?, wire)));
+            let rows = rows
+                .into_iter()
+                .map(|(key, wire)| Ok((natural(key)?, wire)));
             rows.collect::<Result<_, _>>().map(WireForm::Values)
         }
-        WireForm::Uppercase | WireForm::Lowercase if !kind.is_text() => Err("only a string has letter case"),
+        WireForm::Uppercase | WireForm::Lowercase if !kind.is_text() => {
+            Err("only a string has letter case")
+        }
         form => Ok(form),
     }
 }
@@ -94,11 +126,20 @@ fn typed(form: WireForm, kind: &Kind) -> Result<WireForm, &'static str> {
 fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping) {
     let natural = |text: &mut String| match form {
         WireForm::Uppercase if *text == text.to_uppercase() => *text = text.to_lowercase(),
-        WireForm::Lowercase if *text == text.to_lowercase()  => *text = text.to_uppercase(),
-        WireForm::Values(rows) if let Some((Value::String(natural), _)) = rows.iter().find(|(_, wire)| wire == text.as_str()) => text.clone_from(natural),
+        WireForm::Lowercase if *text == text.to_lowercase() => *text = text.to_uppercase(),
+        WireForm::Values(rows)
+            if let Some((Value::String(natural), _)) =
+                rows.iter().find(|(_, wire)| wire == text.as_str()) =>
+        {
+            text.clone_from(natural)
+        }
         _ => {}
     };
-    for check in attribute.validators.iter_mut().filter(|check| !entry.validators.contains(check)) {
+    for check in attribute
+        .validators
+        .iter_mut()
+        .filter(|check| !entry.validators.contains(check))
+    {
         if let Validator::OneOf(values) = check {
             values.iter_mut().for_each(natural);
         }
@@ -107,8 +148,14 @@ fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping)
         Some(Reset::To(value)) => Some(&mut **value),
         _ => None,
     };
-    let default = attribute.default.as_mut().filter(|_| entry.default.is_none() && entry.constant.is_none());
-    for value in [reset, default, attribute.example.as_mut()].into_iter().flatten() {
+    let default = attribute
+        .default
+        .as_mut()
+        .filter(|_| entry.default.is_none() && entry.constant.is_none());
+    for value in [reset, default, attribute.example.as_mut()]
+        .into_iter()
+        .flatten()
+    {
         if let Literal::String(text) = value {
             natural(text);
         }
@@ -117,8 +164,11 @@ fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping)
 
 /// Responses that omit zero values also omit the first member of an enum, which a `default` then names.
 fn omitted_default(attribute: &Attribute, entry: &AttributeMapping) -> Option<WireForm> {
-    let Some(Literal::String(default)) = &entry.default else { return None };
+    let Some(Literal::String(default)) = &entry.default else {
+        return None;
+    };
     let is_first = |check: &Validator| matches!(check, Validator::OneOf(values) if values.first() == Some(default));
     let is_certain = attribute.returned == Returned::Always && !attribute.is(Fact::MaybeReturned);
-    (is_certain && attribute.validators.iter().any(is_first)).then(|| WireForm::Values(vec![(default.as_str().into(), Value::Null)]))
+    (is_certain && attribute.validators.iter().any(is_first))
+        .then(|| WireForm::Values(vec![(default.as_str().into(), Value::Null)]))
 }

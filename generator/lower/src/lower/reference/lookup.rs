@@ -1,12 +1,12 @@
 //! Finds the operations that the mapping names, and reports names that match nothing.
 
 use super::stated_path;
-use tfsdk_conventions::suggestion::Value;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::infer;
 use crate::mapping::{OperationMapping, Placed};
 use crate::openapi::{self, Api};
 use crate::source::{Position, glob};
+use tfsdk_conventions::suggestion::Value;
 
 /// The operation that an entry names.
 pub fn find(api: &Api, own: &OperationMapping, sink: &mut Sink) -> Option<usize> {
@@ -28,8 +28,10 @@ pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Opt
                 .collect();
             let mut help = suggestion(call, known);
             if call.contains(" /") {
-    let line = Value::object([("call", call.into()), ("undocumented", true.into())]);
-    help += &format!(" (if only the document lacks the operation, write it as `{line}`)"); }
+                let line = Value::object([("call", call.into()), ("undocumented", true.into())]);
+                help +=
+                    &format!(" (if only the document lacks the operation, write it as `{line}`)");
+            }
             let error = Diagnostic::error(Code::MappingUnmatched, lacks("operation", call));
             sink.push(error.at(position, "").help(help));
         }
@@ -40,7 +42,8 @@ pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Opt
 /// The same without a message. The path may have attributes in place of its parameters.
 pub fn index(api: &Api, call: &str) -> Option<usize> {
     let find = |is_it: &dyn Fn(&openapi::Operation) -> bool| api.operations.iter().position(is_it);
-    find(&|one| is_called(call, one)).or_else(|| find(&|one| stated_path::attributes(call, one).is_some()))
+    find(&|one| is_called(call, one))
+        .or_else(|| find(&|one| stated_path::attributes(call, one).is_some()))
 }
 
 /// Whether `METHOD /path` or an operation's id means this operation.

@@ -1,10 +1,10 @@
 //! Places in answers that the mapping names: whether the document has them, and what they hold.
 
-use crate::source::property_path;
 use super::lookup::unmatched;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::openapi::{Additional, Api, Operation, Schema, Shape};
+use crate::source::property_path;
 use crate::source::{Pointer, Position};
 
 /// What a place has to hold.
@@ -48,7 +48,10 @@ pub fn find(api: &Api, schema: &Position, pointer: &str) -> Found {
 pub fn pointer(text: &str) -> String {
     match text.starts_with('/') {
         true => text.to_owned(),
-        false => (property_path::pointer(text) + "/").replace("/*/", "/0/").trim_end_matches('/').to_owned(),
+        false => (property_path::pointer(text) + "/")
+            .replace("/*/", "/0/")
+            .trim_end_matches('/')
+            .to_owned(),
     }
 }
 

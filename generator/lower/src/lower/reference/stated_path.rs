@@ -2,20 +2,31 @@
 
 use crate::infer;
 use crate::mapping::{Mapping, OperationMapping};
-use crate::openapi::{Api, Location, MediaType, Method, Operation, Parameter, RequestBody, Schema, Written};
+use crate::openapi::{
+    Api, Location, MediaType, Method, Operation, Parameter, RequestBody, Schema, Written,
+};
 use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
 /// Each parameter of `operation` that `call` replaces, with what it has there. `None` if `call` is another operation.
 fn replacements<'a>(call: &'a str, operation: &'a Operation) -> Option<Vec<(&'a str, &'a str)>> {
     let (method, path) = call.split_once(' ')?;
-    if method != operation.method.as_str() || path.matches('/').count() != operation.path.matches('/').count() {
+    if method != operation.method.as_str()
+        || path.matches('/').count() != operation.path.matches('/').count()
+    {
         return None;
     }
-    let pairs = operation.path.split('/').zip(path.split('/')).filter(|(own, stated)| own != stated);
+    let pairs = operation
+        .path
+        .split('/')
+        .zip(path.split('/'))
+        .filter(|(own, stated)| own != stated);
     pairs
         .map(|(own, stated)| {
-            let parameter = own.strip_prefix('{')?.strip_suffix('}').filter(|name| !name.contains('{'))?;
+            let parameter = own
+                .strip_prefix('{')?
+                .strip_suffix('}')
+                .filter(|name| !name.contains('{'))?;
             let is_constant = !stated.is_empty() && !stated.contains(['{', '}', '?', '#']);
             (is_constant || placeholder::address(stated).is_some()).then_some((parameter, stated))
         })
@@ -25,21 +36,44 @@ fn replacements<'a>(call: &'a str, operation: &'a Operation) -> Option<Vec<(&'a 
 /// The attributes that `call` names, by path parameter, if it is `operation`.
 pub fn attributes(call: &str, operation: &Operation) -> Option<BTreeMap<String, String>> {
     let all = replacements(call, operation)?.into_iter();
-    all.map(|(parameter, stated)| Some((parameter.to_owned(), placeholder::address(stated)?.to_owned()))).collect()
+    all.map(|(parameter, stated)| {
+        Some((
+            parameter.to_owned(),
+            placeholder::address(stated)?.to_owned(),
+        ))
+    })
+    .collect()
 }
 
 /// The same for an operation of the mapping.
 pub fn bound(own: Option<&OperationMapping>, operation: &Operation) -> BTreeMap<String, String> {
-    own.and_then(|own| attributes(own.named()?, operation)).unwrap_or_default()
+    own.and_then(|own| attributes(own.named()?, operation))
+        .unwrap_or_default()
 }
 
 /// Adds the operations that the mapping calls with a constant in the path, or marks as `undocumented`.
 pub fn add_operations(api: &mut Api, mapping: &Mapping) {
     for own in mapping.calls() {
-        let Some(call) = own.named().filter(|call| super::lookup::index(api, call).is_none()) else { continue };
-        let narrowed = |is_confirmed| api.operations.iter().find_map(|one| with_constants(call, one, is_confirmed));
-let confirmed = || Some(Operation { position: own.position.child("undocumented"), ..narrowed(own.undocumented)? });
-        let added = narrowed(false).or_else(confirmed).or_else(|| undocumented(api, call, own));
+        let Some(call) = own
+            .named()
+            .filter(|call| super::lookup::index(api, call).is_none())
+        else {
+            continue;
+        };
+        let narrowed = |is_confirmed| {
+            api.operations
+                .iter()
+                .find_map(|one| with_constants(call, one, is_confirmed))
+        };
+        let confirmed = || {
+            Some(Operation {
+                position: own.position.child("undocumented"),
+                ..narrowed(own.undocumented)?
+            })
+        };
+        let added = narrowed(false)
+            .or_else(confirmed)
+            .or_else(|| undocumented(api, call, own));
         api.operations.extend(added);
     }
 }
@@ -48,41 +82,82 @@ let confirmed = || Some(Operation { position: own.position.child("undocumented")
 fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Option<Operation> {
     let mut constants = replacements(call, operation)?;
     constants.retain(|(_, stated)| !stated.starts_with('{'));
-    let mut narrowed = Operation { id: None, ..operation.clone() };
+    let mut narrowed = Operation {
+        id: None,
+        ..operation.clone()
+    };
     for (parameter, constant) in constants {
         let segment = format!("{{{parameter}}}");
         if operation.path.trim_end_matches('/').ends_with(&segment) && !is_confirmed {
             return None;
         }
         narrowed.path = narrowed.path.replace(&segment, constant);
-        narrowed.parameters.retain(|one| one.location != Location::Path || one.name != parameter);
+        narrowed
+            .parameters
+            .retain(|one| one.location != Location::Path || one.name != parameter);
     }
     Some(narrowed)
 }
 
 /// An operation that takes any object, with the server and security of the nearest path.
 fn undocumented(api: &Api, call: &str, own: &OperationMapping) -> Option<Operation> {
-    let (method, path) = call.split_once(' ').filter(|(_, path)| own.undocumented && path.starts_with('/'))?;
-    let methods = [Method::Get, Method::Post, Method::Put, Method::Patch, Method::Delete];
+    let (method, path) = call
+        .split_once(' ')
+        .filter(|(_, path)| own.undocumented && path.starts_with('/'))?;
+    let methods = [
+        Method::Get,
+        Method::Post,
+        Method::Put,
+        Method::Patch,
+        Method::Delete,
+    ];
     let method = methods.into_iter().find(|one| one.as_str() == method)?;
-    let shared = |other: &&Operation| other.path.split('/').zip(path.split('/')).take_while(|(a, b)| a == b).count();
+    let shared = |other: &&Operation| {
+        other
+            .path
+            .split('/')
+            .zip(path.split('/'))
+            .take_while(|(a, b)| a == b)
+            .count()
+    };
     let nearest = api.operations.iter().max_by_key(shared)?;
     let position = own.position.child("undocumented");
     let parameter = |name| Parameter {
-        name, location: Location::Path, required: true, schema: None, description: String::new(),
-        position: position.clone(), style: None, written: Written::Plain,
+        name,
+        location: Location::Path,
+        required: true,
+        schema: None,
+        description: String::new(),
+        position: position.clone(),
+        style: None,
+        written: Written::Plain,
     };
     let any_object = || MediaType {
         name: "application/json".to_owned(),
-        schema: Some(api.derive(&position, "request", Schema::of_properties(Vec::new(), &position))),
-        brackets: false, types: BTreeMap::new(), example: None, whole: None,
+        schema: Some(api.derive(
+            &position,
+            "request",
+            Schema::of_properties(Vec::new(), &position),
+        )),
+        brackets: false,
+        types: BTreeMap::new(),
+        example: None,
+        whole: None,
     };
     let has_body = !matches!(method, Method::Get | Method::Delete);
     Some(Operation {
-        id: None, method, path: path.to_owned(),
+        id: None,
+        method,
+        path: path.to_owned(),
         parameters: infer::parameters(path).into_iter().map(parameter).collect(),
-        request: has_body.then(|| RequestBody { required: true, content: vec![any_object()] }),
-        responses: Vec::new(), summary: String::new(), description: String::new(), deprecated: false,
+        request: has_body.then(|| RequestBody {
+            required: true,
+            content: vec![any_object()],
+        }),
+        responses: Vec::new(),
+        summary: String::new(),
+        description: String::new(),
+        deprecated: false,
         position,
         ..nearest.clone()
     })

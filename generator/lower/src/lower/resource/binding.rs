@@ -183,7 +183,13 @@ impl<'a> Binder<'a> {
         pagination::of_lookup(subject.context.api, reading.call, subject.own, read);
         let own = subject.step(|own| &own.read);
         let (element, bound) = (&self.bodies.object, &self.identity.bound);
-        read.among = list_match::among(reading, element, attributes, bound, (own, self.bodies.is_assumed, sink))?;
+        read.among = list_match::among(
+            reading,
+            element,
+            attributes,
+            bound,
+            (own, self.bodies.is_assumed, sink),
+        )?;
         list_match::keys(reading, &read.among, attributes);
         Ok(())
     }

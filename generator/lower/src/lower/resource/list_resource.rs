@@ -102,8 +102,10 @@ pub fn bind(
             .as_ref()
             .is_some_and(|paging| paging.uses(&wanted.name))
             || infer::is_page_parameter(api, list, wanted);
-        let is_given = parameter::arguments(&mut call, wanted).is_some_and(|given| given.contains_key(&wanted.name));
-if wanted.location == Location::Path || pages || is_given || parameter::is_ours(api, wanted) {
+        let is_given = parameter::arguments(&mut call, wanted)
+            .is_some_and(|given| given.contains_key(&wanted.name));
+        if wanted.location == Location::Path || pages || is_given || parameter::is_ours(api, wanted)
+        {
             continue;
         }
         let name = naming::root_property(&wanted.name, noun).ok()?.name;

@@ -13,14 +13,14 @@ mod secrets;
 mod unread;
 mod whole_set;
 
-use crate::lower::identity::stated_keys;
-use crate::lower::overrides::attribute_paths;
 use self::binding::Binder;
 use self::root::Root;
 use crate::diagnostic::Sink;
 use crate::infer::roles;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
+use crate::lower::identity::stated_keys;
+use crate::lower::overrides::attribute_paths;
 
 use crate::lower::identity::{Identity, id_source};
 use crate::lower::lifecycle::{self, soft_delete, update};
@@ -74,9 +74,12 @@ fn from_crud<'a>(
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
     let envelopes = [bodies.create.wrap.as_str(), &bodies.read_pointer];
-let resolved = stated_keys::with_resolved_id(subject, crud, envelopes, &root.attributes);
-let subject = Subject { own: resolved.as_ref().or(subject.own), ..subject };
-let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
+    let resolved = stated_keys::with_resolved_id(subject, crud, envelopes, &root.attributes);
+    let subject = Subject {
+        own: resolved.as_ref().or(subject.own),
+        ..subject
+    };
+    let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
     root.reasons.extend(identity.candidates.clone());
     let binder = Binder::new(subject, crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
@@ -101,13 +104,17 @@ let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
     };
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
-let mut own = subject.own.cloned();
-own.iter_mut().for_each(|own| attribute_paths::resolve(own, &resource.attributes));
-let subject = Subject { own: own.as_ref(), ..subject };
+    let mut own = subject.own.cloned();
+    own.iter_mut()
+        .for_each(|own| attribute_paths::resolve(own, &resource.attributes));
+    let subject = Subject {
+        own: own.as_ref(),
+        ..subject
+    };
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
     binder.addressing().complete(&mut resource);
-stated_keys::settle_envelopes(&mut resource);
-lint::requests::report(subject, crud, &resource, sink);
+    stated_keys::settle_envelopes(&mut resource);
+    lint::requests::report(subject, crud, &resource, sink);
     resource.description = describe(subject.context.api, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

@@ -50,7 +50,9 @@ impl<'a> Root<'a> {
             .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
         settings.is_followed = true;
         let mut scope = settings.reshape(&bodies.shapes, scope);
-if bodies.is_assumed { std::rc::Rc::make_mut(&mut scope.wishes).is_open = true; }
+        if bodies.is_assumed {
+            std::rc::Rc::make_mut(&mut scope.wishes).is_open = true;
+        }
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);

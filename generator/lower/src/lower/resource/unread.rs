@@ -53,7 +53,9 @@ pub fn lower<'a>(
             listed: None,
         },
         update,
-        delete, response: response.clone(), raw_response: None,
+        delete,
+        response: response.clone(),
+        raw_response: None,
     };
     let mut resource = from_crud(subject, &crud, variant, sink)?;
     resource.operations.read = None;

@@ -207,7 +207,7 @@ fn replace_operations(
             if let (Some(_), Some(index)) = (&own.call, *slot) {
                 methods::report(verb, &api.operations[index], &own.position, sink);
             }
-            
+
             if let (true, Some(list)) = (own.call.is_none(), &own.list) {
                 // Read in a list, although there may be a call for one.
                 in_list = lookup::called(api, list, sink);

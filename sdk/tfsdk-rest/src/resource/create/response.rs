@@ -1,11 +1,11 @@
 //! What the answer to a create tells of the object: in its body, in a list, in a header.
 
-use crate::value::wire_form;
 use crate::declaration::{Attribute, Operation, Told};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::value::plain_text::one_line;
+use crate::value::wire_form;
 use crate::value::{
     View, declared, equal, from_text, look_up, nothing, planned_at, pointer, put, put_into,
 };
@@ -39,13 +39,15 @@ impl RestResource {
         };
         let Some(Json::Array(elements)) = response::unwrap(&json, list) else {
             let mut object = exchange.object_in(create, accepted, &json)?;
-// This response may lack any value, so an absence stands for none.
-for name in &object.lacks {
-    if declared(self.declaration.attributes, name).is_some_and(wire_form::has_omitted_value) {
-        put(&mut object.value, name, Value::Null);
-    }
-}
-return Ok(Some(object));
+            // This response may lack any value, so an absence stands for none.
+            for name in &object.lacks {
+                if declared(self.declaration.attributes, name)
+                    .is_some_and(wire_form::has_omitted_value)
+                {
+                    put(&mut object.value, name, Value::Null);
+                }
+            }
+            return Ok(Some(object));
         };
         let objects = elements.iter().enumerate().filter_map(|(index, element)| {
             let object = element

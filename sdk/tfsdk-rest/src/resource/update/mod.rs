@@ -392,7 +392,12 @@ impl RestResource {
         };
         let is_argument = |attribute: &Attribute| {
             let mut given = update.query.iter().chain(update.headers);
-            let named = |(_, argument): &(_, Argument)| argument.source().and_then(|address| address.split('.').next()) == Some(attribute.name);
+            let named = |(_, argument): &(_, Argument)| {
+                argument
+                    .source()
+                    .and_then(|address| address.split('.').next())
+                    == Some(attribute.name)
+            };
             given.any(named) || update.cookies.iter().any(named)
         };
         let mut sent = attributes.iter().filter(|attribute| {

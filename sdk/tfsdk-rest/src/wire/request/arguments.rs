@@ -1,11 +1,11 @@
 //! Encodes path, query, header and cookie parameters.
 
-use crate::value::{declared, wire_form};
 use super::styled::{self, Pairs};
 use super::{Phase, Source, encode};
 use crate::declaration::{Argument, Attribute, Operation, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
+use crate::value::{declared, wire_form};
 use http::header::{COOKIE, HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -46,7 +46,8 @@ pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, 
             ))
         })?;
     let sent = value(&Argument::Attribute(name), source).ok().flatten();
-sent.and_then(|(json, _)| json.scalar_text()).ok_or_else(|| {
+    sent.and_then(|(json, _)| json.scalar_text())
+        .ok_or_else(|| {
             Failure::new(format!(
                 "The value of `{name}`, which is part of the request path, is missing. Set it, \
                  or import the object again if the state lacks it."
@@ -138,6 +139,9 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
             ))
         }),
     };
-    let json = match declared { Some(attribute) => wire_form::encode(attribute, json?), None => Some(json?) };
-Ok(json.map(|json| (json, style)))
+    let json = match declared {
+        Some(attribute) => wire_form::encode(attribute, json?),
+        None => Some(json?),
+    };
+    Ok(json.map(|json| (json, style)))
 }

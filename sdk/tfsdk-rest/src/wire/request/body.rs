@@ -10,19 +10,19 @@
 //!   sent whenever there are any, because nobody can tell whether they have changed. What the API
 //!   demands of each body (`always`) is sent unchanged.
 
-use crate::value::wire_form;
-use crate::wire::keyed;
-use std::borrow::Cow;
-use tfsdk_conventions::placeholder::has_others;
 use super::wanted::wanted;
 use super::{cleared, echo, encode, form, mask, multipart, removed, stated, version, whole};
 use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::changes::value_changed;
+use crate::value::wire_form;
 use crate::value::{changed, pointer, projection};
+use crate::wire::keyed;
 use bytes::Bytes;
+use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder::has_others;
 
 /// Whether an object is being made or changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,8 +57,8 @@ impl<'a> Content<'a> {
 pub(crate) fn kind(operation: &Operation) -> Body {
     match (operation.body, operation.method) {
         (Body::Fixed(text), Method::Patch) if has_others(text) => Body::Changed,
-(Body::Fixed(text), _) if has_others(text) => Body::Full,
-(Body::ByMethod, Method::Post | Method::Put) => Body::Full,
+        (Body::Fixed(text), _) if has_others(text) => Body::Full,
+        (Body::ByMethod, Method::Post | Method::Put) => Body::Full,
         (Body::ByMethod, Method::Patch) => Body::Changed,
         (Body::ByMethod, Method::Get | Method::Delete) => Body::None,
         (stated, _) => stated,
@@ -68,15 +68,20 @@ pub(crate) fn kind(operation: &Operation) -> Body {
 /// Whether `operation`, if it is in `then`, returns the attributes in its `always`. They mean nothing else to a
 /// request without a body of attributes.
 pub(crate) fn is_further_read(operation: &Operation) -> bool {
-    !operation.always.is_empty() && (operation.method == Method::Get
-        || operation.method == Method::Post && matches!(kind(operation), Body::Fixed(_) | Body::None))
+    !operation.always.is_empty()
+        && (operation.method == Method::Get
+            || operation.method == Method::Post
+                && matches!(kind(operation), Body::Fixed(_) | Body::None))
 }
 
 /// Whether the body of `operation` has the value of `attribute`, when it is to be sent at all.
 pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase) -> bool {
     match operation.body {
         Body::Only(names) => names.contains(&attribute.name),
-        Body::Fixed(text) => stated::mentions(text, attribute) || has_others(text) && encode::is_sendable(attribute, phase),
+        Body::Fixed(text) => {
+            stated::mentions(text, attribute)
+                || has_others(text) && encode::is_sendable(attribute, phase)
+        }
         _ => encode::is_sendable(attribute, phase),
     }
 }
@@ -180,9 +185,14 @@ impl Form {
 pub(super) fn build(
     operation: &Operation,
     attributes: &[Attribute],
-    content: Option<Content<'_>>, arguments: &Value, current: Option<&Json>, ) -> Result<Option<(Bytes, String)>, Failure> {
-let is_read = content.is_none();
-let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) else { return Ok(None) };
+    content: Option<Content<'_>>,
+    arguments: &Value,
+    current: Option<&Json>,
+) -> Result<Option<(Bytes, String)>, Failure> {
+    let is_read = content.is_none();
+    let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) else {
+        return Ok(None);
+    };
     let form = Form::of(operation.media_type);
     let wanted = wanted(attributes, content.config, content.plan);
     if let (Some(whole), false) = (operation.content, kind(operation) == Body::None) {
@@ -196,8 +206,9 @@ let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) e
         prior: content.prior,
     };
     let (all, frame) = (attributes, stated::frame(operation));
-let attributes = &*frame.map_or(Cow::Borrowed(all), |text| stated::others(text, all).into());
-let mut json = match kind(operation) { Body::None | Body::ByMethod => return Ok(None),
+    let attributes = &*frame.map_or(Cow::Borrowed(all), |text| stated::others(text, all).into());
+    let mut json = match kind(operation) {
+        Body::None | Body::ByMethod => return Ok(None),
         Body::Echo if let Some(current) = current => {
             let mut json = current.clone();
             echo::merge(&mut json, attributes, step)?;
@@ -233,18 +244,26 @@ let mut json = match kind(operation) { Body::None | Body::ByMethod => return Ok(
         }
     };
     version::put(&mut json, operation, all, content, "")?;
-keyed::name_members(&mut json, keyed::of_requests(attributes), &[&wanted, content.prior])?;
-let mut body = match frame {
-    Some(text) => stated::filled(text, all, step, operation.method, Some(&json))?,
-    // The `wraps` of a further read is the place of its response.
-None if is_read && is_further_read(operation) => json,
-    None => {
-        let mut body = pointer::wrap(operation.wraps, json);
-        keyed::name_members(&mut body, [operation.wraps.to_owned()], &[&wanted, content.prior])?;
-        body
-    }
-};
-mask::put(&mut body, operation, all, step);
+    keyed::name_members(
+        &mut json,
+        keyed::of_requests(attributes),
+        &[&wanted, content.prior],
+    )?;
+    let mut body = match frame {
+        Some(text) => stated::filled(text, all, step, operation.method, Some(&json))?,
+        // The `wraps` of a further read is the place of its response.
+        None if is_read && is_further_read(operation) => json,
+        None => {
+            let mut body = pointer::wrap(operation.wraps, json);
+            keyed::name_members(
+                &mut body,
+                [operation.wraps.to_owned()],
+                &[&wanted, content.prior],
+            )?;
+            body
+        }
+    };
+    mask::put(&mut body, operation, all, step);
     form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {
         "" => "application/json",
@@ -418,7 +437,9 @@ fn changed_members<'a>(
         } else if depth == Depth::Every {
             let member = merge(&attribute.kind, attribute.sameness(), part).map_err(|failure| {
                 Failure::new(format!("The value of `{}`: {failure}", attribute.name))
-            })?; members.push((attribute, wire_form::encode(attribute, member))); } else {
+            })?;
+            members.push((attribute, wire_form::encode(attribute, member)));
+        } else {
             let mut member = encode::member(attribute, part.wanted, step.phase)?;
             if let Some(member) = &mut member {
                 cleared::complete_inside(member, &attribute.kind, part);

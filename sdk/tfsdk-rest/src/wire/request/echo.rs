@@ -31,7 +31,8 @@ pub(super) fn merge(
         .iter()
         .filter(|a| encode::is_sendable(a, step.phase))
     {
-        if let Wire::Different(_) = attribute.wire { remove(object, &pointer::of_attribute(attribute));
+        if let Wire::Different(_) = attribute.wire {
+            remove(object, &pointer::of_attribute(attribute));
         }
     }
     for attribute in attributes

@@ -1,9 +1,9 @@
 //! Terraform's values as the JSON of request bodies.
 
-use crate::value::wire_form;
 use super::Phase;
 use crate::declaration::{Attribute, Clear, Kind, Presence, Sent};
 use crate::failure::Failure;
+use crate::value::wire_form;
 use crate::value::{configured, pointer, projection, untyped};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -59,8 +59,9 @@ pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
         }
         member if attribute.whole => *object = member,
         _ if attribute.inline => {}
-        member => { let member = projection::written(attribute, member);
-pointer::insert(object, &pointer::in_request(attribute), member, true);
+        member => {
+            let member = projection::written(attribute, member);
+            pointer::insert(object, &pointer::in_request(attribute), member, true);
         }
     }
 }
@@ -79,7 +80,8 @@ pub(super) fn member(
         let kept = phase == Phase::Update && (value.is_unknown() || attribute.write_only);
         return Ok((attribute.clear == Clear::AlwaysNull && !kept).then_some(Json::Null));
     }
-    json(&attribute.kind, value, phase).map(|json| wire_form::encode(attribute, json))
+    json(&attribute.kind, value, phase)
+        .map(|json| wire_form::encode(attribute, json))
         .map_err(|what| {
             Failure::new(format!("The value of `{}` {what}.", attribute.name))
                 .or_advise("Correct it in the configuration.")

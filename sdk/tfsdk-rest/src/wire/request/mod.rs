@@ -21,8 +21,8 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::{argument, parameter_attribute};
 pub(crate) use body::{
-    Content, Phase, carries, element_body, is_further_read, is_json_object, is_merge_patch, kind, may_be_merged,
-    sent_unchanged,
+    Content, Phase, carries, element_body, is_further_read, is_json_object, is_merge_patch, kind,
+    may_be_merged, sent_unchanged,
 };
 pub(crate) use cleared::is_silent;
 pub(crate) use encode::explicit_null;
@@ -65,8 +65,8 @@ pub(crate) struct Request {
     pub gone: &'static [Gone],
     /// Whether it may arrive twice.
     pub repeatable: bool,
-/// The members of its response whose names are values.
-pub keyed: Keyed,
+    /// The members of its response whose names are values.
+    pub keyed: Keyed,
 }
 
 /// What the path of a request starts from.
@@ -107,7 +107,13 @@ impl Request {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
         })?;
-        let body = body::build(operation, source.attributes, content, source.arguments, current)?;
+        let body = body::build(
+            operation,
+            source.attributes,
+            content,
+            source.arguments,
+            current,
+        )?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),
             None => (None, "application/json".to_owned()),
@@ -125,7 +131,9 @@ impl Request {
         let repeatable = operation.method != Method::Post || key.is_some();
         headers.extend(key);
         let planned = content.map_or(&Value::Null, |content| content.plan);
-Ok(Self { repeatable, keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),
+        Ok(Self {
+            repeatable,
+            keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),
             method: operation.method,
             path,
             fixed_query,
@@ -143,7 +151,9 @@ Ok(Self { repeatable, keyed: Keyed::of(operation, source.attributes, &[planned, 
 
     /// A `GET` with the server and security of `operation`. The caller sets its path.
     pub(crate) fn get(operation: &Operation) -> Self {
-        Self { repeatable: true, keyed: Keyed::default(),
+        Self {
+            repeatable: true,
+            keyed: Keyed::default(),
             method: Method::Get,
             path: "/".to_owned(),
             fixed_query: None,

@@ -52,7 +52,13 @@ fn every_kind_of_body_has_the_place_of_requests() {
             r#"{"stock":{"unit":"kg","n":2},"owner":"ann","other":0}"#,
         ),
     ] {
-        let built = body::build(&operation, ATTRIBUTES, content, Some(&current));
+        let built = body::build(
+            &operation,
+            ATTRIBUTES,
+            Some(content),
+            content.plan,
+            Some(&current),
+        );
         assert_eq!(built.unwrap().unwrap().0, expected);
     }
 }

@@ -3,13 +3,13 @@
 use super::body::Step;
 use super::{cleared, encode};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
-use crate::wire::keyed;
-use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 use crate::failure::Failure;
 use crate::value::{changed, configured};
+use crate::wire::keyed;
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
 /// The attributes `names`, whichever bodies have them otherwise.
 pub(super) fn only(
@@ -74,19 +74,34 @@ pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
 /// The attributes that `"{*}"` stands for in the template `text`.
 pub(super) fn others(text: &str, attributes: &[Attribute]) -> Vec<Attribute> {
     let is_named = |one: &Attribute| placeholder::in_template(text).any(|name| name == one.name);
-    attributes.iter().filter(|one| !is_named(one)).copied().collect()
+    attributes
+        .iter()
+        .filter(|one| !is_named(one))
+        .copied()
+        .collect()
 }
 
 /// The JSON in `text`, in which `"{name}"` stands for the value of an attribute and `"{*}"` for `others`. A member
 /// whose attribute has no value is left out, unless its removal has to be sent.
-pub(super) fn filled(text: &str, attributes: &[Attribute], step: Step<'_>, method: Method, others: Option<&Json>) -> Result<Json, Failure> {
+pub(super) fn filled(
+    text: &str,
+    attributes: &[Attribute],
+    step: Step<'_>,
+    method: Method,
+    others: Option<&Json>,
+) -> Result<Json, Failure> {
     let json = Json::parse(text).map_err(|_| {
         Failure::new(
             "The operation's body template is not valid JSON. Report this to the provider's \
              maintainer.",
         )
     })?;
-    let values = Values { attributes, step, method, others };
+    let values = Values {
+        attributes,
+        step,
+        method,
+        others,
+    };
     Ok(values.fill(json)?.unwrap_or(Json::Null))
 }
 
@@ -123,15 +138,21 @@ impl Values<'_> {
     }
 
     fn key(&self, name: String) -> Result<String, Failure> {
-        match placeholder::address(&name).filter(|one| named(one, self.attributes, self.step).is_some()) {
+        match placeholder::address(&name)
+            .filter(|one| named(one, self.attributes, self.step).is_some())
+        {
             Some(address) => keyed::required_name(address, &[self.step.wanted, self.step.prior]),
             None => Ok(name),
         }
     }
 
     fn value(&self, text: String) -> Result<Option<Json>, Failure> {
-        let Self { attributes, step, .. } = *self;
-        if let Some((attribute, part)) = placeholder::address(&text).and_then(|one| named(one, attributes, step)) {
+        let Self {
+            attributes, step, ..
+        } = *self;
+        if let Some((attribute, part)) =
+            placeholder::address(&text).and_then(|one| named(one, attributes, step))
+        {
             let member = encode::member(attribute, &to_send(attribute, part), step.phase)?;
             return Ok(member.or_else(|| removed(attribute, part, self.method)));
         }
@@ -164,13 +185,24 @@ fn known<'a>(part: Step<'a>) -> &'a Value {
 }
 
 /// The attribute at a dotted address, and its change.
-fn named<'a>(address: &str, attributes: &'a [Attribute], step: Step<'a>) -> Option<(&'a Attribute, Step<'a>)> {
+fn named<'a>(
+    address: &str,
+    attributes: &'a [Attribute],
+    step: Step<'a>,
+) -> Option<(&'a Attribute, Step<'a>)> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let attribute = attributes.iter().find(|one| one.name == name)?;
     let part = step.of(name);
     match (rest, attribute.kind) {
         ("", _) => Some((attribute, part)),
-        (_, Kind::Object(members)) => named(rest, members, Step { wanted: known(part), ..part }),
+        (_, Kind::Object(members)) => named(
+            rest,
+            members,
+            Step {
+                wanted: known(part),
+                ..part
+            },
+        ),
         _ => None,
     }
 }

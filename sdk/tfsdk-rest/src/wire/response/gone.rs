@@ -1,10 +1,10 @@
 //! Recognises responses that mean that an object does not exist, or is soft-deleted.
 
-use crate::declaration::Operation;
-use tfsdk_conventions::placeholder;
 use super::Response;
+use crate::declaration::Operation;
 use crate::declaration::{Gone, SoftDelete};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder;
 
 /// Whether `response` is one of the `known` responses for a missing object, or 404 or 410 if there are none.
 pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
@@ -20,16 +20,19 @@ pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
 
 /// Whether a successful response to `read` can show that there is no object, by what it lacks.
 pub(crate) fn may_lack_object(read: &Operation) -> bool {
-    read.unwraps.split('/').skip(1).any(selects) || read.gone.iter().any(|gone| gone.status / 100 == 2)
+    read.unwraps.split('/').skip(1).any(selects)
+        || read.gone.iter().any(|gone| gone.status / 100 == 2)
 }
 
 /// Whether it does: the list or map that would hold the object lacks it or is omitted, or a property is omitted that
 /// `gone` expects to be null. The response to a write may lack anything.
 pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
     let is_omitted = |gone: &Gone| {
-        gone.status == status && Json::parse(gone.body).is_ok_and(|wanted| has_or_omits(json, &wanted))
+        gone.status == status
+            && Json::parse(gone.body).is_ok_and(|wanted| has_or_omits(json, &wanted))
     };
-    !super::reports_error(json) && (has_no_element(json, read.unwraps) || read.gone.iter().any(is_omitted))
+    !super::reports_error(json)
+        && (has_no_element(json, read.unwraps) || read.gone.iter().any(is_omitted))
 }
 
 /// Whether a step of `unwraps` selects one of any number of objects.
@@ -40,7 +43,12 @@ fn selects(step: &str) -> bool {
 fn has_no_element(json: &Json, unwraps: &str) -> bool {
     let (mut place, mut steps) = (json, unwraps.split('/').skip(1).peekable());
     while let Some(step) = steps.next() {
-        match (place.pointer(&format!("/{step}")).filter(|one| !one.is_null()), place) {
+        match (
+            place
+                .pointer(&format!("/{step}"))
+                .filter(|one| !one.is_null()),
+            place,
+        ) {
             (Some(inner), _) => place = inner,
             (None, Json::Array(elements)) => return selects(step) && elements.is_empty(),
             (None, Json::Object(members)) if selects(step) => {
@@ -57,7 +65,8 @@ fn has_or_omits(json: &Json, wanted: &Json) -> bool {
     match (json, wanted) {
         (Json::Object(json), Json::Object(wanted)) if !wanted.is_empty() => {
             wanted.iter().all(|(name, wanted)| {
-                json.get(name).map_or(wanted.is_null(), |found| has_or_omits(found, wanted))
+                json.get(name)
+                    .map_or(wanted.is_null(), |found| has_or_omits(found, wanted))
             })
         }
         _ => has(json, wanted),

@@ -105,7 +105,6 @@ pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
         .filter(|json| !json.is_null())
 }
 
-
 /// The member of `json` that is the object, where the document omits an envelope: the root has none of the
 /// arguments, and exactly one member has more of the attributes than the root and every other member.
 pub(crate) fn undocumented_envelope<'a>(

@@ -1,11 +1,11 @@
 //! Which settings of a rule fit an attribute. A pattern matches attributes of many kinds, so what would
 //! be an error in an attribute's own entry is skipped here.
 
-use crate::lower::overrides::wire_form;
 use super::Owner;
 use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::retype::{self, Around};
+use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
 
@@ -33,13 +33,13 @@ pub fn keys<'r>(
     let is_input = owner != Owner::DataSource && attribute.presence != Presence::Computed;
     let is_path = attribute.presence == Presence::Required && attribute.sent == Sent::Never;
     let has_form = rule.wire_forms().iter().any(Option::is_some);
-let fits = |key: &&str| match *key {
+    let fits = |key: &&str| match *key {
         "ignore" => true,
         _ if attribute.presence == Presence::Constant => false,
         "sensitive" | "description" | "deprecated" => true,
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
-"to" if has_form && !is_input => false,
-"from" | "rename_from" | "to" => relocated::unmet(rule, Some(attribute)).is_none(),
+        "to" if has_form && !is_input => false,
+        "from" | "rename_from" | "to" => relocated::unmet(rule, Some(attribute)).is_none(),
         "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
         "extra" => false,
         "rename" => target.is_followed || owner == Owner::DataSource,
@@ -48,7 +48,7 @@ let fits = |key: &&str| match *key {
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
         "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
         "type" if has_form && wire_form::convert(&mut attribute.clone(), rule) => true,
-"type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
+        "type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
         "read" => owner != Owner::Call,
         "write_only" => {
             owner == Owner::DataSource || owner == Owner::Resource && is_input && !is_path

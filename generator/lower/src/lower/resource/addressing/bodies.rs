@@ -1,9 +1,9 @@
 //! Keys as properties of request bodies.
 
-use crate::lower::body::template;
 use super::Addressing;
 use crate::infer::evidence::fields::{self, Names};
 use crate::infer::{self, json_pointer};
+use crate::lower::body::template;
 use crate::lower::operation::keys;
 use crate::model::{self, AttributeMap, Body, Fact, Resource, Sent};
 use crate::openapi::Operation;
@@ -142,11 +142,11 @@ impl Addressing<'_> {
             return;
         }
         let object = template::others_with(inside);
-call.body = match template::wrapped(&pointer, object) {
-    Value::Object(members) => fixed(&beside, members),
-    other => Body::Fixed(other.to_string()),
-};
-call.wraps = pointer;
+        call.body = match template::wrapped(&pointer, object) {
+            Value::Object(members) => fixed(&beside, members),
+            other => Body::Fixed(other.to_string()),
+        };
+        call.wraps = pointer;
     }
 
     /// The keys beside the envelope: those that it requires, and those that nothing else sends.
@@ -167,7 +167,6 @@ fn can_repeat(attributes: &AttributeMap, (property, name): &Slot) -> bool {
     let attribute = attributes.get(name);
     attribute.is_some_and(|one| one.sent == Sent::Never || one.request_property() == *property)
 }
-
 
 fn fixed(slots: &[Slot], mut members: Map<String, Value>) -> Body {
     members.extend(

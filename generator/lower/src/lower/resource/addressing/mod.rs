@@ -66,7 +66,12 @@ impl Addressing<'_> {
         let response = self.crud.create.success()?;
         let has =
             |pointer: &String| json_pointer::schema_at(context.api, response, pointer).is_some();
+        let is_undocumented = self
+            .subject
+            .step(|own| &own.create)
+            .is_some_and(|own| own.undocumented && own.unwrap.is_some());
         if create.told.is_some()
+            || is_undocumented
             || id.presence == Presence::Required
             || has(&(create.unwraps.clone() + &json_pointer::normalize(&id.wire)))
         {

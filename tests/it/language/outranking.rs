@@ -1,0 +1,98 @@
+//! What the mapping states holds, where the document is silent or spells it otherwise.
+
+use super::*;
+
+fn flat(object: &Json) -> Response {
+    or_404(object, object.clone())
+}
+
+#[tokio::test]
+async fn a_named_read_needs_no_usable_schema() {
+    let mut union = named_document("size", "-");
+    let schema = json!({"oneOf": [{"type": "string"}, {"type": "array", "items": {}}]});
+    union["paths"]["/widgets/{name}"]["get"]["responses"]["200"]["content"] =
+        json!({"application/json": {"schema": schema}});
+    let unread = document("put /widgets/{name} size -\ndelete /widgets/{name} - -");
+    let named = "create: 'PUT /widgets/{name}', update: 'PUT /widgets/{name}', delete: 'DELETE /widgets/{name}'";
+    for (document, read) in [
+        (named_document("size", "-"), "'GET /widgets/{name}'"),
+        (union, "'GET /widgets/{name}'"),
+        (unread, "{call: 'GET /widgets/{name}', undocumented: true}"),
+    ] {
+        let api = serving(
+            &document,
+            &mapping(3, &format!("{named}, read: {read}")),
+            by_name(flat),
+        )
+        .await;
+        lifecycle(api, sizes(), ("size", json!("odd")), "a").await;
+    }
+}
+
+#[tokio::test]
+async fn replace_false_holds_where_the_update_spells_the_property_otherwise() {
+    let document = document(
+        "post /widgets name!,disk_size -\nget /widgets/{name} - name,disk_size\npatch /widgets/{name} diskSize -\ndelete /widgets/{name} - -",
+    );
+    let respond = |object: &mut Json, line: &str, body: &Json| match line {
+        "POST /widgets" => by_name(flat)(object, "PUT /widgets/a", body),
+        "PATCH /widgets/a" if body.get("disk_size").is_none() => by_name(flat)(
+            object,
+            "PUT /widgets/a",
+            &json!({"name": "a", "disk_size": body["diskSize"]}),
+        ),
+        _ => by_name(flat)(object, line, body),
+    };
+    let api = serving(
+        &document,
+        &mapping(3, "attributes: {disk_size: {replace: false}}"),
+        respond,
+    )
+    .await;
+    let configs = ["1", "2"].map(|size| json!({"name": "a", "disk_size": size}));
+    lifecycle(api, configs, ("disk_size", json!("9")), "a").await;
+}
+
+#[tokio::test]
+async fn from_alone_keeps_the_argument() {
+    let show = |object: &Json| {
+        or_404(
+            object,
+            json!({"size": "counts down", "granted": object["size"]}),
+        )
+    };
+    for (version, response, more) in [
+        (4, "size,granted", ""),
+        (4, "size", ""),
+        (3, "size", ", read: always"),
+    ] {
+        let mapping = mapping(
+            version,
+            &format!("attributes: {{size: {{from: granted{more}}}}}"),
+        );
+        let document = named_document("size", response);
+        assert_eq!(lowered(&document, &mapping).0.unwrap().skipped, []);
+        lifecycle(
+            serving(&document, &mapping, by_name(show)).await,
+            sizes(),
+            ("size", json!("odd")),
+            "a",
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn with_clear_omit_a_removal_is_a_put_without_the_property() {
+    let mapping = mapping(4, "attributes: {password: {clear: omit}}");
+    let mut api = serving(
+        &named_document("password,size", "password,size"),
+        &mapping,
+        by_name(flat),
+    )
+    .await;
+    api.converges(&json!({"name": "a", "size": "small", "password": "secret"}))
+        .await;
+    api.converges(&sizes()[0]).await;
+    assert_eq!(api.first(), json!({"size": "small"}));
+}
