@@ -8,6 +8,7 @@ const TOUR: &str = "\
 Examples:
   gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
   gen init --spec openapi.yaml           # draft mapping.yaml
+  gen guide                              # learn to correct it
   gen coverage --spec openapi.yaml       # see what is used and what is not
   gen explain pet --spec openapi.yaml    # see why, and what to write to change it
   gen provider --spec openapi.yaml       # write the crate";
@@ -30,7 +31,7 @@ pub enum Command {
     Import(super::import::Arguments),
     /// Draft a mapping, or convert another generator's configuration
     Init(super::init::Arguments),
-    /// Show why a resource or an attribute is as it is and how to change it, or what a diagnostic code means
+    /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key or a diagnostic code means
     Explain(super::explain::Arguments),
     /// Serve a stateful mock of the API, from the document alone
     Mock(super::mock::Arguments),

@@ -335,7 +335,8 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
     }
     report::out(&format!(
         "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\
-         after the first release leave out `--no-lock`, so that names stay and states are upgraded\n",
+         after the first release leave out `--no-lock`, so that names stay and states are upgraded\n\
+         `gen guide` shows how to test and correct the mapping; editors that use yaml-language-server complete it from {SCHEMA_FILE}\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         model

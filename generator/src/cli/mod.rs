@@ -1,10 +1,10 @@
 //! The command line.
 
 mod arguments;
-mod codes;
 mod coverage;
 mod diff;
 mod explain;
+mod guide;
 mod import;
 mod init;
 mod input;
@@ -35,6 +35,7 @@ const WRONG: u8 = 1;
 const DIFFERS: u8 = 3;
 
 const INSTALL: &str = "install";
+const GUIDE: &str = "guide";
 
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
@@ -62,6 +63,9 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
     if let Some(own) = matches.subcommand_matches(INSTALL) {
         return Ok(install::run(&install::Arguments::from_arg_matches(own)?));
     }
+    if matches.subcommand_matches(GUIDE).is_some() {
+        return Ok(guide::run());
+    }
     Ok(match Arguments::from_arg_matches(&matches)?.command {
         Command::Provider(arguments) => provider::run(&arguments, commit),
         Command::Preview(arguments) => preview::run(arguments),
@@ -83,5 +87,10 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
 fn command() -> clap::Command {
     let install = install::Arguments::augment_args(clap::Command::new(INSTALL));
     let install = install.about("Install the provider for `terraform init`, without Rust");
-    Arguments::command().subcommand(install.display_order(0))
+    let guide = clap::Command::new(GUIDE)
+        .about("Print a short guide to writing a mapping")
+        .after_help("Example:\n  gen guide | less");
+    Arguments::command()
+        .subcommand(install.display_order(0))
+        .subcommand(guide.display_order(3))
 }

@@ -111,8 +111,7 @@ impl Draft {
 
     pub fn text(&self) -> String {
         let mut text = format!("# yaml-language-server: $schema={SCHEMA_FILE}\n");
-        text +=
-            "# `gen explain NAME` shows what is inferred for a resource, and how to change it.\n";
+        text += "# `gen guide` introduces this file. `gen explain NAME` shows what is inferred for a resource, and how to change it.\n";
         if !self.not_carried.is_empty() {
             text += "#\n# Not carried over:\n";
         }

@@ -64,5 +64,5 @@ pub use data_source::{RestDataSource, RestDataSourceType};
 pub use ephemeral::{RestEphemeral, RestEphemeralType};
 pub use provider::RestProvider;
 pub use provider::serve::{serve, serve_extended};
-pub use resource::{RestResource, RestResourceType};
+pub use resource::{RestResource, RestResourceType, dry_run};
 pub use tfsdk;

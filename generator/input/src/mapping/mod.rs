@@ -5,6 +5,7 @@
 
 mod attribute;
 mod calls;
+mod help;
 mod keys;
 mod operation;
 mod provider;
@@ -16,6 +17,7 @@ pub mod version;
 pub use attribute::rule::{Rule, combine};
 pub use attribute::validate::{Related, RelationMapping};
 pub use attribute::{AttributeMapping, Container, Order, Primitive, Typed, Variants};
+pub use help::KeyHelp;
 pub use operation::OperationMapping;
 pub use operation::envelope::EnvelopeMapping;
 pub use operation::etag::Etag;

@@ -1,15 +1,22 @@
 //! The table of keys as a JSON Schema and as a reference page.
 
+use super::help::{Setting, example_settings, owner};
 use super::keys::{BLOCKS, Block, MAPPING, Value};
 use schemars::{Schema, json_schema};
 use serde_json::{Map, json};
 
+const MOST_EXAMPLES: usize = 2;
+
 /// The JSON Schema of a mapping file.
 pub fn schema() -> Schema {
-    let named = BLOCKS[1..]
-        .iter()
-        .map(|block| (block.name.to_lowercase(), object(block).to_value()));
-    let mut root = object(&MAPPING);
+    let examples = example_settings();
+    let named = BLOCKS[1..].iter().map(|block| {
+        (
+            block.name.to_lowercase(),
+            object(block, &examples).to_value(),
+        )
+    });
+    let mut root = object(&MAPPING, &examples);
     root.insert(
         "$schema".to_owned(),
         json!("https://json-schema.org/draft/2020-12/schema"),
@@ -19,10 +26,18 @@ pub fn schema() -> Schema {
     root
 }
 
-fn object(block: &Block) -> Schema {
+fn object(block: &Block, examples: &[Setting]) -> Schema {
     let properties = block.keys().map(|key| {
         let mut property = of_value(&key.value);
         property["description"] = json!(key.description);
+        let owner = owner(block, key.name).unwrap_or(block.name);
+        let mut values = Vec::new();
+        for example in examples.iter().filter(|one| one.is(owner, key.name)) {
+            if values.len() < MOST_EXAMPLES && !values.contains(&&example.value) {
+                values.push(&example.value);
+            }
+        }
+        property["examples"] = json!(values);
         (key.name.to_owned(), property)
     });
     let mut object = json_schema!({
@@ -59,7 +74,36 @@ fn of_value(value: &Value) -> serde_json::Value {
             json!({"type": ["object", "null"], "additionalProperties": of_value(entry)})
         }
         Value::Object(block) => json!({"$ref": format!("#/$defs/{}", block.name.to_lowercase())}),
-        Value::Either(all) => json!({"anyOf": all.iter().map(of_value).collect::<Vec<_>>()}),
+        Value::Either(all) => by_type(&Vec::from_iter(all.iter().flat_map(alternatives))),
+    }
+}
+
+fn alternatives(value: &Value) -> Vec<&Value> {
+    match value {
+        Value::Either(all) => all.iter().flat_map(alternatives).collect(),
+        one => vec![one],
+    }
+}
+
+/// Selects an object or a list by its type. Of an `anyOf`, editors report the first alternative, and not the unknown key.
+fn by_type(all: &[&Value]) -> serde_json::Value {
+    let container = all
+        .iter()
+        .enumerate()
+        .find_map(|(index, value)| match value {
+            Value::Object(_) => Some((index, json!("object"))),
+            Value::Map(_) => Some((index, json!(["object", "null"]))),
+            Value::List(_) => Some((index, json!(["array", "null"]))),
+            _ => None,
+        });
+    match (all, container) {
+        ([only], _) => of_value(only),
+        (_, Some((index, kind))) => json!({
+            "if": {"type": kind},
+            "then": of_value(all[index]),
+            "else": by_type(&[&all[..index], &all[index + 1..]].concat()),
+        }),
+        (_, None) => json!({"anyOf": Vec::from_iter(all.iter().map(|one| of_value(one)))}),
     }
 }
 
@@ -77,10 +121,7 @@ pub fn reference() -> String {
             block.description
         );
         for base in block.bases {
-            page += &format!(
-                " It also takes the keys of {}.",
-                in_words(&Value::Object(base))
-            );
+            page += &format!(" It also takes the keys of {}.", link(base));
         }
         if !block.required.is_empty() {
             page += &format!(" Required: `{}`.", block.required.join("`, `"));
@@ -90,7 +131,7 @@ pub fn reference() -> String {
             page += &format!(
                 "| `{}` | {} | {} |\n",
                 key.name,
-                in_words(&key.value),
+                in_words(&key.value, &link),
                 key.description
             );
         }
@@ -98,7 +139,13 @@ pub fn reference() -> String {
     page
 }
 
-fn in_words(value: &Value) -> String {
+fn link(block: &Block) -> String {
+    format!("[{0}](#{0})", block.name.to_lowercase())
+}
+
+/// What a key takes. `object` names a block.
+pub(super) fn in_words(value: &Value, object: &dyn Fn(&Block) -> String) -> String {
+    let in_words = |value: &Value| in_words(value, object);
     let inner = |value: &Value| match value {
         Value::Either(_) | Value::Words(_) => format!("({})", in_words(value)),
         _ => in_words(value),
@@ -119,7 +166,7 @@ fn in_words(value: &Value) -> String {
         Value::Words(words) => format!("`{}`", words.join("`, `")),
         Value::List(element) => format!("list of {}", inner(element)),
         Value::Map(entry) => format!("map of {}", inner(entry)),
-        Value::Object(block) => format!("[{0}](#{0})", block.name.to_lowercase()),
+        Value::Object(block) => object(block),
         Value::Either(all) => all.iter().map(in_words).collect::<Vec<_>>().join(" or "),
     }
 }

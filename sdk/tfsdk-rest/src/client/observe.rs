@@ -91,7 +91,7 @@ fn observed(response: &Response) -> HttpResponse {
 }
 
 /// `relative` is the path below the endpoint, if it lies there.
-pub(super) fn described(request: &Request, relative: Option<&str>) -> HttpRequest {
+pub(crate) fn described(request: &Request, relative: Option<&str>) -> HttpRequest {
     let fixed = request
         .fixed_query
         .into_iter()

@@ -124,14 +124,7 @@ impl RestResource {
         }
     }
 
-    /// Gives the object these values. What has them already is not sent.
-    async fn reset(
-        &self,
-        exchange: &Exchange<'_>,
-        request: &DeleteRequest<'_>,
-        values: &[(&'static str, Literal)],
-    ) -> Result<(), Failure> {
-        let prior = request.prior;
+    pub(super) fn with_values(&self, prior: &Value, values: &[(&'static str, Literal)]) -> Value {
         let mut plan = prior.clone();
         for (name, literal) in values {
             let mut attributes = self.declaration.attributes.iter();
@@ -140,6 +133,18 @@ impl RestResource {
                 put(&mut plan, name, value);
             }
         }
+        plan
+    }
+
+    /// Gives the object these values. What has them already is not sent.
+    async fn reset(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &DeleteRequest<'_>,
+        values: &[(&'static str, Literal)],
+    ) -> Result<(), Failure> {
+        let prior = request.prior;
+        let plan = self.with_values(prior, values);
         let content = Content {
             phase: Phase::Update,
             config: &plan,

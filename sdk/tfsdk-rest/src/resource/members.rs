@@ -13,7 +13,7 @@ use tfsdk::Value;
 
 /// What a request does with one element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Edit {
+pub(super) enum Edit {
     Add,
     Remove,
 }
@@ -25,6 +25,21 @@ impl Edit {
             Self::Add => "added",
             Self::Remove => "removed",
         }
+    }
+
+    /// The arguments and the plan of the request for one `element` of `attribute`.
+    pub(super) fn values(
+        self,
+        known: &Value,
+        attribute: &Attribute,
+        element: &Value,
+    ) -> [Value; 2] {
+        let (mut arguments, mut plan) = (known.clone(), known.clone());
+        let one = Value::object([(self.placeholder(), element.clone())]);
+        put(&mut arguments, attribute.name, one);
+        let one = collection(&attribute.kind, vec![element.clone()]);
+        put(&mut plan, attribute.name, one);
+        [arguments, plan]
     }
 }
 
@@ -104,7 +119,11 @@ fn edits_between(
 }
 
 impl RestResource {
-    fn member_request(&self, attribute: &Attribute, edit: Edit) -> Option<&'static Operation> {
+    pub(super) fn member_request(
+        &self,
+        attribute: &Attribute,
+        edit: Edit,
+    ) -> Option<&'static Operation> {
         let then = self.declaration.binding.then.iter();
         then.map(|then| &then.operation)
             .find(|operation| performs(self.declaration, operation, attribute, edit))
@@ -193,11 +212,7 @@ impl RestResource {
             Phase::Create => Step::Create,
             Phase::Update => Step::Update,
         };
-        let (mut arguments, mut plan) = (known.clone(), known.clone());
-        let one = Value::object([(edit.placeholder(), element.clone())]);
-        put(&mut arguments, attribute.name, one);
-        let one = collection(&attribute.kind, vec![element.clone()]);
-        put(&mut plan, attribute.name, one);
+        let [arguments, plan] = edit.values(known, attribute, element);
         let content = Content {
             phase: Phase::Update,
             plan: &plan,

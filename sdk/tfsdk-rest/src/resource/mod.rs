@@ -3,6 +3,7 @@
 mod absence;
 mod create;
 mod delete;
+pub mod dry_run;
 mod echo;
 mod element;
 mod etag;

@@ -15,6 +15,7 @@ pub(crate) mod plain_text;
 pub(crate) mod pointer;
 pub(crate) mod projection;
 mod respelling;
+pub(crate) mod sample;
 pub(crate) mod secrets;
 pub(crate) mod time;
 pub(crate) mod undocumented;

@@ -174,13 +174,13 @@ fn lower(
     is_assumed: bool,
 ) -> Option<Attribute> {
     let mut field = Field::at(api, shapes, read, sent);
-    if is_assumed
-        && !(scope
+    let is_observed = || {
+        scope
             .wishes
             .observed
             .contains(&format!("{}{name}", scope.address))
-            && !scope.follows(Rule::StatedPlaces))
-    {
+    };
+    if is_assumed && (scope.follows(Rule::StatedPlaces) || !is_observed()) {
         let returned = field.bodies.request().map(|one| Occurrence {
             required: false,
             ..one.clone()

@@ -12,7 +12,7 @@ use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
 /// The strings in `template`, each with the steps to it. What is spread has the steps of the object around it.
 fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
-    fn below<'a>(step: String, inner: &'a Value) -> impl Iterator<Item = (Vec<String>, &'a str)> {
+    fn below(step: String, inner: &Value) -> impl Iterator<Item = (Vec<String>, &str)> {
         strings(inner).into_iter().map(move |(mut steps, text)| {
             steps.splice(..0, (step != SPREAD).then(|| step.clone()));
             (steps, text)

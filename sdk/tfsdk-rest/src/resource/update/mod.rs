@@ -412,7 +412,7 @@ impl RestResource {
     }
 
     /// Path, query and header values: the object is still where it was.
-    fn update_arguments(&self, content: Content<'_>) -> Value {
+    pub(super) fn update_arguments(&self, content: Content<'_>) -> Value {
         let mut arguments = content.prior.clone();
         let identity = self.identity();
         for attribute in self.declaration.attributes {

@@ -1,11 +1,11 @@
 //! `gen explain G403`: the section of the diagnostics reference for one code.
 
-use super::arguments::Format;
-use super::{DONE, report};
+use crate::cli::arguments::Format;
+use crate::cli::{DONE, report};
 use crate::diagnostic::Code;
 use crate::files::Problem;
 
-const REFERENCE: &str = include_str!("../../diagnostics.md");
+const REFERENCE: &str = include_str!("../../../diagnostics.md");
 
 /// Whether `subject` has the shape of a code, such as `G403`.
 pub fn is_code(subject: &str) -> bool {

@@ -1,0 +1,406 @@
+# The operations of a resource, where inference finds none or the wrong ones.
+resources:
+  widget:
+    create: POST /widgets/add
+    read: GET /widgets/{id}
+    update: PUT /widgets/{id}
+    delete: POST /widgets/{id}/remove
+    list: GET /widgets
+---
+# Names the resource of a collection, leaves out its update and reads it from the list.
+resources:
+  widget: {at: /widgets, skip: [update], refresh: list}
+---
+# The key is in the query of one request and in the body of another.
+resources:
+  widget:
+    read: {call: GET /widgets/show, query: {widget: "{id}", view: full}}
+    delete: {call: POST /widgets/remove, body: {ids: ["{id}"]}}
+---
+# Sends {"key": ID, "spec": {…all other arguments}}.
+resources:
+  widget:
+    update: {call: POST /widgets/edit, body: {key: "{id}", spec: "{*}"}}
+---
+# Headers and cookies of one operation.
+resources:
+  widget:
+    create: {headers: {X-Tenant: "{tenant}", Idempotency-Key: uuid}, cookies: {locale: en}}
+---
+# The create takes {"widgets": [OBJECT]}, and the read returns {"data": {NAME: OBJECT}}.
+resources:
+  widget:
+    create: {wrap: widgets.0}
+    read: {unwrap: "data.{name}"}
+---
+# The server has a read that the document lacks.
+resources:
+  widget:
+    read: {call: "GET /widgets/{id}", undocumented: true}
+---
+# All responses are {"result": OBJECT}, although the document describes the bare object.
+resources:
+  widget: {unwrap: result, undocumented: true}
+---
+# No operation reads one object, so it is looked up in the list.
+resources:
+  widget:
+    read: {list: GET /widgets, where: {id: id}}
+---
+# The create returns no id, so the new object is found by its name. One that exists already is taken over.
+resources:
+  widget:
+    find: {list: GET /widgets, where: {name: name}}
+    on_conflict: adopt
+---
+# The create returns {"new_id": ID}. Imports take the parent's id too.
+resources:
+  widget: {id: new_id, import: "{shop}/{id}", identity: [shop, id]}
+---
+# The update lists the changed properties in a parameter, and its 400 can mean that the object is gone.
+resources:
+  widget:
+    update: {mask: update_mask, gone: [404, {status: 400, body: no such widget}]}
+---
+# A missing object is reported with 400 and a code, or with 200 and no `entry`.
+resources:
+  widget:
+    gone: [404, {status: 400, body: {code: NOT_FOUND}}, {status: 200, body: {entry: null}}]
+---
+# A deleted object can still be read, with `state: removed`.
+resources:
+  widget:
+    soft_delete: {field: state, values: [removed]}
+---
+# `note` is changed by an operation of its own.
+resources:
+  widget:
+    then: [{when: update, call: "PUT /widgets/{id}/note", body: {text: "{note}"}}]
+---
+# A second read returns the attribute `usage`.
+resources:
+  widget:
+    read: ["GET /widgets/{id}", {call: "GET /widgets/{id}/stats", into: usage}]
+---
+# `editors` is a set of logins, with one request for each change.
+resources:
+  widget:
+    members:
+      editors:
+        list: GET /widgets/{id}/editors
+        key: login
+        add: PUT /widgets/{id}/editors/{login}
+        remove: {call: "POST /widgets/{id}/revoke", body: {user: "{editors}"}}
+---
+# Each offer is an element of its board's list.
+resources:
+  offer:
+    element: {of: "GET /boards/{id}", write: "PUT /boards/{id}", at: offers, key: name}
+---
+# Destroying resets the settings, and is refused until `deletion_protection` is false.
+resources:
+  settings: {on_destroy: {reset: {public: false}}, protect: true}
+---
+# Each update sends the object's `revision`, and writes to one shop run one at a time.
+resources:
+  widget: {etag: {field: revision}, lock: "shop/{shop}"}
+---
+# The optional query parameter `project` becomes an attribute of one resource, and `tenant` of all.
+parameters: [tenant]
+resources:
+  widget: {parameters: [project]}
+---
+# Each variant of a `oneOf` becomes a resource.
+resources:
+  monitor:
+    variants: {split: {http: http_monitor, ping: ping_monitor}}
+---
+# Polls the object after each write until it is ready.
+resources:
+  widget:
+    wait: {after: [create, update], field: phase, done: [live], fail: [broken], message: problem, every: 5s, delay: 2s}
+---
+# Polls the job that a write returns.
+resources:
+  widget:
+    wait:
+      operation: {url: "header:Location", field: state, done: [done], fail: [failed], message: detail, error: error, result: target}
+---
+# Default timeouts, which users can change in a `timeouts` block.
+resources:
+  widget:
+    timeouts: {create: 45m, read: 1m, update: 30m, delete: 10m, block: true}
+---
+# A new object may be missing for two minutes, and reads alternate for a while.
+resources:
+  widget:
+    consistency: {read_retry: 2m, reads_alike: 2}
+---
+# Pages by a cursor, of 100 objects each.
+resources:
+  widget:
+    list: {pagination: {cursor: resume, next: meta.next, size: {limit: 100}, more: meta.has_more}}
+---
+# Pages by the last object's name.
+resources:
+  widget:
+    list: {pagination: {after: since, property: name}}
+---
+# Pages by a number that starts at 0.
+resources:
+  widget:
+    list: {pagination: {page: p, first: 0, total: meta.count}}
+---
+# Pages by an offset, up to 5,000 objects.
+resources:
+  widget:
+    list: {pagination: {offset: skip, max: 5000}}
+---
+# Pages by a URL in the response.
+resources:
+  widget:
+    list: {pagination: {next_url: links.next}}
+---
+# The data source for one object finds it by its slug, and that for all has one filter.
+resources:
+  widget:
+    data_sources: {one: {by: [slug]}, many: {filters: [colour]}}
+---
+# The resource's page in the registry.
+resources:
+  widget:
+    description: Manages a widget.
+    deprecated: Use acme_gadget.
+    docs: {category: Shops, note: Needs the admin role.}
+    examples: [examples/widget.tf]
+---
+# Your own Rust runs at the end of each plan and before each create.
+resources:
+  widget: {hooks: [plan, before_create]}
+---
+# Upgrades the state of version 0, and accepts `moved` blocks from an earlier name.
+resources:
+  widget:
+    schema_version: 1
+    moved_from: [acme_thing]
+    upgrades:
+      "0":
+        rename: {colour: color}
+        move: {size: spec.size}
+        convert: {port: string_to_int}
+        drop: [legacy]
+        wrap: [owner]
+        unwrap: [limits]
+---
+# Takes over the states of a hand-written provider, whose id joined two attributes.
+resources:
+  widget: {takes_over: sdkv2, derived: {id: "{shop}/{name}"}}
+---
+# Constraints between optional attributes.
+resources:
+  widget:
+    relations:
+      - exactly_one: [url, file]
+      - at_least_one: [email, phone]
+      - conflicts: [ice, steam]
+      - requires: {certificate: [key]}
+---
+# Requests have `ownerId`, and responses `owner: {id: …}`.
+resources:
+  widget:
+    attributes:
+      owner_id: {from: owner.id, to: ownerId}
+---
+# A boolean is sent as 0 or 1 and returned as a word. Responses omit the tier `free`.
+resources:
+  widget:
+    attributes:
+      enabled: {to: {as: number}, from: {at: status.power, as: {"true": "on", "false": "off"}}}
+      tier: {from: {as: {free: null}}}
+---
+# Other names, a description, a deprecation and an attribute that is left out.
+resources:
+  widget:
+    attributes:
+      colour: {rename: color, description: The colour of the case., deprecated: Use `paint`.}
+      kind: {rename_from: "@type"}
+      links: {ignore: true}
+---
+# Who sets a value: the user, the server, or either.
+resources:
+  widget:
+    attributes:
+      name: {required: true}
+      id: {computed: true, stable: true}
+      region: {optional: true, computed: true}
+      revision: {volatile: true}
+---
+# Removing `size` restores 3, and removing `note` sends "". Each full body has `kind`.
+resources:
+  widget:
+    attributes:
+      size: {default: 3}
+      note: {clear: send_empty}
+      kind: {const: widget, hide: true}
+---
+# A password stays out of the state, and a token comes back hashed.
+resources:
+  widget:
+    attributes:
+      password: {write_only: true, version: password_version}
+      token: {sensitive: true, read: never}
+---
+# Changes that replace the object.
+resources:
+  widget:
+    attributes:
+      region: {replace: true}
+      tier: {replace: {when: {from: paid, to: free}}}
+---
+# Differences that are no drift.
+resources:
+  widget:
+    attributes:
+      name: {equal: case_insensitive}
+      rules: {order: {key: name}}
+      labels: {own: listed}
+---
+# Other types in the schema.
+resources:
+  widget:
+    attributes:
+      tags: {type: set}
+      limits: {block: single}
+      source: {variants: flat}
+      children: {max_depth: 2}
+---
+# An argument that only a body template uses.
+resources:
+  widget:
+    delete: {body: {reason: "{reason}"}}
+    attributes:
+      reason: {extra: true}
+---
+# Validators.
+resources:
+  widget:
+    attributes:
+      size: {validate: {min: 1, max: 9}}
+      name: {validate: {min_length: 3, max_length: 40, pattern: "^[a-z]+$"}}
+      tags: {validate: {min_items: 1, max_items: 5}}
+      tier: {validate: {one_of: [free, paid]}}
+---
+# Every boolean of every resource is sent as 0 or 1.
+rules:
+  - {match: "*:**", where: {type: boolean}, to: {as: number}}
+---
+# A data source without a resource.
+data_sources:
+  weather: {call: GET /weather, attributes: {temp: {rename: temperature}}}
+---
+# An action that waits for its job and prints the result.
+actions:
+  widget_rebuild:
+    call: POST /widgets/{id}/rebuild
+    wait: {operation: {url: "header:Location"}}
+    timeout: 10m
+    tell: [status]
+    attributes: {force: {required: true}}
+---
+# A session that lasts for one run.
+ephemeral:
+  session:
+    open: POST /sessions
+    renew: POST /sessions/{id}/renew
+    close: DELETE /sessions/{id}
+    expires: valid_until
+    attributes: {token: {sensitive: true}}
+---
+# The start of a mapping that has more files.
+$schema: mapping.schema.json
+version: 4
+include: [mapping/*.yaml]
+overlays: [overlay.yaml]
+extensions: [x-ms]
+---
+# Leaves out a resource, some paths and a tag.
+ignore: [coupon, "/internal/**", "tag:beta"]
+---
+# Generates only what the mapping names, without registry pages and tests.
+generate: {resources: listed, data_sources: listed, list: none, actions: listed, ephemeral: listed, confidence: high, docs: false, tests: none}
+---
+# Settings for all resources.
+defaults:
+  timeouts: {create: 30m}
+  gone: [404, 410]
+  server_defaults: all_optional
+  unwrap: data
+  undocumented: true
+  refresh: list
+  order: {arrays: ignore, unique: set}
+  takes_over: framework
+---
+# Stubs for what you write by hand.
+custom: {resources: [upload], data_sources: [status], functions: [parse_id]}
+---
+# Fails the run for an unused operation.
+lint: {unused_operations: error, unmarked_secrets: warn, low_confidence: warn}
+---
+# One provider from two documents.
+provider:
+  name: acme
+  registry: acme/acme
+  specs: [api.yaml, {file: admin.yaml, prefix: /admin}]
+  overlays: [overlay.yaml]
+  endpoint: https://api.acme.example
+---
+# A base URL with a variable, and a path parameter that the provider block sets.
+provider:
+  server:
+    url: https://{region}.acme.example
+    env: ACME_URL
+    variables: {region: {default: eu, env: ACME_REGION}}
+  parameters: {shop: {default_env: ACME_SHOP}}
+---
+# Headers, TLS attributes, retries and limits.
+provider:
+  headers: {X-Api-Version: "2"}
+  extra_headers: true
+  tls: [ca_certificate]
+  http: {retry: {codes: [429, 503], max: 8}, timeout: 2m, rate_limit: 5/s, concurrency: 4}
+---
+# Your own Rust signs each request with a secret of the provider block.
+provider:
+  hooks: [before_request]
+  arguments: {signing_key: {env: ACME_SIGNING_KEY, sensitive: true, description: The key that signs requests.}}
+---
+# An API key with a prefix, and a scheme that is left out.
+provider:
+  auth:
+    api_key: {scheme: key, env: ACME_KEY, prefix: "Token "}
+    cookie: {scheme: session, ignore: true}
+---
+# A bearer token that may also come from a command or a file.
+provider:
+  auth:
+    token: {scheme: bearer, from: [command, file]}
+---
+# OAuth 2 client credentials.
+provider:
+  auth:
+    oauth: {scheme: oauth, flow: client_credentials, token_url: /oauth/token, scopes: [write], fields: {audience: api}, client_in: body}
+---
+# The token endpoint comes from OpenID Connect discovery.
+provider:
+  auth:
+    oidc: {scheme: oidc, discovery_url: "https://id.acme.example"}
+---
+# HTTP digest authentication.
+provider:
+  auth:
+    basic: {scheme: basic, digest: true}
+---
+# A login request returns the token.
+provider:
+  auth:
+    login: {call: POST /login, undocumented: true, token: /data/jwt, names: {username: email, password: secret}}

@@ -1,0 +1,105 @@
+//! `gen explain`
+
+mod codes;
+mod keys;
+mod requests;
+
+use super::arguments::{Format, InputArguments};
+use super::{DONE, WRONG, input, report};
+use crate::files::Problem;
+use crate::mapping::KeyHelp;
+
+const EXAMPLES: &str = "\
+Examples:
+  gen explain pet --spec openapi.yaml
+  gen explain pet --spec openapi.yaml --requests
+  gen explain pet.owner.email --spec openapi.yaml
+  gen explain data.acme_pets --spec openapi.yaml --format json
+  gen explain soft_delete
+  gen explain G403";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+#[command(mut_arg("spec", |spec| spec.required_unless_present(clap::builder::Resettable::Reset)))]
+pub struct Arguments {
+    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a mapping key or a diagnostic code, which need no document
+    #[arg(value_name = "TYPE[.ATTRIBUTE]")]
+    subject: String,
+
+    /// Show the requests for a sample configuration, and where each attribute is read from. Nothing is sent
+    #[arg(long)]
+    requests: bool,
+
+    #[command(flatten)]
+    input: InputArguments,
+}
+
+pub fn run(arguments: &Arguments) -> Result<u8, clap::Error> {
+    let Arguments { subject, input, .. } = arguments;
+    let has_input = !input.spec.is_empty() || input.mapping.is_some();
+    let code = match has_input {
+        true => subject.clone(),
+        false => subject.to_ascii_uppercase(),
+    };
+    if codes::is_code(&code) {
+        return Ok(codes::explain(&code, input.format));
+    }
+    if has_input {
+        return Ok(explain_type(arguments));
+    }
+    match KeyHelp::of(subject) {
+        meanings if !meanings.is_empty() && !arguments.requests => {
+            Ok(keys::explain(&meanings, input.format))
+        }
+        _ => Err(clap::Error::raw(
+            clap::error::ErrorKind::MissingRequiredArgument,
+            format!(
+                "a type or attribute needs `--spec <FILE>` or `--mapping <FILE>`\n{}",
+                keys::tip(subject)
+            ),
+        )),
+    }
+}
+
+fn explain_type(
+    Arguments {
+        subject,
+        requests,
+        input,
+    }: &Arguments,
+) -> u8 {
+    let Some((analysis, sink)) = input::analyse(input) else {
+        return WRONG;
+    };
+    match crate::report::explain(&analysis, subject) {
+        Ok(explanation) if *requests => {
+            print(
+                &requests::Walkthrough::of(&analysis.model, &explanation.subject),
+                input.format,
+            );
+        }
+        Ok(explanation) => print(&explanation, input.format),
+        Err(unknown) => {
+            let help = match KeyHelp::of(subject).is_empty() {
+                true => unknown.help,
+                false => format!(
+                    "{}; without a document, `gen explain` describes the mapping key of that name",
+                    unknown.help
+                ),
+            };
+            let problem = Problem {
+                sentence: unknown.message,
+                help,
+            };
+            return report::problem(&problem, input.format);
+        }
+    }
+    report::strictly(input, report::is_complete(&sink, &analysis.model), DONE)
+}
+
+fn print(result: &(impl serde::Serialize + ToString), format: Format) {
+    match format {
+        Format::Json => report::json(result),
+        _ => report::out(&result.to_string()),
+    }
+}

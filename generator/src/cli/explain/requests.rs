@@ -1,0 +1,400 @@
+//! `gen explain pet --requests`: what the provider would send for a sample, and where it would look in each response.
+
+use crate::declared;
+use crate::diagnostic::harmless;
+use crate::model::Provider;
+use serde::Serialize;
+use std::fmt;
+use tfsdk_rest::declaration::{Attribute, Body, Kind, Lookup, Operation, Resource, Told, When};
+use tfsdk_rest::dry_run::{self, Purpose};
+use tfsdk_rest::observe::HttpRequest;
+
+#[derive(Debug, Default, Serialize)]
+pub struct Walkthrough {
+    subject: String,
+    requests: Vec<Step>,
+    attributes: Vec<Source>,
+}
+
+#[derive(Debug, Default, Serialize)]
+struct Step {
+    step: String,
+    method: String,
+    /// The path with the query.
+    target: String,
+    headers: Vec<(String, String)>,
+    body: Option<String>,
+    /// Why the provider cannot build the request.
+    error: Option<String>,
+    /// How the response is read, and what the sample cannot show.
+    notes: Vec<String>,
+}
+
+/// Where an attribute's value comes from.
+#[derive(Debug, Serialize)]
+struct Source {
+    name: String,
+    /// `None` if no response is read for it.
+    step: Option<String>,
+    path: Option<String>,
+    /// Its wire form.
+    r#as: Option<String>,
+}
+
+impl Walkthrough {
+    /// `subject` is the address of a type, or of one of its attributes.
+    pub fn of(model: &Provider, subject: &str) -> Self {
+        let provider = declared::provider(model);
+        let is = |prefix: &str, name: &str| {
+            let rest = subject.strip_prefix(prefix);
+            rest.is_some_and(|rest| rest.split('.').next() == Some(name))
+        };
+        let mut all = Self {
+            subject: subject.to_owned(),
+            ..Self::default()
+        };
+        for resource in provider
+            .resources
+            .iter()
+            .filter(|one| is("", one.type_name))
+        {
+            all.add_resource(resource);
+        }
+        for source in provider
+            .data_sources
+            .iter()
+            .filter(|one| is("data.", one.type_name))
+        {
+            let arguments = match source.lookup {
+                Lookup::One => [source.arguments, source.attributes].concat().leak(),
+                Lookup::Many(_) => source.arguments,
+            };
+            all.add_call("read", &source.read, arguments, source.path_parameters);
+            if let Some(search) = source.search {
+                all.add_call("search", &search.list, arguments, source.path_parameters);
+            }
+            let is_list = matches!(source.lookup, Lookup::Many(_));
+            all.add_sources(source.attributes, "", &|_| {
+                Some(("read".to_owned(), object_at(&source.read, is_list), ""))
+            });
+        }
+        for action in provider
+            .actions
+            .iter()
+            .filter(|one| is("action.", one.type_name))
+        {
+            all.add_call(
+                "invoke",
+                &action.call,
+                action.arguments,
+                action.path_parameters,
+            );
+        }
+        for one in provider
+            .ephemeral_resources
+            .iter()
+            .filter(|one| is("ephemeral.", one.type_name))
+        {
+            for (step, call) in [
+                ("open", Some(&one.open)),
+                ("renew", one.renew.as_ref()),
+                ("close", one.close.as_ref()),
+            ] {
+                call.into_iter()
+                    .for_each(|call| all.add_call(step, call, one.attributes, one.path_parameters));
+            }
+            all.add_sources(one.attributes, "", &|_| {
+                Some(("open".to_owned(), object_at(&one.open, false), ""))
+            });
+        }
+        all
+    }
+
+    fn add_call(
+        &mut self,
+        step: &str,
+        operation: &'static Operation,
+        attributes: &'static [Attribute],
+        path_parameters: &'static [(&'static str, &'static str)],
+    ) {
+        let request = dry_run::of_operation(operation, attributes, path_parameters);
+        self.requests
+            .push(Step::new(step.to_owned(), operation, request));
+    }
+
+    fn add_resource(&mut self, resource: &'static Resource) {
+        let samples = dry_run::of_resource(resource);
+        for sample in &samples {
+            let mut step = Step::new(
+                title(sample.purpose),
+                sample.operation,
+                sample.request.clone(),
+            );
+            step.notes = notes(resource, sample.purpose, sample.operation);
+            if resource.binding.element.is_some() {
+                step.body = None;
+            }
+            self.requests.push(step);
+        }
+        let binding = resource.binding;
+        self.add_sources(resource.attributes, "", &|name| {
+            let further = samples.iter().find(
+                |one| matches!(one.purpose, Purpose::FurtherRead(names) if names.contains(&name)),
+            );
+            Some(match (further, &binding.read, binding.element) {
+                (Some(read), ..) => (
+                    title(read.purpose),
+                    object_at(read.operation, read.operation.wraps.ends_with("/*")),
+                    read.operation.wraps,
+                ),
+                (_, _, Some(element)) => (
+                    "read".to_owned(),
+                    format!("{}{}/*", element.parent, element.at),
+                    "",
+                ),
+                (_, Some(read), _) => ("read".to_owned(), object_at(read, false), ""),
+                _ => (
+                    "create".to_owned(),
+                    object_at(binding.create.as_ref()?, false),
+                    "",
+                ),
+            })
+        });
+    }
+
+    /// `origin` gives for a top-level attribute: the step, the pointer in its response, and the part of the object that is there.
+    fn add_sources(&mut self, attributes: &[Attribute], prefix: &str, origin: &Origin<'_>) {
+        for attribute in attributes.iter().filter(|one| one.is_shown()) {
+            let name = format!("{prefix}{}", attribute.name);
+            let (own, form) = place(attribute);
+            let found =
+                origin(attribute.name)
+                    .filter(|_| attribute.returned)
+                    .map(|(step, base, part)| {
+                        let part = pointer(part.trim_end_matches("/*"));
+                        (step, base + own.strip_prefix(&part).unwrap_or(&own))
+                    });
+            self.attributes.push(Source {
+                name: name.clone(),
+                step: found.as_ref().map(|(step, _)| step.clone()),
+                path: found.as_ref().map(|(_, path)| dotted(path)),
+                r#as: form,
+            });
+            // Deeper members follow the same rule, and a large schema has thousands.
+            if let (Some((step, path)), Kind::Object(inner), "") = (found, attribute.kind, prefix) {
+                self.add_sources(inner, &format!("{name}."), &|_| {
+                    Some((step.clone(), path.clone(), ""))
+                });
+            }
+        }
+    }
+}
+
+type Origin<'a> = dyn Fn(&str) -> Option<(String, String, &'static str)> + 'a;
+
+impl Step {
+    fn new(step: String, operation: &Operation, request: Result<HttpRequest, String>) -> Self {
+        let mut shown = Self {
+            step,
+            method: format!("{:?}", operation.method).to_uppercase(),
+            target: operation.path.to_owned(),
+            ..Self::default()
+        };
+        match request {
+            Err(error) => shown.error = Some(error),
+            Ok(request) => {
+                let query = request
+                    .query
+                    .iter()
+                    .map(|(name, value)| format!("{name}={value}"));
+                shown.target = match Vec::from_iter(query).join("&") {
+                    query if query.is_empty() => request.path,
+                    query => format!("{}?{query}", request.path),
+                };
+                shown.headers = request.headers;
+                shown.body = Some(String::from_utf8_lossy(&request.body).into_owned())
+                    .filter(|body| !body.is_empty());
+            }
+        }
+        shown
+    }
+}
+
+fn title(purpose: Purpose) -> String {
+    match purpose {
+        Purpose::Create => "create",
+        Purpose::Find => "find",
+        Purpose::Then(When::Create) => "after the create",
+        Purpose::Then(When::BeforeDelete) => "before the delete",
+        Purpose::Then(When::Delete) => "after the delete",
+        Purpose::Then(_) => "after the update, or instead of it",
+        Purpose::Add(set) => return format!("add to {set}"),
+        Purpose::Remove(set) => return format!("remove from {set}"),
+        Purpose::Read => "read",
+        Purpose::FurtherRead(names) => return format!("read of {}", names.join(", ")),
+        Purpose::Update => "update",
+        Purpose::Delete => "delete",
+        Purpose::List => "list",
+        _ => "request",
+    }
+    .to_owned()
+}
+
+fn notes(resource: &Resource, purpose: Purpose, operation: &Operation) -> Vec<String> {
+    let (binding, mut notes) = (resource.binding, Vec::new());
+    let is_write = matches!(purpose, Purpose::Create | Purpose::Update | Purpose::Delete);
+    match binding.element {
+        Some(element) if is_write => {
+            return vec![format!(
+                "the body is the parent as just read, with the change in {}",
+                quoted(element.at)
+            )];
+        }
+        _ if operation.body == Body::Echo => {
+            notes.push("this is merged into the object as just read".to_owned())
+        }
+        _ => {}
+    }
+    let among = Vec::from_iter(
+        operation
+            .among
+            .iter()
+            .map(|(property, name)| format!("{} equals the attribute `{name}`", quoted(property))),
+    );
+    let place = quoted(operation.unwraps);
+    match purpose {
+        _ if !among.is_empty() => notes.push(format!(
+            "the object is the element of {place} whose {}",
+            among.join(" and whose ")
+        )),
+        Purpose::List => notes.push(format!("the list is {place}")),
+        Purpose::Create | Purpose::Read | Purpose::Update => {
+            notes.push(format!("the object is {place}"))
+        }
+        _ => {}
+    }
+    match operation.told {
+        Some(Told::Header(name)) => notes.push(format!("the id is in the header {name}")),
+        Some(Told::Answer(pointer)) => notes.push(format!("the id is {}", quoted(pointer))),
+        None => {}
+    }
+    if purpose == Purpose::Read {
+        let statuses = operation.gone.iter().map(|gone| match gone.body {
+            "" => gone.status.to_string(),
+            body => format!("{} with {body}", gone.status),
+        });
+        let mut gone = Vec::from_iter(statuses);
+        if gone.is_empty() {
+            gone.push("404 or 410".to_owned());
+        }
+        gone.extend(binding.soft_delete.map(|marker| match marker.values {
+            [] => format!("{} is set", quoted(marker.field)),
+            values => format!("{} is {}", quoted(marker.field), values.join(" or ")),
+        }));
+        notes.push(format!("it is gone if: {}", gone.join("; ")));
+    }
+    notes
+}
+
+/// The pointer to the object in a response to `operation`.
+fn object_at(operation: &Operation, is_list: bool) -> String {
+    let each = if is_list || !operation.among.is_empty() {
+        "/*"
+    } else {
+        ""
+    };
+    pointer(operation.unwraps) + each
+}
+
+/// The pointer to an attribute in its object, and its wire form.
+fn place(attribute: &Attribute) -> (String, Option<String>) {
+    let wire = attribute.wire.in_response();
+    let parts = wire
+        .strip_suffix('}')
+        .and_then(|open| open.rsplit_once("/{as "));
+    let (wire, form) = parts.map_or((wire, None), |(wire, form)| (wire, Some(unescaped(form))));
+    match wire {
+        _ if attribute.inline => (String::new(), form),
+        "" => (pointer(attribute.name), form),
+        wire => (pointer(wire), form),
+    }
+}
+
+fn pointer(place: &str) -> String {
+    match place.is_empty() || place.starts_with('/') {
+        true => place.to_owned(),
+        false => crate::source::Pointer::root().child(place).to_string(),
+    }
+}
+
+fn unescaped(step: &str) -> String {
+    step.replace("~1", "/").replace("~0", "~")
+}
+
+/// A pointer as a mapping would have it.
+fn dotted(place: &str) -> String {
+    match place.strip_prefix('/').filter(|_| !place.contains('.')) {
+        Some(steps) => Vec::from_iter(steps.split('/').map(unescaped)).join("."),
+        None => place.to_owned(),
+    }
+}
+
+fn quoted(place: &str) -> String {
+    match place {
+        "" => "the whole response".to_owned(),
+        place => format!("`{}`", dotted(place)),
+    }
+}
+
+impl fmt::Display for Walkthrough {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut lines = vec![format!(
+            "{}: the requests for a sample, in which NAME is the value of `name`",
+            self.subject
+        )];
+        for step in &self.requests {
+            lines.push(format!(
+                "\n{}\n  {} {}",
+                step.step, step.method, step.target
+            ));
+            let is_usual = |(name, value): &&(String, String)| {
+                name == "content-type" && value == "application/json"
+            };
+            lines.extend(
+                step.headers
+                    .iter()
+                    .filter(|one| !is_usual(one))
+                    .map(|(name, value)| format!("  {name}: {value}")),
+            );
+            lines.extend(
+                step.body
+                    .iter()
+                    .flat_map(|body| body.lines())
+                    .map(|line| format!("  {line}")),
+            );
+            lines.extend(
+                step.error
+                    .iter()
+                    .map(|error| format!("  cannot be sent: {error}")),
+            );
+            lines.extend(step.notes.iter().map(|note| format!("  # {note}")));
+        }
+        let width = self.attributes.iter().map(|one| one.name.len()).max();
+        lines.extend(width.map(|_| "\nAttributes are read from:".to_owned()));
+        for source in &self.attributes {
+            let from = match (&source.step, source.path.as_deref()) {
+                (Some(step), Some("")) => format!("{step}: the whole response"),
+                (Some(step), Some(path)) => format!("{step}: {path}"),
+                _ => "no response; it keeps the configured value".to_owned(),
+            };
+            let form = source.r#as.iter().map(|form| format!(", as {form}"));
+            lines.push(format!(
+                "  {:2$}  {from}{}",
+                source.name,
+                String::from_iter(form),
+                width.unwrap_or_default()
+            ));
+        }
+        writeln!(out, "{}", harmless(&lines.join("\n")))
+    }
+}

@@ -1,0 +1,263 @@
+//! The requests that a sample object causes, built without a server.
+//!
+//! In the sample, a string is its attribute's name in upper case, or one of its allowed values. Requests that depend on
+//! a response, such as polls, retries and further pages, are not among them.
+
+use super::RestResource;
+use super::members::Edit;
+use crate::client::observe::{HttpRequest, described};
+use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, When};
+use crate::exchange::further_reads;
+use crate::value::sample::{self, Version};
+use crate::value::{elements, member, put};
+use crate::wire::request::{Content, Phase, Request, Source};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// Why a request is sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Purpose {
+    /// The create.
+    Create,
+    /// The lookup of an object whose id is unknown.
+    Find,
+    /// A follow-up request of a create, an update or a delete.
+    Then(When),
+    /// Adds an element to the set of this name.
+    Add(&'static str),
+    /// Removes an element from the set of this name.
+    Remove(&'static str),
+    /// The main read.
+    Read,
+    /// A read of these attributes.
+    FurtherRead(&'static [&'static str]),
+    /// An update of every argument that can be updated.
+    Update,
+    /// The delete, or the update that stands for it.
+    Delete,
+    /// The first page of the list.
+    List,
+}
+
+/// One request of the lifecycle.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct SampleRequest {
+    /// Why it is sent.
+    pub purpose: Purpose,
+    /// Its declaration.
+    pub operation: &'static Operation,
+    /// The request, or the error that the provider would report instead.
+    pub request: Result<HttpRequest, String>,
+}
+
+/// The requests of a resource, in the order of its lifecycle.
+pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
+    let resource = RestResource::new(declaration, None);
+    let mut run = Run {
+        state: sample::object(declaration.attributes, Version::First, &|_| false),
+        resource: &resource,
+        requests: Vec::new(),
+    };
+    run.create();
+    run.read();
+    run.update();
+    run.delete();
+    run.without_body(Purpose::List, declaration.binding.list.as_ref());
+    run.requests
+}
+
+/// The request of a data source, an action or an ephemeral resource.
+///
+/// # Errors
+/// The error that the provider would report.
+pub fn of_operation(
+    operation: &'static Operation,
+    attributes: &'static [Attribute],
+    path_parameters: &'static [(&'static str, &'static str)],
+) -> Result<HttpRequest, String> {
+    let arguments = &sample::object(attributes, Version::First, &|_| false);
+    let source = Source {
+        attributes,
+        path_parameters,
+        arguments,
+    };
+    build(
+        operation,
+        source,
+        Some(content(Phase::Create, arguments, &Value::Null)),
+    )
+}
+
+struct Run<'a> {
+    resource: &'a RestResource,
+    /// The object as created.
+    state: Value,
+    requests: Vec<SampleRequest>,
+}
+
+impl Run<'_> {
+    fn create(&mut self) {
+        let (declaration, state) = (self.resource.declaration, self.state.clone());
+        let mut plan = state.clone();
+        for computed in declaration
+            .attributes
+            .iter()
+            .filter(|one| one.presence == Presence::Computed)
+        {
+            put(&mut plan, computed.name, Value::unknown());
+        }
+        let create = content(Phase::Create, &plan, &Value::Null);
+        self.push(
+            Purpose::Create,
+            declaration.binding.create.as_ref(),
+            &plan,
+            Some(create),
+        );
+        self.push(Purpose::Find, declaration.binding.find, &plan, None);
+        self.then(
+            When::Create,
+            &state,
+            content(Phase::Update, &state, &Value::Null),
+        );
+        for attribute in declaration.attributes {
+            for element in elements(member(&state, attribute.name)) {
+                for (edit, purpose) in [
+                    (Edit::Add, Purpose::Add(attribute.name)),
+                    (Edit::Remove, Purpose::Remove(attribute.name)),
+                ] {
+                    let [arguments, plan] = edit.values(&state, attribute, element);
+                    let operation = self.resource.member_request(attribute, edit);
+                    self.push(
+                        purpose,
+                        operation,
+                        &arguments,
+                        Some(content(Phase::Update, &plan, &Value::Null)),
+                    );
+                }
+            }
+        }
+    }
+
+    fn read(&mut self) {
+        let declaration = self.resource.declaration;
+        self.without_body(Purpose::Read, declaration.binding.read.as_ref());
+        for read in further_reads::of(declaration) {
+            self.without_body(
+                Purpose::FurtherRead(further_reads::supplied(read)),
+                Some(read),
+            );
+        }
+    }
+
+    fn update(&mut self) {
+        let (declaration, prior) = (self.resource.declaration, self.state.clone());
+        let identity = self.resource.identity();
+        let plan = sample::object(declaration.attributes, Version::Changed, &|one| {
+            !identity.contains(&one.name)
+        });
+        let content = content(Phase::Update, &plan, &prior);
+        let arguments = self.resource.update_arguments(content);
+        self.push(
+            Purpose::Update,
+            declaration.binding.update.as_ref(),
+            &arguments,
+            Some(content),
+        );
+        self.then(When::Update, &arguments, content);
+    }
+
+    fn delete(&mut self) {
+        let (declaration, state) = (self.resource.declaration, self.state.clone());
+        let (binding, unchanged) = (declaration.binding, content(Phase::Update, &state, &state));
+        match binding.on_destroy {
+            OnDestroy::Delete => {
+                self.then(When::BeforeDelete, &state, unchanged);
+                self.push(
+                    Purpose::Delete,
+                    binding.delete.as_ref(),
+                    &state,
+                    Some(unchanged),
+                );
+                self.then(When::Delete, &state, unchanged);
+            }
+            OnDestroy::Reset(values) => {
+                let plan = self.resource.with_values(&state, values);
+                self.push(
+                    Purpose::Delete,
+                    binding.update.as_ref(),
+                    &state,
+                    Some(content(Phase::Update, &plan, &state)),
+                );
+            }
+            OnDestroy::Forget | OnDestroy::Error => {}
+        }
+    }
+
+    fn then(&mut self, when: When, arguments: &Value, content: Content<'_>) {
+        for then in self.resource.after(when) {
+            self.push(
+                Purpose::Then(when),
+                Some(&then.operation),
+                arguments,
+                Some(content),
+            );
+        }
+    }
+
+    fn without_body(&mut self, purpose: Purpose, operation: Option<&'static Operation>) {
+        self.push(purpose, operation, &self.state.clone(), None);
+    }
+
+    fn push(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+    ) {
+        let declaration = self.resource.declaration;
+        let source = Source {
+            attributes: declaration.attributes,
+            path_parameters: declaration.binding.path_parameters,
+            arguments,
+        };
+        self.requests
+            .extend(operation.map(|operation| SampleRequest {
+                purpose,
+                operation,
+                request: build(operation, source, content),
+            }));
+    }
+}
+
+fn content<'a>(phase: Phase, plan: &'a Value, prior: &'a Value) -> Content<'a> {
+    Content {
+        phase,
+        config: plan,
+        plan,
+        prior,
+    }
+}
+
+fn build(
+    operation: &'static Operation,
+    source: Source<'_>,
+    content: Option<Content<'_>>,
+) -> Result<HttpRequest, String> {
+    let request = Request::build_onto(operation, source, content, Some(&Json::object()));
+    let request = request.map_err(|failure| failure.to_string())?;
+    let mut shown = described(&request, Some(&request.path));
+    for (name, value) in &mut shown.headers {
+        if name.eq_ignore_ascii_case(operation.idempotency_key) {
+            "RANDOM_KEY".clone_into(value);
+        }
+    }
+    if let (Some(_), Ok(media_type)) = (&request.body, request.media_type.to_str()) {
+        shown
+            .headers
+            .push(("content-type".to_owned(), media_type.to_owned()));
+    }
+    Ok(shown)
+}
