@@ -1,6 +1,7 @@
 //! One binary for all tests that span crates.
 
 mod acceptance;
+mod advice;
 mod authentication;
 mod awkward;
 mod cases;

@@ -67,6 +67,12 @@ impl Inventory {
         if let Some(obstacle) = obstacle(core, type_name, resource) {
             return Err(obstacle.to_owned());
         }
+        if let Some(id) = resource.import.iter().find(|id| is_suspect(resource, id)) {
+            let line = super::sensitivity(type_name, id, false);
+            return Err(format!(
+                "its ID looks like a secret; if it is none, add {line} to the mapping"
+            ));
+        }
         let mut keys = route::unlisted_keys(resource);
         keys.retain(|name| !routes.given.contains_key(name));
         if !keys.is_empty() {
@@ -261,11 +267,6 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
         )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
         Some("its ID is a secret or not a scalar")
-    } else if resource.import.iter().any(|id| is_suspect(resource, id)) {
-        Some(
-            "its ID looks like a secret; if it is none, set `sensitive: false` for that attribute in \
-             the mapping",
-        )
     } else {
         None
     }

@@ -21,11 +21,10 @@ use crate::model::Provider;
 use route::Routes;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Message};
 
-const SUSPECTED: &str = "looks like a secret and is replaced by a variable; mark the attribute \
-    `sensitive` in the mapping, or the first plan shows an update";
 const OMITTED: &str = "looks like a secret and is left out; the server keeps its value";
 
 /// What to look for.
@@ -126,8 +125,16 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                     if let Some(doubt) = doubt {
                         adoption.note(Severity::Review, &address, doubt);
                     }
-                    let suspected = configuration.suspected.iter().map(|path| (path, SUSPECTED));
-                    let omitted = configuration.omitted.iter().map(|path| (path, OMITTED));
+                    let suspected = configuration.suspected.iter().map(|path| {
+                        let line = sensitivity(type_name, path, true);
+                        let note = format!(
+                            "looks like a secret and is replaced by a variable; add {line} to \
+                             the mapping, or the first plan shows an update"
+                        );
+                        (path, note)
+                    });
+                    let omitted = configuration.omitted.iter();
+                    let omitted = omitted.map(|path| (path, OMITTED.to_owned()));
                     for (path, note) in suspected.chain(omitted) {
                         adoption.note(Severity::Review, &address, format!("`{path}` {note}"));
                     }
@@ -162,6 +169,13 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
             })
     };
     types.iter().map(resolve).collect()
+}
+
+/// The line that says whether the attribute at `path` is a secret.
+fn sensitivity(type_name: &str, path: &str, is_secret: bool) -> Suggestion {
+    let resource = type_name.split_once('_').map_or(type_name, |parts| parts.1);
+    let address = String::from_iter(path.split(['[', ']']).step_by(2));
+    Suggestion::attribute(resource, &address).set("sensitive", is_secret)
 }
 
 fn suggestion(name: Option<&str>) -> String {

@@ -137,8 +137,8 @@ async fn test(
         let unwritten = suggestions.iter().flat_map(|one| &one.additions);
         outcome.notes.extend(unwritten.map(|one| {
             format!(
-                "the measurement calls for `{}`: {}",
-                one.line(),
+                "the measurement calls for {}: {}",
+                one.suggestion(),
                 one.evidence
             )
         }));
@@ -169,6 +169,16 @@ async fn verify(
         standings.unwrap_or_default(),
     ))
     .await?;
+    let unread = recipes
+        .last()
+        .map(|own| derive::unread(table, &analysis, own));
+    for (path, place) in unread.unwrap_or_default() {
+        if outcome.unreturned.remove(&path) {
+            let reason =
+                format!("responses have it at `{place}`, which the provider does not read");
+            outcome.unverified.insert(path, reason);
+        }
+    }
     let note = |own| derive::note_on_refresh(table, &analysis, own);
     outcome.notes.extend(recipes.last().and_then(note));
     Ok(outcome)

@@ -96,15 +96,20 @@ impl Suggestion {
         self.settings.push((key.to_owned(), value.into()));
         self
     }
+
+    /// Without backticks, for a line of its own.
+    pub fn line(&self) -> String {
+        let root = self.path.iter().rfold(self.settings.clone(), |inner, key| {
+            vec![(key.clone(), Value::Object(inner))]
+        });
+        members(&root)
+    }
 }
 
 /// In backticks, as messages quote it.
 impl fmt::Display for Suggestion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let root = self.path.iter().rfold(self.settings.clone(), |inner, key| {
-            vec![(key.clone(), Value::Object(inner))]
-        });
-        write!(f, "`{}`", members(&root))
+        write!(f, "`{}`", self.line())
     }
 }
 

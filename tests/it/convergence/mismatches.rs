@@ -369,6 +369,10 @@ async fn a_configured_value_of_an_unexpected_type_gets_one_piece_of_advice() {
     })
     .await;
     let warnings = w.apply(&json!({"size": 1})).await;
-    assert_eq!(warnings.matches("{type: json}").count(), 1, "{warnings}");
+    assert_eq!(
+        warnings.matches("{size: {from: /size/bytes").count(),
+        1,
+        "{warnings}"
+    );
     assert!(!warnings.contains("was planned"), "{warnings}");
 }

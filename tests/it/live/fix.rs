@@ -3,13 +3,16 @@
 use super::shop::{Call, Response, Shop};
 use serde_json::{Value as Json, json};
 
-/// The run fails, `--fix` adds `expected` and makes it pass, and a second run changes nothing.
+/// The run fails, and passes with the lines that it prints. So does `--fix`, which adds `expected`, and nothing in a second run.
 #[track_caller]
 fn assert_fixed(expected: &str, behaviour: impl FnMut(&mut Call) -> Response + Send + 'static) {
     let shop = Shop::start(behaviour);
     let project = &shop.project;
-    project.json("shelf", 1);
+    let report = project.json("shelf", 1);
     assert_eq!(project.read("mapping.yaml"), None);
+    crate::advice::live::follow(project, &report);
+    project.json("shelf", 0);
+    std::fs::remove_file(project.folder.path().join("mapping.yaml")).expect("removed");
     let fixes = project.json("shelf --fix", 0)["fixes"].to_string();
     assert!(fixes.contains(expected), "{fixes}");
     let mapping = project.read("mapping.yaml");

@@ -2,8 +2,10 @@
 
 use super::{Facts, Fix, Need, overlay};
 use crate::live::body::{self, members, normalised};
+use crate::live::plan::{DEEPEST, arguments};
 use crate::live::server::deletion_mark;
 use crate::live::table::{Deletion, Response};
+use crate::live::trace;
 use crate::model::Presence;
 use serde_json::{Value as Json, json};
 
@@ -37,13 +39,23 @@ pub fn gone(facts: &Facts) -> Vec<Need> {
     };
     let fix = match status {
         200..300 if read.unwraps.ends_with("/0") => None,
-        200..300 if after.body.is_null() => Some(fix(&["gone"], json!({}))),
+        200..300 if after.body.is_null() => Some(fix(&["read", "gone"], Json::Null)),
         200..300 if body::is_empty(&after.body) => Some(fix(&["gone"], after.body.clone())),
         200..300 => emptied(facts, deletion)
             .map(|body| with_required(facts, fix(&["read", "gone"], body.clone()), &body)),
-        _ => signature(facts, deletion).map(|body| fix(&["gone"], body)),
+        _ => signature(facts, deletion)
+            .map(|body| fix(&["gone"], body))
+            .or_else(|| {
+                let alone = Fix::new(&["read", "gone"], json!([404, status]), &evidence);
+                is_telling(status, deletion).then_some(alone)
+            }),
     };
     fix.into_iter().map(Need::from).collect()
+}
+
+/// Whether a read has no other reason for this status: it sends no body and no condition.
+fn is_telling(status: u16, deletion: &Deletion) -> bool {
+    matches!(status, 409 | 412 | 417 | 424) && !deletion.was_slow
 }
 
 /// The part of an error that says that the object is missing.
@@ -199,6 +211,35 @@ pub fn soft_delete(facts: &Facts) -> Vec<Need> {
             )
             .into(),
         )
+    };
+    facts.table.deletion.iter().filter_map(need).collect()
+}
+
+/// The only boolean that the delete has changed, where its name does not say "deleted".
+pub fn flag(facts: &Facts) -> Vec<Need> {
+    let need = |deletion: &Deletion| {
+        let after = &deletion.after;
+        let is_open = facts.resource.soft_delete.is_none() && deletion_mark(&after.body).is_none();
+        (after.status < 300 && is_open && deletion.is_unlisted).then_some(())?;
+        let mut changed = members(&after.body);
+        changed.retain(|one| {
+            let had_it = |read: &Json| read.pointer(&one.pointer()) == Some(one.value);
+            one.value.is_boolean() && !facts.table.reads().chain([&deletion.before]).any(had_it)
+        });
+        let [mark] = <[_; 1]>::try_from(changed).ok()?;
+        let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        // Users may set an argument to that value too.
+        let mut all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
+        (!all.any(|(path, _)| facts.recipe.wire_keys(&path) == keys)).then_some(())?;
+        let evidence = format!(
+            "a deleted object can still be read, with `{}` set to {}",
+            keys.join("."),
+            mark.value
+        );
+        let sign = json!({"field": trace::property_path(&keys), "values": [mark.value]});
+        let read = facts.resource.operations.read.as_ref()?;
+        let fix = Fix::new(&["soft_delete"], sign, &evidence);
+        Some(overlay::with_property(facts, fix, read, &after.body, &mark.keys).into())
     };
     facts.table.deletion.iter().filter_map(need).collect()
 }

@@ -4,7 +4,7 @@ use super::{Facts, Fix, Need, overlay};
 use crate::live::body::{self, members, normalised};
 use crate::live::table::Created;
 use crate::live::trace;
-use crate::model::{Operation, Told};
+use crate::model::{Kind, Operation, Presence, Told};
 use serde_json::{Value as Json, json};
 
 /// The runtime also takes a bare property name.
@@ -124,6 +124,33 @@ pub fn wraps(facts: &Facts) -> Vec<Need> {
     observed.into_iter().filter_map(need).collect()
 }
 
+/// An object argument that is only the envelope of the create: the read has its members, and not the object.
+pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
+    let create = &facts.resource.operations.create;
+    let Some(read) = facts.table.first_read().filter(|_| create.wraps.is_empty()) else {
+        return Vec::new();
+    };
+    let object = facts.object(read);
+    let envelope = facts.resource.attributes.iter().find(|(name, outer)| {
+        let Kind::Object(members) = &outer.kind else {
+            return false;
+        };
+        let mut members = members.iter();
+        !outer.inline
+            && object.get(&outer.wire).is_none()
+            && members.any(|(member, inner)| {
+                let sent = &facts.config()[name.as_str()][member];
+                body::mentions(sent, &facts.table.token) && object[&inner.wire] == *sent
+            })
+    });
+    let need = envelope.map(|(_, outer)| {
+        let wrap = outer.request_property();
+        let evidence = format!("only {} has the object inside `{wrap}`", call(create));
+        Fix::new(&["create", "wrap"], wrap, &evidence).into()
+    });
+    Vec::from_iter(need)
+}
+
 pub fn list(facts: &Facts) -> Vec<Need> {
     let list = facts
         .resource
@@ -183,7 +210,22 @@ pub fn id(facts: &Facts) -> Vec<Need> {
         .created
         .as_ref()
         .and_then(|created| id_source(facts, created));
+    let assigned = assigned.or_else(|| replaced_id(facts).map(Need::from));
     assigned.into_iter().chain(source).collect()
+}
+
+/// A required id in whose place the new object has an unrelated one.
+fn replaced_id(facts: &Facts) -> Option<Fix> {
+    let (name, created) = (facts.resource.import.last()?, facts.table.created.as_ref()?);
+    let attribute = facts.recipe.attribute(name)?;
+    let sent = body::text(body::get(&created.config, name))?;
+    let stored = body::text(body::get(&facts.decoded(facts.table.first_read()?), name))?;
+    let is_replaced = created.id.as_ref() == Some(&stored)
+        && normalised(&stored) != normalised(&sent)
+        && !stored.to_lowercase().contains(&facts.table.token);
+    let applies = attribute.presence == Presence::Required && !facts.recipe.is_overridden(name);
+    (is_replaced && applies)
+        .then(|| Fix::attribute(name, "computed", true, "the server assigns its own"))
 }
 
 fn id_source(facts: &Facts, created: &Created) -> Option<Need> {

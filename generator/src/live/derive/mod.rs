@@ -17,7 +17,7 @@ mod values;
 mod waits;
 
 pub use refresh::{add_refresh, note_on_refresh};
-pub use standing::{Standing, standings};
+pub use standing::{Standing, standings, unread};
 
 use super::plan::Recipe;
 use super::table::Table;
@@ -36,6 +36,7 @@ const STAGES: [&[Rule]; 4] = [
     &[
         address::envelopes,
         address::wraps,
+        address::documented_wrap,
         update::dialect,
         update::operations,
         address::list,
@@ -48,6 +49,7 @@ const STAGES: [&[Rule]; 4] = [
         address::id,
         absence::gone,
         absence::soft_delete,
+        absence::flag,
         location::stamps,
     ],
     &[location::locations],
@@ -201,9 +203,26 @@ impl Stage<'_> {
         }
     }
 
+    /// Before mapping version 4, `from` without `to` can make an argument read-only, which would meet any need.
+    fn loses_argument(&self, fixes: &[Fix], analysis: &Analysis) -> bool {
+        let entries = fixes.iter().flat_map(|fix| &fix.entries);
+        let mut moved = entries.filter_map(|(keys, _)| match &keys[..] {
+            [section, path, key] if section == "attributes" && key == "from" => Some(path),
+            _ => None,
+        });
+        let recipe = std::cell::LazyCell::new(|| self.drafts.recipe(analysis));
+        moved.any(|path| {
+            let attribute = recipe.as_ref().and_then(|recipe| recipe.attribute(path));
+            !attribute.is_some_and(super::plan::is_argument)
+        })
+    }
+
     fn adopt(&self, needs: &[Need], fixes: Vec<Fix>, derived: &mut Derived) -> Result<(), Refusal> {
         let fixes = [derived.fixes.clone(), fixes].concat();
         let analysis = self.drafts.analyse(&fixes)?;
+        if self.loses_argument(&fixes, &analysis) {
+            return Err(Refusal::Invalid);
+        }
         let left = self.needs(&analysis);
         if left
             .iter()

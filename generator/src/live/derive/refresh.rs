@@ -8,6 +8,7 @@ use crate::model::{AttributeMap, Fact, Kind, Presence};
 use crate::report::Analysis;
 use serde_json::Value as Json;
 use std::rc::Rc;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// Adds `refresh: list` if the table bears it out. It only saves time, so it is never a suggestion.
 pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
@@ -31,8 +32,9 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> O
     let facts = Facts::new(table, analysis, recipe);
     if Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
         let why = difference(&facts)?;
+        let line = Suggestion::resource(analysis.short(&recipe.type_name)).set("refresh", "read");
         return Some(format!(
-            "`refresh: list` may hide drift, because {why}; set `refresh: read`"
+            "`refresh: list` may hide drift, because {why}; set {line}"
         ));
     }
     let was_tried = table.is_list_incomparable || !table.listed.is_empty();

@@ -1,12 +1,12 @@
 //! What the table says of each argument under one model, which tells the lifecycle what is left to verify.
 
 use super::Facts;
-use super::location::{is_listed_for_others, sighting};
+use super::location::{is_listed_for_others, sighting, sightings};
 use super::update::{in_create, in_update, updates_anything};
 use super::values::{side_effects, usual_removal, working_removals};
 use crate::live::plan::Recipe;
 use crate::live::table::{Argument, Table, Write};
-use crate::live::trace::Trace;
+use crate::live::trace::{self, Trace};
 use crate::report::Analysis;
 use std::collections::BTreeMap;
 
@@ -33,6 +33,20 @@ pub fn standings(
         .iter()
         .filter_map(|(path, argument)| Some((path.clone(), standing(&facts, path, argument)?)));
     all.collect()
+}
+
+/// The arguments that responses have and the provider does not see, each with its pointer.
+pub fn unread(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Vec<(String, String)> {
+    let facts = Facts::new(table, analysis, recipe);
+    let unread = sightings(&facts)
+        .into_iter()
+        .filter_map(|one| match &one.trace {
+            Trace::At(keys) if !one.is_read(&facts) => {
+                Some((one.path.clone(), trace::pointer(keys)))
+            }
+            _ => None,
+        });
+    unread.collect()
 }
 
 fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Standing> {

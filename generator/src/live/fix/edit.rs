@@ -5,6 +5,7 @@ use crate::report::one_line;
 use crate::source::{self, quote};
 use serde_json::{Value as Json, json};
 use std::ops::Range;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// The last key of an addition to a list.
 const ITEM: &str = "-";
@@ -18,13 +19,9 @@ pub struct Addition {
 }
 
 impl Addition {
-    /// As one line of YAML.
-    pub fn line(&self) -> String {
-        format!(
-            "{}: {}",
-            self.keys[0],
-            flow(&nested(&self.keys[1..], &self.value))
-        )
+    pub fn suggestion(&self) -> Suggestion {
+        let value = yaml::suggested(&nested(&self.keys[1..], &self.value));
+        Suggestion::at::<&str>([]).set(&self.keys[0], value)
     }
 
     fn comment(&self) -> String {

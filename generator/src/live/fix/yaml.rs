@@ -3,24 +3,45 @@
 use crate::source::quote;
 use serde_json::Value as Json;
 use std::ops::Range;
+use tfsdk_conventions::suggestion::Value;
 
 pub fn flow(value: &Json) -> String {
     match value {
         Json::String(text) => quote::flow(text),
         Json::Array(all) => format!("[{}]", all.iter().map(flow).collect::<Vec<_>>().join(", ")),
         Json::Object(all) => {
-            let mut entries: Vec<_> = all.iter().collect();
-            entries.sort_by_key(|(key, _)| {
-                !["match", "target", "call", "url", "list", "status", "field"]
-                    .contains(&key.as_str())
-            });
-            let entries = entries
-                .iter()
+            let entries = in_order(all)
+                .into_iter()
                 .map(|(key, one)| format!("{}: {}", quote::flow(key), flow(one)));
             format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
         }
         other => other.to_string(),
     }
+}
+
+/// The same for a message.
+pub fn suggested(value: &Json) -> Value {
+    match value {
+        Json::Null => Value::Null,
+        Json::Bool(flag) => (*flag).into(),
+        Json::Number(number) => Value::Number(number.to_string()),
+        Json::String(text) => text.as_str().into(),
+        Json::Array(all) => Value::list(all.iter().map(suggested)),
+        Json::Object(all) => Value::object(
+            in_order(all)
+                .into_iter()
+                .map(|(key, one)| (key, suggested(one))),
+        ),
+    }
+}
+
+/// The key that says what an entry is about comes first.
+fn in_order(members: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
+    let mut entries: Vec<_> = members.iter().collect();
+    entries.sort_by_key(|(key, _)| {
+        !["match", "target", "call", "url", "list", "status", "field"].contains(&key.as_str())
+    });
+    entries
 }
 
 /// The characters outside quotes and comments, with their offsets.

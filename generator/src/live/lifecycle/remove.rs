@@ -6,6 +6,7 @@ use crate::live::outcome::{Cause, Checked, Failure, Step};
 use crate::live::plan::Probe;
 use crate::model::{Fact, Kind, Presence, Validator};
 use serde_json::Value as Json;
+use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_testing::Action;
 
 impl Lifecycle<'_> {
@@ -56,9 +57,11 @@ impl Lifecycle<'_> {
 
         match result {
             Err(_) if is_rejected && is_given_at_create && !probe.is_text() => {
+                let resource = self.bench.analysis.short(&self.recipe.type_name);
+                let line = Suggestion::attribute(resource, path).set("required", true);
                 let note = format!(
-                    "the server rejects the removal of `{path}`; if the API always needs it, set \
-                     `required: true` for it in the mapping"
+                    "the server rejects the removal of `{path}`; if the API always needs it, add \
+                     {line} to the mapping"
                 );
                 self.outcome.notes.push(note);
                 self.subject.config = config;

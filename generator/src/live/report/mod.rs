@@ -1,6 +1,7 @@
 //! The result of a live run as data, free of secrets. `text` and `junit` print it.
 
 mod junit;
+mod replacing;
 mod text;
 
 use super::body;
@@ -112,7 +113,7 @@ pub struct Leftover {
 impl From<&Addition> for Entry {
     fn from(addition: &Addition) -> Self {
         Self {
-            line: addition.line(),
+            line: addition.suggestion().line(),
             evidence: one_line(&addition.evidence),
             is_action: addition.keys == super::fix::ACTIONS,
         }
@@ -299,7 +300,11 @@ impl Writer<'_> {
                 .as_ref()
                 .is_none_or(|path| failure.attribute.is_empty() || *path == failure.attribute)
         });
-        let suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
+        let mut suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
+        let put = replacing::instead_of_patch(&self.fixer.analysis, self.type_name, step, failure);
+        if suggestion.is_empty() {
+            suggestion.extend(&put);
+        }
         let status = failure.rejection().map_or(0, |one| one.status);
         let fault = match (failure.cause, status) {
             (Cause::Parent, _) => Fault::Parent,

@@ -173,7 +173,8 @@ impl Problem {
             Fault::Parent => "a resource that this one needs failed; correct that one first",
             Fault::Gen => {
                 "no mapping entry follows from the measurements; if the message names an entry or a \
-                 cause, such as a dependent object, act on that; otherwise write a hook"
+                 cause, such as a dependent object, act on that; otherwise `gen explain` shows the \
+                 decisions about the resource, and the keys that change them"
             }
         };
         let suggested = self

@@ -148,7 +148,11 @@ impl Client {
             let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
             let is_named = || {
                 repetition < limits.retry.most
-                    && retry::is_named(&self.settings.retry_texts, &result)
+                    && retry::is_named(
+                        &self.settings.retry_texts,
+                        || request.describe(secrets),
+                        &result,
+                    )
             };
             let next = next.or_else(|| is_named().then(|| retry::after(&result, pause)));
             let wait = match next.map(|next| next.within(context.time_left(), limits)) {

@@ -10,6 +10,8 @@ pub(crate) struct Limits {
     pub request: Duration,
     /// Whether users can set `request` with `request_timeout`.
     pub offers_timeout: bool,
+    /// Whether users can set `requests_per_second` and `max_retries`.
+    pub offers_pace: bool,
     /// How long a change in flight may take to answer after Terraform has asked to stop. Giving
     /// up at once would lose objects that the API makes all the same.
     pub grace: Duration,
@@ -31,6 +33,7 @@ impl Default for Limits {
             connect: Duration::from_secs(10),
             request: Duration::from_secs(60),
             offers_timeout: false,
+            offers_pace: false,
             grace: Duration::from_secs(20),
             pause: Duration::from_millis(500),
             longest_pause: Duration::from_secs(60),

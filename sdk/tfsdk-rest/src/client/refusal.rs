@@ -23,7 +23,7 @@ impl Client {
         let call = request.describe(secrets);
         let mut failure = Failure::new(format!("{call} returned {status}{message}"))
             .with_status(response.status)
-            .or_advise(&advice(request, response));
+            .or_advise(&advice(request, response, self.settings.limits.offers_pace));
         if let Some(late) = &response.late {
             failure = failure.advise(late);
         }
@@ -37,10 +37,15 @@ impl Client {
     }
 }
 
-fn advice(request: &Request, response: &Response) -> String {
+fn advice(request: &Request, response: &Response, offers_pace: bool) -> String {
     const OTHERWISE: &str = "report this to the provider's maintainer";
     let endpoint = request.address();
     match (response.status, request.method) {
+        _ if response.is_rate_limited() && offers_pace => {
+            "The API's rate limit is exceeded. In the provider block, set `requests_per_second` below \
+             that limit, or raise `max_retries`."
+                .into()
+        }
         _ if response.is_rate_limited() => {
             "The API's rate limit is exceeded. Run Terraform again later, or send fewer requests \
              at a time with `-parallelism`."

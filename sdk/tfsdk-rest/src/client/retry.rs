@@ -84,7 +84,12 @@ pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Ne
 }
 
 /// Whether an error response contains one of `texts`, by which the user says that the request may be sent again.
-pub(super) fn is_named(texts: &[String], result: &Result<Response, SendError>) -> bool {
+/// A text with the status code may also be a part of the provider's own error, which starts with `call`.
+pub(super) fn is_named(
+    texts: &[String],
+    call: impl FnOnce() -> String,
+    result: &Result<Response, SendError>,
+) -> bool {
     let error = result
         .as_ref()
         .ok()
@@ -95,10 +100,15 @@ pub(super) fn is_named(texts: &[String], result: &Result<Response, SendError>) -
     // JSON may escape characters that the user has read in the message.
     let message = response.message(&Secrets::default());
     let body = String::from_utf8_lossy(&response.body);
-    [message.as_ref().map_or("", Shown::as_str), &body]
-        .map(str::to_lowercase)
-        .iter()
-        .any(|said| texts.iter().any(|text| said.contains(text)))
+    let message = message.as_ref().map_or("", Shown::as_str);
+    let own = format!("{} returned {}: {message}", call(), response.status_text());
+    let [message, body, own] = [message, &body, &own].map(str::to_lowercase);
+    texts.iter().any(|text| {
+        let has_status = text.contains(&response.status.to_string());
+        message.contains(text)
+            || body.contains(text)
+            || has_status && own.contains(text.trim_end_matches('.'))
+    })
 }
 
 impl Next {

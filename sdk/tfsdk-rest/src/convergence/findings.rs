@@ -1,10 +1,7 @@
 //! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
 
-use crate::declaration::{Attribute, Kind, Presence, Resource};
-use crate::failure::FOR_MAINTAINER;
+use crate::failure::{Remedy, Setting};
 use tfsdk::{AttributePath, Step, Value};
-
-const NEVER_READ: &str = "{read: never}";
 
 /// How a response differs from the plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,63 +39,23 @@ pub struct Finding {
     pub attribute: String,
     /// How it differs.
     pub mismatch: Mismatch,
-    /// The attribute's mapping entry that describes this behaviour, such as `{read: never}`.
+    /// The attribute's mapping entry that describes this behaviour, such as `{read: never}`; `{}` if there is
+    /// none without the attribute's value.
     pub mapping: String,
 }
 
 impl Finding {
-    /// `is_ignored` if the API has kept the value from before an update.
-    pub(crate) fn of(
-        resource: &Resource,
-        difference: &Difference,
-        is_configured: bool,
-        is_ignored: bool,
-    ) -> Self {
-        let chain = chain(resource.attributes, difference.path.steps());
-        let names: Vec<_> = chain.iter().map(|one| one.name).collect();
-        let mapping = match (
-            chain.last().map(|one| (one.presence, one.kind)),
-            difference.mismatch,
-        ) {
-            (Some((Presence::Computed, _)), _) => "{volatile: true}",
-            (_, Mismatch::Kept) => "{default: server}",
-            _ if !is_configured => "{volatile: true}",
-            (_, Mismatch::Missing) => NEVER_READ,
-            (Some((_, Kind::Json | Kind::Dynamic)), _) => "{equal: subset}",
-            (Some((_, Kind::List(_) | Kind::Set(_))), _) => "{own: listed}",
-            _ if is_ignored && !chain.iter().any(|one| one.replaces) => "{replace: true}",
-            _ => NEVER_READ,
+    pub(crate) fn new(attribute: String, mismatch: Mismatch, remedies: &[Remedy]) -> Self {
+        let mapping = match remedies {
+            [Remedy::Attribute(_, setting), ..] if !matches!(setting, Setting::ReadAs(_)) => {
+                setting.entry().to_string()
+            }
+            _ => "{}".to_owned(),
         };
         Self {
-            attribute: names.join("."),
-            mismatch: difference.mismatch,
-            mapping: mapping.to_owned(),
+            attribute,
+            mismatch,
+            mapping,
         }
     }
-
-    /// The sentence that ends a warning.
-    pub(crate) fn advice(&self, resource: &Resource) -> String {
-        let cost = match self.mapping == NEVER_READ {
-            true => " Plans then show no drift in it.",
-            false => "",
-        };
-        format!(
-            "{FOR_MAINTAINER} if the API always does this, add `attributes: {{{}: {}}}` to the \
-             mapping of {}.{cost}",
-            self.attribute, self.mapping, resource.type_name
-        )
-    }
-}
-
-/// The attributes along a path, without its indexes and keys.
-fn chain(mut attributes: &'static [Attribute], steps: &[Step]) -> Vec<&'static Attribute> {
-    let found = steps.iter().filter_map(|step| {
-        let Step::Attribute(name) = step else {
-            return None;
-        };
-        let attribute = attributes.iter().find(|one| one.name == name.as_str())?;
-        attributes = attribute.kind.members();
-        Some(attribute)
-    });
-    found.collect()
 }

@@ -9,6 +9,7 @@ mod import;
 mod memory;
 pub(crate) mod order;
 pub(crate) mod plan;
+pub(crate) mod remedies;
 pub(crate) mod removal;
 mod restore;
 mod secrets;

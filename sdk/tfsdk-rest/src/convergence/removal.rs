@@ -213,6 +213,13 @@ fn instead_of_nothing(attribute: &Attribute, prior: &Value) -> Option<Value> {
     applies.then(|| empty(attribute, prior).unwrap_or_else(|| prior.clone()))
 }
 
+/// Whether one of the requests of a removal has the empty value.
+pub(super) fn tries_empty(attribute: &Attribute) -> bool {
+    attribute.is_reset()
+        && matches!(attribute.clear, Clear::ByBody | Clear::Null)
+        && empty(attribute, &Value::Null).is_some()
+}
+
 /// The empty value, unless the plan leaves the choice of a string to the server.
 fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     let is_chosen = attribute.presence == Presence::OptionalComputed

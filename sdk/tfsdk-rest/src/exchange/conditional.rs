@@ -38,7 +38,8 @@ impl Exchange<'_> {
                 _ => break response,
             }
         };
-        let reply = self.reply(&request, response);
+        let remedy = self.gone_by_error(operation, &response);
+        let reply = self.with_remedy(self.reply(&request, response), remedy);
         if let Reply::Accepted(accepted) = &reply {
             etag::learn(private, binding, operation, &accepted.response);
         }

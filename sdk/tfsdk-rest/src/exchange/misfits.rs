@@ -1,10 +1,12 @@
 //! Errors and warnings for response values that do not match the schema.
 
 use super::Exchange;
-use crate::failure::{FOR_MAINTAINER, Failure};
+use crate::convergence::remedies::Case;
+use crate::declaration::Resource;
+use crate::failure::{Failure, Remedy, Setting, paragraph};
 use crate::value::{Misfit, Weight};
 use crate::wire::response::Decoded;
-use tfsdk::{AttributePath, Diagnostics};
+use tfsdk::{AttributePath, Diagnostics, Value};
 
 const MAX_SHOWN: usize = 5;
 
@@ -24,8 +26,52 @@ impl Exchange<'_> {
         found.cloned()
     }
 
+    /// Adds a line for the mapping, if the requests are about a resource.
+    pub(super) fn suggest(&self, failure: Failure, remedy: Option<Remedy>) -> Failure {
+        match self.resource {
+            Some(resource) => failure.suggest(resource.type_name, remedy.as_slice()),
+            None => failure,
+        }
+    }
+
+    /// Lets `choose` see the value at `path` in the configuration, the prior state and the plan, and in the response.
+    pub(crate) fn case<T>(
+        &self,
+        resource: &Resource,
+        path: &AttributePath,
+        objects: [&Value; 3],
+        choose: impl FnOnce(&Case<'_>) -> T,
+    ) -> T {
+        let [config, prior, plan] = objects.map(|one| {
+            one.get(path)
+                .filter(|value| !value.is_null() && !value.is_unknown())
+        });
+        let last = self.last_object.lock().ok();
+        choose(&Case {
+            resource,
+            secrets: &self.secrets,
+            path,
+            config,
+            prior,
+            plan,
+            response: last.as_ref().and_then(|last| last.as_ref()),
+        })
+    }
+
+    /// The line that makes a value readable. `plan` is null unless the response is to a write.
+    pub(crate) fn remedy_of(&self, misfit: &Misfit, plan: &Value) -> Option<Remedy> {
+        let resource = self
+            .resource
+            .filter(|_| misfit.weight != Weight::OtherVariant)?;
+        self.case(resource, &misfit.path, [plan, &Value::Null, plan], |case| {
+            case.of_misfit(misfit.scalar.as_ref())
+        })
+    }
+
     /// Warns of a value that is read as null.
-    pub(crate) fn warn_of(&self, misfit: &Misfit, diagnostics: &mut Diagnostics) {
+    pub(crate) fn warn_of(&self, misfit: &Misfit, plan: &Value, diagnostics: &mut Diagnostics) {
+        let line = self.resource.zip(self.remedy_of(misfit, plan));
+        let line = line.map_or_else(String::new, |(own, one)| paragraph(own.type_name, &[one]));
         let text = misfit.describe(&self.secrets);
         match misfit.weight {
             Weight::OtherVariant => diagnostics.warning(
@@ -41,8 +87,7 @@ impl Exchange<'_> {
                 format!(
                     "{text} The provider cannot read this value and treats it as null; other \
                      attributes are not affected. Do not rely on it in the configuration. \
-                     {UPGRADE}\n\n{FOR_MAINTAINER} put `{{type: json}}` in the attribute's \
-                     mapping entry to accept any type."
+                     {UPGRADE}{line}"
                 ),
             ),
         }
@@ -60,10 +105,14 @@ pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), 
         .chain(computed)
         .map(|misfit| misfit.describe(&exchange.secrets).to_string())
         .collect();
-    match texts.is_empty() {
-        true => Ok(()),
-        false => Err(Failure::new(texts.join("\n")).or_advise(UPGRADE)),
+    if texts.is_empty() {
+        return Ok(());
     }
+    // Without a plan, `read: never` would be a guess, and hide a response that is wrong altogether.
+    let remedy = of(decoded, Weight::Wrong)
+        .find_map(|misfit| exchange.remedy_of(misfit, &Value::Null))
+        .filter(|remedy| !matches!(remedy, Remedy::Attribute(_, Setting::NeverRead)));
+    Err(exchange.suggest(Failure::new(texts.join("\n")).or_advise(UPGRADE), remedy))
 }
 
 /// Warns of the values that are read as null in a response that is usable otherwise.
@@ -73,7 +122,7 @@ pub(crate) fn other_forms(
     diagnostics: &mut Diagnostics,
 ) {
     for misfit in of(decoded, Weight::OtherVariant).chain(of(decoded, Weight::Computed)) {
-        exchange.warn_of(misfit, diagnostics);
+        exchange.warn_of(misfit, &Value::Null, diagnostics);
     }
 }
 

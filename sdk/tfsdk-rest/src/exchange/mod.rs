@@ -1,5 +1,6 @@
 //! The requests of one RPC for one object: builds each, runs its hooks, sends it and classifies the response.
 
+mod absence;
 mod conditional;
 mod confirming;
 pub(crate) mod elements;
@@ -20,8 +21,8 @@ pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
 use crate::client::Client;
-use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Whole};
-use crate::failure::{Failure, REPORT, RETRY};
+use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource, Whole};
+use crate::failure::{Failure, REPORT, RETRY, Remedy};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
 use crate::value::Misfit;
@@ -57,6 +58,9 @@ pub(crate) struct Exchange<'a> {
     after_write: Arc<OnceLock<Context>>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Private)>,
+    resource: Option<&'static Resource>,
+    /// The last object that was decoded after a write, and its pointer in the response.
+    last_object: Arc<Mutex<Option<(Json, String)>>>,
 }
 
 impl<'a> Exchange<'a> {
@@ -91,6 +95,8 @@ impl<'a> Exchange<'a> {
             writes: Arc::default(),
             after_write: Arc::default(),
             object: None,
+            resource: None,
+            last_object: Arc::default(),
         }
     }
 
@@ -136,6 +142,11 @@ impl<'a> Exchange<'a> {
         self.inspect(object);
         if let Ok(mut misfits) = self.misfits.lock() {
             misfits.clone_from(&decoded.misfits);
+        }
+        if self.after_write.get().is_some()
+            && let Ok(mut last) = self.last_object.lock()
+        {
+            *last = Some((object.clone(), base.to_owned()));
         }
         Ok(decoded)
     }
@@ -222,8 +233,9 @@ impl<'a> Exchange<'a> {
     }
 
     /// The same for calls that are about one object, whose `ETag` is in `private`.
-    pub(crate) fn about(mut self, binding: &'static Binding, private: Private) -> Self {
-        self.object = Some((binding, private));
+    pub(crate) fn about(mut self, resource: &'static Resource, private: Private) -> Self {
+        self.object = Some((resource.binding, private));
+        self.resource = Some(resource);
         self
     }
 
@@ -322,10 +334,12 @@ impl<'a> Exchange<'a> {
                 400 | 422 if request.body.is_some() => {
                     rejected::locate(failure, self.attributes, &response.body)
                 }
-                428 => failure
-                    .and("The API requires an If-Match header, which the provider does not send.")
-                    .advise(REPORT)
-                    .for_maintainer("set `etag: required` in the mapping."),
+                428 => {
+                    let failure = failure
+                        .and("The API requires an If-Match header, which the provider does not send.")
+                        .advise(REPORT);
+                    self.suggest(failure, Some(Remedy::EtagRequired))
+                }
                 408 | 500..=599 if response.late.is_none() => failure.passing(),
                 _ if response.is_rate_limited() && response.late.is_none() => failure.passing(),
                 _ => failure,
@@ -439,12 +453,17 @@ impl<'a> Exchange<'a> {
                 place(operation),
                 other.noun()
             ))),
-            None => Err(Failure::new(format!(
-                "The response to {} contains no object{}. Check the provider's `endpoint`, or \
-                 report this to the provider's maintainer.",
-                accepted.call,
-                place(operation)
-            ))),
+            None => {
+                let failure = Failure::new(format!(
+                    "The response to {} contains no object{}.",
+                    accepted.call,
+                    place(operation)
+                ))
+                .or_advise(
+                    "Check the provider's `endpoint`, or report this to the provider's maintainer.",
+                );
+                Err(self.without_object(operation, &accepted.response, failure))
+            }
         }
     }
 }

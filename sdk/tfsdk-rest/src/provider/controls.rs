@@ -42,6 +42,9 @@ impl Controls<'_> {
     /// Changes `settings`, and returns the failures of the invalid values.
     pub(super) fn apply(self, settings: &mut Settings) -> Vec<Failure> {
         settings.limits.offers_timeout = self.offered.contains(&REQUEST_TIMEOUT);
+        settings.limits.offers_pace = [REQUESTS_PER_SECOND, MAX_RETRIES]
+            .iter()
+            .all(|one| self.offered.contains(one));
         let mut failures = Vec::new();
         for control in self.offered {
             let Some((texts, origin)) = self.given(control) else {

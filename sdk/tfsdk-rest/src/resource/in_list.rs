@@ -10,6 +10,7 @@ use crate::value::{at, fill, put};
 use crate::wire::request::{parameter_attribute, path};
 use crate::wire::response;
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listed {
@@ -60,6 +61,16 @@ impl RestResource {
 
     /// Whether the list has the object that `known` identifies. It is no evidence beside a read that is that list.
     pub(super) async fn listed(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
+        self.listed_as(exchange, known, &mut None).await
+    }
+
+    /// The same. `found` gets the object's element.
+    pub(super) async fn listed_as(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        found: &mut Option<Json>,
+    ) -> Listed {
         let (identity, read) = (self.identity(), self.declaration.binding.read.as_ref());
         let is_apart = read.is_some_and(|read| read.among.is_empty());
         let Some(id) = identity
@@ -69,7 +80,7 @@ impl RestResource {
             return Listed::Unknown;
         };
         let mut listed = Listed::No;
-        let is_complete = self.each_listed(exchange, known, |element| {
+        let is_complete = self.each_listed(exchange, known, |element, json| {
             let is_elsewhere = |name: &str| {
                 let [own, other] = [known, &element].map(|object| at(object, name));
                 !own.is_null() && !other.is_null() && !is_respelled(own, other)
@@ -82,7 +93,7 @@ impl RestResource {
                     .chain(self.scope())
                     .any(is_elsewhere)
             {
-                listed = Listed::Yes;
+                (listed, *found) = (Listed::Yes, Some(json.clone()));
             } else if other.is_null() || is_respelled(own, other) {
                 listed = Listed::Unknown;
             }
@@ -109,7 +120,7 @@ impl RestResource {
             Vec::new(),
             Vec::from_iter(self.scope().chain(parents.iter().copied())),
         );
-        self.each_listed(exchange, expected, |mut element| {
+        self.each_listed(exchange, expected, |mut element, _| {
             if fits(Likeness::of(
                 self.declaration.attributes,
                 id,
@@ -133,7 +144,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-        mut goes_on: impl FnMut(Value) -> bool,
+        mut goes_on: impl FnMut(Value, &Json) -> bool,
     ) -> bool {
         let (attributes, deleted) = (
             self.declaration.attributes,
@@ -149,7 +160,7 @@ impl RestResource {
                 Ok(Found::Element(one))
                     if response::is_excluded(attributes, deleted, &one.json) => {}
                 Ok(Found::Element(one)) => {
-                    if !goes_on(response::decode(attributes, &one.json, "").value) {
+                    if !goes_on(response::decode(attributes, &one.json, "").value, &one.json) {
                         return false;
                     }
                 }

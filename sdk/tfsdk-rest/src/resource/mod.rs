@@ -29,6 +29,7 @@ mod provided;
 mod read;
 mod replacement;
 mod settle;
+mod siblings;
 mod stopped;
 mod system_keys;
 mod then;
@@ -230,6 +231,7 @@ impl Resource for RestResource {
         *self.private.get() = Record::default();
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
+        let writing = self.begin_write();
         match self.create_object(request, response).await {
             Ok(()) => {
                 let mut record = self.private.get();
@@ -237,6 +239,7 @@ impl Resource for RestResource {
                 record.created = unreturned::needs_record(self.declaration, config);
             }
             Err(failure) => {
+                let failure = self.blame_siblings(writing, failure);
                 let is_saved = response.state().is_some_and(|state| !state.is_null());
                 let failure = if is_saved { failure.tainted() } else { failure };
                 failure.report(self.cannot("create"), &mut response.diagnostics);
@@ -310,11 +313,14 @@ impl Resource for RestResource {
         if self.memory().is_imported() {
             self.private.get().imported = replacement::may_hide_secrets(self.declaration);
         }
+        let writing = self.begin_write();
         match self.update_object(request, response).await {
             Ok(()) => {
                 versions::remember(self.declaration, config, &mut self.private.get().write_only)
             }
-            Err(failure) => failure.report(self.cannot("update"), &mut response.diagnostics),
+            Err(failure) => self
+                .blame_siblings(writing, failure)
+                .report(self.cannot("update"), &mut response.diagnostics),
         }
         if let Some(limits) = limits {
             timeouts::keep(&mut response.state, limits);
@@ -325,9 +331,12 @@ impl Resource for RestResource {
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
         *self.private.get() = Record::load(request.private);
         let known = Known::nothing().prior(request.prior);
+        let writing = self.begin_write();
         match self.delete_object(request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
-            Err(failure) => failure.report(self.cannot("delete"), &mut response.diagnostics),
+            Err(failure) => self
+                .blame_siblings(writing, failure)
+                .report(self.cannot("delete"), &mut response.diagnostics),
         }
     }
 

@@ -4,7 +4,7 @@ use super::RestResource;
 use super::evidence::Likeness;
 use crate::declaration::Presence;
 use crate::exchange::Exchange;
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy, Setting};
 use crate::value::time::creation_time;
 use crate::value::{at, declared, fill, put};
 use tfsdk::Value;
@@ -106,9 +106,10 @@ impl RestResource {
              Apply again to update the resources that refer to it.",
             moves.join(" and ")
         ))
-        .for_maintainer(&format!(
-            "add `attributes: {{{name}: {{volatile: true}}}}` to the mapping."
-        )))
+        .suggest(
+            self.declaration.type_name,
+            &[Remedy::Attribute(name.to_owned(), Setting::Volatile)],
+        ))
     }
 }
 

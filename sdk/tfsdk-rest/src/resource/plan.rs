@@ -1,8 +1,9 @@
 //! The plan of a change to an existing object: corrections from its private state, and warnings.
 
 use super::{RestResource, replacement};
+use crate::convergence::remedies::Case;
 use crate::convergence::{Memory, is_unchanged_import, plan, resets, substitutes};
-use crate::failure::{FOR_MAINTAINER, Failure};
+use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
 use crate::value::plain_text::one_line;
 use crate::value::secrets::Secrets;
@@ -76,7 +77,19 @@ impl RestResource {
                 continue;
             }
             let secrets = Secrets::of(attributes);
-            let values = one.stored(memory).map_or_else(
+            let stored = one.stored(memory);
+            let steps = address.split('.');
+            let case = Case {
+                resource: self.declaration,
+                secrets: &secrets,
+                path: &steps.fold(AttributePath::root(), |path, name| path.attribute(name)),
+                config: None,
+                prior: Some(configured),
+                plan: None,
+                response: None,
+            };
+            let remedy = case.of_substitute(stored.as_ref());
+            let values = stored.map_or_else(
                 || "has another value in the API than in the state".to_owned(),
                 |stored| {
                     let [configured, stored] =
@@ -88,9 +101,8 @@ impl RestResource {
                 "The API did not store a value as configured",
                 format!(
                     "`{address}` {values}. Only a create can set it, and a replacement would end the same way. Configure \
-                     the API's value, which keeps the object, or another value that the API accepts.\n\n{FOR_MAINTAINER} if \
-                     both values mean the same, add `attributes: {{{address}: {{read: never}}}}` to the mapping of {}.",
-                    self.declaration.type_name
+                     the API's value, which keeps the object, or another value that the API accepts.{}",
+ paragraph(self.declaration.type_name, &[remedy])
                 ),
             );
         }

@@ -240,11 +240,14 @@ impl RestResource {
                 Err(exchange.disguised(&accepted, "the object"))
             }
             Some(decoded) => Ok(Lookup::Found(decoded)),
-            None => Err(Failure::new(format!(
-                "{} returned an empty response instead of the object. If this persists, report \
-                 it to the provider's maintainer.",
-                accepted.call
-            ))),
+            None => {
+                let failure = Failure::new(format!(
+                    "{} returned an empty response instead of the object. If this persists, report \
+                     it to the provider's maintainer.",
+                    accepted.call
+                ));
+                Err(exchange.without_object(read, &accepted.response, failure))
+            }
         }
     }
 }

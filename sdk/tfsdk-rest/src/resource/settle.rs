@@ -7,6 +7,7 @@ use crate::convergence::{
     keep_secrets, substitutes,
 };
 use crate::exchange::Exchange;
+use crate::failure::paragraph;
 use crate::value::{fill, is_zero, member, put};
 use crate::wire::request::{Content, Phase, Sending};
 use std::sync::Arc;
@@ -240,13 +241,21 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) -> Finding {
         let (exchange, path) = (written.exchange, &difference.path);
+        let Content {
+            config,
+            prior,
+            plan,
+            ..
+        } = written.content;
+        let objects = [config, prior, plan];
+        let (address, remedies) = exchange.case(self.declaration, path, objects, |case| {
+            (case.address(), case.of_difference(difference))
+        });
         if let Some(misfit) = exchange.unreadable(path) {
             // The API has a value, and only the provider reads it as null.
-            exchange.warn_of(&misfit, diagnostics);
-            return Finding {
-                mapping: "{type: json}".to_owned(),
-                ..Finding::of(self.declaration, difference, true, false)
-            };
+            exchange.warn_of(&misfit, plan, diagnostics);
+            let remedy = exchange.remedy_of(&misfit, plan);
+            return Finding::new(address, difference.mismatch, remedy.as_slice());
         }
         let [planned, returned] = match &difference.values {
             Some((planned, returned)) => {
@@ -254,12 +263,7 @@ impl RestResource {
             }
             None => ["(sensitive value)"; 2].map(str::to_owned),
         };
-        let [config, prior, plan] = [
-            written.content.config,
-            written.content.prior,
-            written.content.plan,
-        ]
-        .map(|object| {
+        let [config, prior, plan] = objects.map(|object| {
             object
                 .get(path)
                 .filter(|value| !value.is_null() && !value.is_unknown())
@@ -274,12 +278,6 @@ impl RestResource {
                 " The request did not include the value, so the API or someone else has set it.",
             ),
         };
-        let is_ignored = prior.is_some()
-            && difference
-                .values
-                .as_ref()
-                .is_none_or(|(_, returned)| Some(returned) == prior);
-        let finding = Finding::of(self.declaration, difference, config.is_some(), is_ignored);
         let contrast = contrast(&planned, &returned);
         let action = match (config, is_removed) {
             (Some(_), _) => {
@@ -293,12 +291,12 @@ impl RestResource {
             (None, false) => "Run `terraform apply -refresh-only` to record the API's value.",
         };
         let detail = format!(
-            "`{}` {contrast}.{cause} {action}\n\n{}",
+            "`{}` {contrast}.{cause} {action}{}",
             exchange.shown_text(&path.to_string()),
-            finding.advice(self.declaration)
+            paragraph(self.declaration.type_name, &remedies)
         );
         diagnostics.attribute_warning(path.clone(), summary, detail);
-        finding
+        Finding::new(address, difference.mismatch, &remedies)
     }
 }
 

@@ -14,6 +14,8 @@ pub(crate) struct Misfit {
     pub pointer: String,
     /// What was wanted and what was found.
     pub what: String,
+    /// What was found, if it is a scalar. It may be a secret.
+    pub scalar: Option<Json>,
     pub weight: Weight,
 }
 
@@ -88,6 +90,7 @@ pub(crate) fn value(
                 path: path.clone(),
                 pointer: at.to_owned(),
                 what: format!("should be {}, but is {}", wanted(kind), found(json)),
+                scalar: json.scalar_text().map(|_| json.clone()),
                 weight: Weight::Wrong,
             });
             Value::Null
@@ -144,6 +147,7 @@ pub(crate) fn knows_variant(
                 "is {} that matches no variant known to this provider",
                 found(json)
             ),
+            scalar: None,
             weight: Weight::OtherVariant,
         });
     }

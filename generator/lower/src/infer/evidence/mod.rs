@@ -183,3 +183,11 @@ pub fn sets_property(operation: &Operation) -> bool {
         _ => stated.is_none_or(|verb| matches!(verb, Verb::Update | Verb::Upsert | Verb::Create)),
     }
 }
+
+/// Whether `operation` deletes from the collection of `create`, by a key that is not in its path.
+pub fn deletes_from(create: &Operation, operation: &Operation) -> bool {
+    let own = meaning::Meaning::of(operation);
+    own.verb == verb::Verb::Delete
+        && !own.route.has_item()
+        && own.route.collection() == meaning::Meaning::of(create).route.collection()
+}

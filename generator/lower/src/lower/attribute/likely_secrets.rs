@@ -4,6 +4,7 @@ use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::source::Position;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Asks about likely secrets of a resource or data source: one note with all of them.
 pub fn report(scope: &Scope, resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) {
@@ -67,14 +68,16 @@ pub fn report_under(
 }
 
 fn typed(address: &str, section: &str, resource: &str) -> String {
-    if section == "rules" {
-        return format!(
-            "add `{{match: \"{resource}:{address}\", sensitive: true}}` to the mapping's `rules` \
-             to hide it, or `sensitive: false` if it is not a secret"
-        );
-    }
+    let line = |is_secret: bool| match section {
+        "rules" => {
+            let selector = ("match", format!("{resource}:{address}").into());
+            let rule = Value::object([selector, ("sensitive", is_secret.into())]);
+            Suggestion::at::<&str>([]).set("rules", Value::list([rule]))
+        }
+        _ => Suggestion::at([section, resource, "attributes", address]).set("sensitive", is_secret),
+    };
     format!(
-        "write `{address}: {{sensitive: true}}` in the mapping under `{section}: {resource}: \
-         attributes:` to hide it, or `{{sensitive: false}}` if it is not a secret"
+        "add {} to the mapping to hide it, or the same with `false` if it is not a secret",
+        line(true)
     )
 }

@@ -9,6 +9,7 @@ use crate::lower::reference::response_property;
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Envelope, Operation, Schema};
 use crate::source::Position;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// The property around the object in a request, and the object's schema.
 pub fn request(
@@ -203,6 +204,8 @@ pub fn doubt(
     }
     if inside > 0 {
         let name = &possible.name;
+        let unwrap =
+            |path: &str| Suggestion::at(["resources", resource, "read"]).set("unwrap", path);
         let message = format!(
             "the `{resource}` object may be wrapped in `{name}` in the response of `{}`",
             read.call()
@@ -211,8 +214,9 @@ pub fn doubt(
             Diagnostic::warning(Code::Envelope, message)
                 .at(&possible.schema, "treated as an ordinary property")
                 .help(format!(
-                    "if so, write `read: {{unwrap: {name}}}` in the mapping under `resources: \
-                     {resource}:`; otherwise write `read: {{unwrap: \"\"}}`"
+                    "if so, write {} in the mapping; otherwise write {}",
+                    unwrap(name),
+                    unwrap("")
                 )),
         );
     }

@@ -5,24 +5,35 @@ use crate::model::Provider;
 use crate::source::Position;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Places that are shown; the names of all others follow.
 const MOST: usize = 5;
 
 /// The resources that no operation deletes, and what makes them.
 #[derive(Debug, Default)]
-pub struct Undeleted(RefCell<BTreeMap<String, Position>>);
+pub struct Undeleted {
+    creates: RefCell<BTreeMap<String, Position>>,
+    /// The value of `delete`, where an operation seems to do it.
+    deletes: RefCell<BTreeMap<String, Value>>,
+}
 
 impl Undeleted {
     /// Notes that no operation deletes what `create` makes.
     pub fn note(&self, resource: &str, create: &Position) {
-        let mut known = self.0.borrow_mut();
+        let mut known = self.creates.borrow_mut();
         known.insert(resource.to_owned(), create.clone());
+    }
+
+    pub fn suggest(&self, resource: &str, delete: Value) {
+        self.deletes
+            .borrow_mut()
+            .insert(resource.to_owned(), delete);
     }
 
     /// Tells of those that are generated.
     pub fn report(self, provider: &Provider, sink: &mut Sink) {
-        let all = self.0.into_inner().into_iter();
+        let all = self.creates.into_inner().into_iter();
         let is_generated = |name: &String| {
             let type_name = format!("{}_{name}", provider.name);
             provider.resources.contains_key(&type_name)
@@ -50,10 +61,23 @@ impl Undeleted {
             };
             warning = warning.at(create, label);
         }
-        let mut help = format!(
-            "if that is intended, write `resources: {first}: {{on_destroy: forget}}` in the \
-             mapping; otherwise name the operation: `delete: {{call: …}}`"
-        );
+        let deletes = self.deletes.into_inner();
+        let lines = all.iter().filter_map(|(name, _)| {
+            let line = Suggestion::resource(name).set("delete", deletes.get(name)?.clone());
+            Some(line.to_string())
+        });
+        let lines = Vec::from_iter(lines.take(MOST)).join(" and ");
+        let forget = Suggestion::resource(first).set("on_destroy", "forget");
+        let mut help = match lines.is_empty() {
+            true => format!(
+                "if that is intended, write {forget} in the mapping; otherwise name the operation \
+                 under `delete`"
+            ),
+            false => format!(
+                "the document has an operation that may do it: write {lines} in the mapping; to \
+                 leave the objects, write {forget}"
+            ),
+        };
         if let Some(others) = all.get(MOST..).filter(|others| !others.is_empty()) {
             let others: Vec<String> = others.iter().map(|(name, _)| format!("`{name}`")).collect();
             help.push_str(&format!("; also affected: {}", others.join(", ")));

@@ -14,6 +14,8 @@ use crate::naming::fold;
 use crate::openapi::{Location, Method};
 use tfsdk_conventions::id;
 
+pub const NO_DELETE: &str = "delete.none";
+
 /// The doubts that remain.
 pub fn doubts(
     context: Context<'_>,
@@ -32,11 +34,9 @@ pub fn doubts(
     doubts.extend(of_unknown_id(context, proposal, resource));
     for reason in &resource.reasons {
         let (rule, because, line) = match () {
-            () if reason.is(Fact::NoDelete) => (
-                "delete.none",
-                "no operation deletes it",
-                "on_destroy: forget",
-            ),
+            () if reason.is(Fact::NoDelete) => {
+                (NO_DELETE, "no operation deletes it", "on_destroy: forget")
+            }
             () if reason.is(Fact::WaitUndecided) => (
                 Fact::WaitUndecided.rule(),
                 "the create returns 202, and nothing shows when it has finished",

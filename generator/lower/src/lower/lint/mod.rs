@@ -3,6 +3,7 @@
 pub mod confidence;
 mod reasons;
 pub mod requests;
+mod unused_delete;
 pub mod unused_operations;
 
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
@@ -11,11 +12,21 @@ use crate::mapping::{Lint, Mapping};
 use crate::model::{Confidence, Provider, Resource};
 use crate::openapi::Api;
 use std::collections::BTreeMap;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// Completes the doubts and reasons of a resource.
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     resource.doubts = confidence::doubts(context, proposal, own, resource);
+    let mut doubts = resource.doubts.iter();
+    if let Some(index) = doubts.position(|doubt| doubt.rule == confidence::NO_DELETE)
+        && let Some(delete) = unused_delete::entry(context.api, proposal, resource)
+    {
+        resource.doubts[index]
+            .alternatives
+            .insert(0, format!("delete: {delete}"));
+        context.undeleted.suggest(&proposal.name, delete);
+    }
     let version = context.mapping.version.unwrap_or_default();
     reasons::record(context.api, version, proposal, own, resource);
 }
@@ -70,8 +81,8 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
                 doubts.join("; ")
             ),
             format!(
-                "confirm it with `{name}: {}` under `resources`, or add it to `ignore`",
-                candidate.at
+                "confirm it with {}, or add it to `ignore`",
+                Suggestion::resource(name).set("at", candidate.at.as_str())
             ),
         );
     }
@@ -130,6 +141,6 @@ mod tests {
         low_confidence(&provider, Severity::Error, &mut sink);
         assert!(sink.has_errors());
         let help = sink.diagnostics()[0].help.as_deref().unwrap_or_default();
-        assert!(help.contains("`lamp: /lamps`"), "{help}");
+        assert!(help.contains("`resources: {lamp: {at: /lamps}}`"), "{help}");
     }
 }

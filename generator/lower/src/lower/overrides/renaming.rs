@@ -5,7 +5,8 @@ use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operation, Resource};
 
 /// The order in which entries apply. Members precede their object, because their addresses have its old name, and
-/// a rename follows the entry that frees the new name.
+/// a rename follows the entry that frees the new name. An entry under a new name, which is all that a running provider
+/// can suggest, follows the rename.
 pub fn in_order(entries: &Entries) -> Vec<(&String, &AttributeMapping)> {
     let mut order: Vec<_> = entries.iter().rev().collect();
     for (address, entry) in entries {
@@ -24,7 +25,23 @@ pub fn in_order(entries: &Entries) -> Vec<(&String, &AttributeMapping)> {
             }
         }
     }
+    if entries.values().any(|entry| entry.rename.is_some()) {
+        order.sort_by_cached_key(|(address, _)| has_new_name(address, entries));
+    }
     order
+}
+
+/// Whether `address` is at or below a name that an entry gives, and that no other attribute gives up.
+fn has_new_name(address: &str, entries: &Entries) -> bool {
+    let gives_up =
+        |name: &str| (entries.get(name)).is_some_and(|one| one.ignore || one.rename.is_some());
+    entries.iter().any(|(old, entry)| {
+        entry.rename.as_ref().is_some_and(|name| {
+            let new = format!("{}{name}", old.rfind('.').map_or("", |dot| &old[..=dot]));
+            let rest = address.strip_prefix(&new);
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.')) && !gives_up(&new)
+        })
+    })
 }
 
 /// The name that the mapping gives to what is called `name` without it.

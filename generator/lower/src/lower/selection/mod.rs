@@ -39,6 +39,11 @@ pub fn select(
         if proposals.iter().all(|proposal| proposal.name != *name) {
             proposals.extend(mapped_resources::propose(name, resource));
         }
+        if let Some(at) = resource.at.as_ref().map(|at| &at.value)
+            && at_path(api, &proposals, at).is_none()
+        {
+            proposals.extend(mapped_resources::propose_at(api, name, resource, at));
+        }
         let Some(index) = claim(api, &mut proposals, name, resource, sink) else {
             continue;
         };
@@ -148,6 +153,10 @@ fn claim(
     };
     let index = match wanted {
         Ok(index) => index,
+        Err((position, "path", at)) if let Some(create) = mapped_resources::create_at(api, at) => {
+            mapped_resources::report_unread(name, create, position, sink);
+            return None;
+        }
         Err((position, what, value)) => {
             let known = match what {
                 "path" => paths(api, proposals),

@@ -277,8 +277,7 @@ fn incomplete(page: impl Display, call: &str, problem: &str) -> Failure {
          Terraform again. If the error persists, report it to the provider's maintainer."
     ))
     .for_maintainer(
-        "correct `pagination` in the mapping, or set `pagination: none` if one response has all \
-         objects.",
+        "correct `pagination` in the mapping, or set it to `none` if one response has all objects.",
     )
 }
 

@@ -8,12 +8,13 @@ use super::in_list::Listed;
 use super::read::Lookup;
 use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries};
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy};
 use crate::wire::request::Request;
-use crate::wire::response::{Decoded, parse_quietly, reports_error};
+use crate::wire::response::{Decoded, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
+use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 /// What a refresh has found out.
@@ -115,8 +116,9 @@ impl RestResource {
         {
             return Ok(Existence::Read(found));
         }
+        let mut element = None;
         let mut listed = match missing {
-            Some(_) => self.listed(exchange, known).await,
+            Some(_) => self.listed_as(exchange, known, &mut element).await,
             None => Listed::Unknown,
         };
         // Either the read or the list may lag.
@@ -137,7 +139,9 @@ impl RestResource {
             return Ok(Existence::Gone);
         };
         match listed {
-            Listed::Yes => return self.only_listed(exchange, &missing.0, diagnostics),
+            Listed::Yes => {
+                return self.only_listed(exchange, &missing.0, element.as_ref(), diagnostics);
+            }
             Listed::No => {}
             Listed::Unknown => self.reach_api(exchange, read, &missing, known).await?,
         }
@@ -166,6 +170,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         read: &Request,
+        element: Option<&Json>,
         diagnostics: &mut Diagnostics,
     ) -> Result<Existence, Failure> {
         let failure = Failure::new(format!(
@@ -175,12 +180,18 @@ impl RestResource {
         if self.import_advice().is_some() {
             return Err(failure.advise("Nothing was imported. Try again later."));
         }
+        let mark = element.and_then(deletion_mark).filter(|(place, value)| {
+            let mut texts = value.iter().chain([place]);
+            texts.all(|text| exchange.shown_text(text).as_str() == text)
+        });
+        let remedy = mark.map(|(place, value)| Remedy::SoftDelete(place, value));
         let failure = failure
             .advise(
                 "It stays in the state as it was last read. If reads lag behind writes, plan again later. If the object \
                  is really gone, remove it with `terraform state rm`.",
             )
-            .for_maintainer("if the list shows deleted objects, set `soft_delete` in the mapping.");
+            .for_maintainer("if the list shows deleted objects, set `soft_delete` in the mapping.")
+.suggest(self.declaration.type_name, remedy.as_slice());
         diagnostics.warning(
             format!("{} was not refreshed", self.declaration.type_name),
             failure.to_string(),

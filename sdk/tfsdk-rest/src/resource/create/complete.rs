@@ -142,7 +142,7 @@ impl RestResource {
                 Some(decoded) => Some(decoded),
                 None => self.find_made(exchange, state).await?,
             };
-            let found = found.ok_or_else(|| self.not_read_back(creation, state, None))?;
+            let found = found.ok_or_else(|| self.not_read_back(creation, state))?;
             let found = self.agreed(exchange, state, found).await?;
             fitting(exchange, &found)?;
             Some(found)

@@ -5,7 +5,7 @@ use super::response::is_open;
 use super::{Creation, LOOK};
 use crate::declaration::{Step, Told};
 use crate::exchange::Exchange;
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
 use crate::value::{declared, look_up, put_into};
@@ -127,7 +127,7 @@ impl RestResource {
             match read {
                 Ok(Some(read)) if is_another(&read) => {
                     response.created(linked.unwrap_or_default());
-                    let failure = self.read_another(creation, &object.state, evidence);
+                    let failure = self.read_another(creation, &object.state);
                     return self
                         .identify_by_values(creation, evidence, object, response)
                         .await
@@ -142,12 +142,11 @@ impl RestResource {
                 _ if is_undisputed() => return Ok(()),
                 Err(failure) if is_trusted => return Err(failure),
                 Err(failure) => {
-                    return Err(failure
-                        .and(&format!(
-                            "The object was created{}, but could not be read.",
-                            self.label(creation)
-                        ))
-                        .for_maintainer(&self.mapping_help(exchange, Some(evidence))));
+                    let failure = failure.and(&format!(
+                        "The object was created{}, but could not be read.",
+                        self.label(creation)
+                    ));
+                    return Err(self.with_id_remedies(failure, &self.other_ways(creation)));
                 }
                 Ok(None)
                     if self
@@ -155,7 +154,7 @@ impl RestResource {
                         .await => {}
                 Ok(None) if is_undisputed() => return Ok(()),
                 Ok(None) => {
-                    let failure = self.not_read_back(creation, &object.state, Some(evidence));
+                    let failure = self.not_read_back(creation, &object.state);
                     return self
                         .identify_by_values(creation, evidence, object, response)
                         .await
@@ -259,43 +258,38 @@ impl RestResource {
             self.told(exchange, &object.state),
             evidence.name
         ))
-        .for_maintainer(&format!(
-            "add `id: {}` to this resource's mapping.",
-            exchange.shown_text(&found.candidate.selector)
-        ));
+        .suggest(
+            self.declaration.type_name,
+            &[self.proven_id(creation, evidence, found.candidate)],
+        );
         response.created(found.state);
         Err(failure.describing_state())
     }
 
-    pub(super) fn not_read_back(
-        &self,
-        creation: &Creation<'_>,
-        state: &Value,
-        evidence: Option<&Evidence>,
-    ) -> Failure {
-        Failure::new(format!(
+    pub(super) fn not_read_back(&self, creation: &Creation<'_>, state: &Value) -> Failure {
+        let mut remedies = self.other_ways(creation);
+        let is_stated = self.declaration.binding.consistency.is_some();
+        remedies.extend((!is_stated).then_some(Remedy::ReadRetry));
+        let failure = Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
              ID is wrong, Terraform cannot destroy the object{}: run `terraform state rm`, \
                  then {LOOK}.",
             creation.accepted.call,
             self.told(creation.exchange, state),
             self.label(creation)
-        ))
-        .for_maintainer(&format!(
-            "{} If reads lag behind writes, set `consistency: {{read_retry: 1m}}` instead.",
-            self.mapping_help(creation.exchange, evidence)
-        ))
+        ));
+        self.with_id_remedies(failure, &remedies)
     }
 
-    fn read_another(&self, creation: &Creation<'_>, state: &Value, evidence: &Evidence) -> Failure {
-        Failure::new(format!(
+    fn read_another(&self, creation: &Creation<'_>, state: &Value) -> Failure {
+        let failure = Failure::new(format!(
             "{} was accepted, but the returned ID{} belongs to a different object, which the \
              provider did not change. The new object probably exists{}: {LOOK}.",
             creation.accepted.call,
             self.told(creation.exchange, state),
             self.label(creation)
-        ))
-        .for_maintainer(&self.mapping_help(creation.exchange, Some(evidence)))
+        ));
+        self.with_id_remedies(failure, &self.other_ways(creation))
     }
 
     /// ` (`name` = "Tea")`: a configured value by which a person can find the object.
@@ -315,32 +309,6 @@ impl RestResource {
             Some(format!(" (`{name}` = {})", creation.exchange.shown(value)))
         });
         label.unwrap_or_default()
-    }
-
-    /// The mapping lines that may identify the object.
-    pub(super) fn mapping_help(
-        &self,
-        exchange: &Exchange<'_>,
-        evidence: Option<&Evidence>,
-    ) -> String {
-        let public = evidence.filter(|evidence| !evidence.attribute.sensitive);
-        let candidates = public.iter().flat_map(|evidence| &evidence.candidates);
-        let lines = candidates
-            .filter(|one| one.source != Source::Name)
-            .take(MOST_CANDIDATES)
-            .map(|one| {
-                format!(
-                    "`id: {}` for \"{}\", ",
-                    exchange.shown_text(&one.selector),
-                    exchange.shown_text(&one.text)
-                )
-            });
-        format!(
-            "specify the ID of {} in the mapping: {}`id: ATTRIBUTE`, `id: /POINTER`, `id: \
-             header:NAME` or `find: {{where: {{PROPERTY: ATTRIBUTE}}}}`.",
-            self.declaration.type_name,
-            lines.collect::<String>()
-        )
     }
 }
 

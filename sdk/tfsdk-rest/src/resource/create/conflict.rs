@@ -4,7 +4,7 @@ use super::Creation;
 use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::schema::is_valid;
 use crate::schema::replacement::may_be;
@@ -98,7 +98,7 @@ impl RestResource {
              manage it, or delete it first.",
             self.told(exchange, &self.known(plan, &existing))
         ))
-        .for_maintainer("if such objects always exist, set `on_conflict: adopt` in the mapping."))
+        .suggest(self.declaration.type_name, &[Remedy::Adopt]))
     }
 
     /// The object that a server which folds the case of ids would overwrite.
@@ -158,7 +158,7 @@ impl RestResource {
             creation.accepted.call,
             self.told(creation.exchange, state)
         ))
-        .for_maintainer("`on_conflict: error` in the mapping prevents such requests."))
+        .suggest(self.declaration.type_name, &[Remedy::RefuseExisting]))
     }
 
     /// Takes the object that is there into the state, changed to the plan.

@@ -3,10 +3,10 @@
 use super::conflict::Before;
 use super::response::is_open;
 use super::{Creation, LOOK};
-use crate::convergence::{Against, compare};
+use crate::convergence::{Against, compare, is_respelled};
 use crate::declaration::Step;
 use crate::exchange::{Accepted, Exchange, fitting};
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy, Setting};
 use crate::private_state::Underway;
 use crate::resource::RestResource;
 use crate::resource::evidence::{Evidence, Likeness, Source};
@@ -255,12 +255,18 @@ impl RestResource {
                 object by that ID yet either"
             }
         };
+        // A server that only respells a name does not assign it.
+        let assigned = other.iter().find(|(name, planned, answered)| {
+            self.identity().last() == Some(name) && !is_respelled(planned, answered)
+        });
+        let remedy = assigned.map(|one| Remedy::Attribute(one.0.to_owned(), Setting::Computed));
         Err(Failure::new(format!(
             "The plan has {planned}, but the API created the object with {answered} and does not \
              find it by the planned value. The resource {fate}. Set {answered} in the \
              configuration, then run `terraform untaint` to keep the object. Otherwise the next \
              apply replaces it."
         ))
+        .suggest(self.declaration.type_name, remedy.as_slice())
         .describing_state())
     }
 
@@ -280,7 +286,7 @@ impl RestResource {
             accepted.call,
             accepted.response.status_text()
         );
-        let (which, fix) = (self.label(creation), self.mapping_help(exchange, evidence));
+        let which = self.label(creation);
         if let Some(why) = unusable.body {
             return Failure::new(format!(
                 "{answered}, but the provider cannot use the response, so it is not known \
@@ -299,14 +305,19 @@ impl RestResource {
                 exchange.shown(id)
             )
         });
-        Failure::new(format!(
+        let remedies = [
+            self.untried_ids(creation, evidence),
+            self.other_ways(creation),
+        ]
+        .concat();
+        let failure = Failure::new(format!(
             "{answered}, but the response lacks {}{}, which the provider needs to read the \
              object. The object probably exists{which}, but Terraform does not manage it: \
              {LOOK}.",
             names.join(" and "),
             found.collect::<String>()
-        ))
-        .for_maintainer(&fix)
+        ));
+        self.with_id_remedies(failure, &remedies)
     }
 }
 

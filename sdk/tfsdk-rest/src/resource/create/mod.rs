@@ -6,6 +6,7 @@ mod conflict;
 mod identify;
 mod origin;
 mod other_type;
+mod remedies;
 mod response;
 mod send;
 mod store;
@@ -49,7 +50,7 @@ impl RestResource {
             self.declaration.binding.path_parameters,
             &known.values(),
         )
-        .about(self.declaration.binding, self.private.clone())
+        .about(self.declaration, self.private.clone())
         .hooked(Owner::Resource(self.declaration), known)
     }
 
@@ -147,7 +148,7 @@ impl RestResource {
                 {
                     return Ok(None);
                 }
-                Err(failure.advise(
+                Err(failure.or_advise(
                     "If the object already exists, import it instead of creating it. Otherwise \
                      resolve the conflict that the API reports, then apply again.",
                 ))

@@ -4,7 +4,7 @@ use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
 use crate::declaration::{Attribute, Kind};
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::value::time::{CreationTime, creation_time};
@@ -78,10 +78,13 @@ impl RestResource {
             (true, other) => format!("is older than the request and has other values in `{other}`"),
         };
         let which = self.told(creation.exchange, &object.state);
-        let failure = Failure::new(format!("{} returned an object{which} that {sign}.", creation.accepted.call)).for_maintainer(
-            "if this create can return an existing object, add `find: {where: {PROPERTY: ATTRIBUTE}}` and \
-             `on_conflict: error` or `adopt` to the mapping.",
-        );
+        let remedy = self.lookup(creation).map(Remedy::FindFirst);
+        let call = &creation.accepted.call;
+        let failure = Failure::new(format!("{call} returned an object{which} that {sign}."))
+            .for_maintainer(
+                "if this create can return an existing object, set `find` and `on_conflict` in the mapping.",
+            )
+            .suggest(self.declaration.type_name, remedy.as_slice());
         let is_old = dated
             .and_then(creation_time)
             .is_some_and(CreationTime::is_old);

@@ -68,13 +68,17 @@ impl RestResource {
             look_up(&found, evidence.name)?.clone(),
         );
         (object.returned, object.read) = (None, None);
+        // With `find`, an earlier object with these values was looked for before the create.
+        if self.declaration.binding.find.is_some() {
+            return Some(());
+        }
         let note = Failure::new(format!(
             "{} returned an ID{returned} that is not that of the new object. The provider has taken the only listed object \
              with the configured values{}. If that object existed before, remove it with `terraform state rm`.",
             creation.accepted.call,
             self.told(exchange, &object.state)
-        ))
-        .for_maintainer(&self.mapping_help(exchange, None));
+        ));
+        let note = self.with_id_remedies(note, &self.other_ways(creation));
         response.diagnostics.warning(
             format!(
                 "{} was identified by its values",

@@ -111,7 +111,9 @@ async fn an_id_that_reads_another_object_is_not_stored() {
         let (state, messages, _) = create(&BY_ID, answer(201, body)).await;
         assert_eq!(state, Value::Null, "{body}");
         assert!(
-            messages.contains("`name` = \"Tea\"") && messages.contains("`id: "),
+            messages.contains("`name` = \"Tea\"")
+                && messages.contains("under `id`")
+                && !messages.contains("id: "),
             "{messages}"
         );
     }
@@ -122,7 +124,10 @@ async fn an_object_that_its_name_does_not_address_can_be_destroyed() {
     let (state, messages, _) =
         create(&BY_NAME, answer(201, "").header("location", "/cups/c7")).await;
     assert_eq!(state.attribute("name"), Some(&"c7".into()));
-    assert!(messages.contains("`id: header:Location`"), "{messages}");
+    assert!(
+        messages.contains(r#"{id: "header:Location"}"#),
+        "{messages}"
+    );
 }
 
 #[tokio::test]

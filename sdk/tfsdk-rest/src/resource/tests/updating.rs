@@ -80,12 +80,12 @@ async fn only_what_was_sent_can_be_refused_silently() {
          returns \"Tea\". If the next plan shows a diff, configure a value that the API keeps, or \
          add the attribute to `ignore_changes`.\n\n\
          For the provider's maintainer: if the API always does this, add \
-         `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
+         `resources: {drink: {attributes: {name: {replace: true}}}}` to the mapping.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
          returns \"manual\". The request did not include the value, so the API or someone else has set \
          it. Run `terraform apply -refresh-only` to record the API's value.\n\n\
          For the provider's maintainer: if the API always does this, add \
-         `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
+         `resources: {drink: {attributes: {mode: {volatile: true}}}}` to the mapping."
     );
 }
 

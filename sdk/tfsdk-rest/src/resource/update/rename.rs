@@ -1,7 +1,7 @@
 //! Updates that change the name by which the object is addressed.
 
 use crate::exchange::Exchange;
-use crate::failure::Failure;
+use crate::failure::{Failure, Remedy, Setting};
 use crate::resource::RestResource;
 use crate::value::{look_up, put};
 use tfsdk::Value;
@@ -67,8 +67,9 @@ impl RestResource {
                  that value in the configuration, or destroy and recreate the object with \
                  `terraform apply -replace=ADDRESS`."
         ))
-        .for_maintainer(&format!(
-            "add `attributes: {{{name}: {{replace: true}}}}` to the mapping."
-        )))
+        .suggest(
+            self.declaration.type_name,
+            &[Remedy::Attribute(name.to_owned(), Setting::Replace)],
+        ))
     }
 }

@@ -4,7 +4,8 @@ use super::Response;
 use crate::declaration::Operation;
 use crate::declaration::{Gone, SoftDelete};
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::status::marks_deletion;
+use tfsdk_conventions::{fold, placeholder};
 
 /// Whether `response` is one of the `known` responses for a missing object, or 404 or 410 if there are none.
 pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
@@ -84,6 +85,7 @@ fn body_has(wanted: &str, response: &Response) -> bool {
             Err(_) => String::from_utf8_lossy(&response.body).contains(&part),
         },
         (Ok(wanted), Ok(body)) => has(&body, &wanted),
+        (Ok(Json::Null), Err(_)) => response.body.is_empty() && response.cut_off.is_none(),
         _ => false,
     }
 }
@@ -111,6 +113,20 @@ fn has(json: &Json, wanted: &Json) -> bool {
             .all(|wanted| json.iter().any(|found| has(found, wanted))),
         (json, wanted) => json == wanted,
     }
+}
+
+/// The pointer of a property that seems to mark `object` as deleted, and its value if it is a status.
+pub(crate) fn deletion_mark(object: &Json) -> Option<(String, Option<String>)> {
+    object.as_object()?.iter().find_map(|(name, value)| {
+        let (folded, place) = (fold(name), crate::value::pointer::escape(name));
+        let is_status = folded.ends_with("status") || folded.ends_with("state");
+        let status = value.as_str().filter(|_| is_status);
+        let is_mark = match status {
+            Some(status) => marks_deletion(&status.to_lowercase()),
+            None => marks_deletion(&folded) && !is_unset(value),
+        };
+        is_mark.then(|| (format!("/{place}"), status.map(str::to_owned)))
+    })
 }
 
 /// Whether the object shows that it was deleted.

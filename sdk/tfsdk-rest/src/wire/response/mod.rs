@@ -6,7 +6,7 @@ pub(crate) mod rate_limit;
 mod received;
 mod walk;
 
-pub(crate) use gone::{is_deleted, lacks_object, may_lack_object, says_gone};
+pub(crate) use gone::{deletion_mark, is_deleted, lacks_object, may_lack_object, says_gone};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
 pub(crate) use walk::{Next, Walk};
@@ -187,6 +187,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
         let pointer = pointer::of_attribute(constant);
         if differs(constant, json) {
             misfits.push(Misfit {
+                scalar: None,
                 path: root.clone(),
                 pointer: format!("{base}{pointer}"),
                 what: "has a type that this resource does not manage".to_owned(),

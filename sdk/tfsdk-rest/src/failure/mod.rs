@@ -1,5 +1,9 @@
 //! Why an operation failed, and what the user can do about it.
 
+mod remedy;
+
+pub(crate) use remedy::{Lookup, Remedy, Setting, paragraph};
+
 use std::fmt;
 use tfsdk::{AttributePath, Diagnostics};
 
@@ -196,10 +200,19 @@ impl Failure {
         self
     }
 
-    /// Sets the change to the mapping that would prevent the failure.
+    /// Names the mapping keys to look at, where no line follows from what is known. Lines go through [`Self::suggest`].
     #[must_use]
     pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
         self.for_maintainer = Some(fix.into());
+        self
+    }
+
+    /// Sets the mapping lines that may prevent the failure, if there are any.
+    #[must_use]
+    pub(crate) fn suggest(mut self, type_name: &str, remedies: &[Remedy]) -> Self {
+        if let Some(text) = remedy::sentences(type_name, remedies) {
+            self.for_maintainer = Some(text.into());
+        }
         self
     }
 

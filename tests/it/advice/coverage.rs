@@ -1,0 +1,91 @@
+//! No line is suggested without a test.
+
+use std::path::Path;
+
+/// The path and the text of each Rust file below a folder of the workspace, without tests.
+fn sources(folder: &str) -> Vec<(String, String)> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let entries = std::fs::read_dir(root.join(folder)).expect(folder);
+    let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let files = names
+        .filter(|name| !name.contains("tests"))
+        .flat_map(|name| {
+            let path = format!("{folder}/{name}");
+            match std::fs::read_to_string(root.join(&path)) {
+                Ok(text) => vec![(path, text.split("mod tests {").next().unwrap().to_owned())],
+                Err(_) => sources(&path),
+            }
+        });
+    files.collect()
+}
+
+/// In snake case.
+fn variants(source: &str, name: &str) -> Vec<String> {
+    let (_, body) = source.split_once(&format!("enum {name} {{")).expect(name);
+    let lines = body.lines().take_while(|line| *line != "}").map(str::trim);
+    let snake = |line: &str| {
+        let letters = line.chars().take_while(char::is_ascii_alphabetic);
+        let letters = letters.map(|one| match one.is_ascii_uppercase() {
+            true => format!("_{}", one.to_ascii_lowercase()),
+            false => one.to_string(),
+        });
+        String::from_iter(letters)[1..].to_owned()
+    };
+    lines
+        .filter(|line| line.starts_with(char::is_uppercase))
+        .map(snake)
+        .collect()
+}
+
+#[test]
+fn each_remedy_of_the_provider_has_a_test_of_its_name() {
+    let source = include_str!("../../../sdk/tfsdk-rest/src/failure/remedy.rs");
+    let tests = String::from_iter(
+        sources("tests/it/advice/runtime")
+            .into_iter()
+            .map(|file| file.1),
+    );
+    let mut names = [variants(source, "Remedy"), variants(source, "Setting")].concat();
+    assert!(names.len() > 20, "{names:?}");
+    names.retain(|name| name != "attribute" && !tests.contains(&format!("async fn {name}_")));
+    assert_eq!(names, [""; 0]);
+}
+
+#[test]
+fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
+    // These describe what the mapping has or lacks.
+    const QUOTED: [&str; 2] = ["`refresh: list` may", "`refresh: list` was"];
+    let schema = generator::mapping::schema().to_value();
+    let blocks = schema["$defs"]
+        .as_object()
+        .unwrap()
+        .values()
+        .chain([&schema]);
+    let keys = blocks.filter_map(|block| block["properties"].as_object());
+    let starts = Vec::from_iter(
+        keys.flat_map(|keys| keys.keys())
+            .map(|key| format!("`{key}: ")),
+    );
+    assert!(starts.contains(&"`replace: ".to_owned()));
+    let mut faults = Vec::new();
+    let folders = [
+        "sdk/tfsdk-rest/src",
+        "generator/src/live",
+        "generator/src/adopt",
+    ];
+    for (path, text) in folders.into_iter().flat_map(sources) {
+        let is_runtime = path.starts_with("sdk") && !path.ends_with("failure/remedy.rs");
+        let code = text
+            .lines()
+            .filter(|line| !line.trim_start().starts_with("//"));
+        for line in code.filter(|line| !QUOTED.iter().any(|one| line.contains(one))) {
+            if starts.iter().any(|start| line.contains(start))
+                || is_runtime && line.contains("Suggestion")
+                || line.contains("write a hook")
+            {
+                faults.push(format!("{path}: {}", line.trim()));
+            }
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}

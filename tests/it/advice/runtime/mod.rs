@@ -1,0 +1,106 @@
+//! The lines in the errors and warnings of a running provider. A test's name starts with that of its `Remedy` or
+//! `Setting` in `tfsdk-rest`.
+
+mod absence;
+mod identity;
+mod requests;
+mod values;
+
+use super::{complaints, described, line_with, merged, suggested};
+use crate::convergence::api::{Api, Response, Store, api, document, text_of};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+const WIDGET: &str = "acme_widget.w";
+
+/// Lines must work in the last released meaning of a mapping, and in the newest.
+const VERSIONS: [u8; 2] = [3, 4];
+
+trait Server: Fn(&mut Store, &str, &Json) -> Response + Clone + Send + 'static {}
+
+impl<T: Fn(&mut Store, &str, &Json) -> Response + Clone + Send + 'static> Server for T {}
+
+fn mapping(version: u8, entry: &str) -> String {
+    format!("version: {version}\nresources: {{widget: {{{entry}}}}}")
+}
+
+/// `script` returns what went wrong on a new server. That has a line with `part`, with which nothing does.
+async fn cures(
+    (document, entry): (&Json, &str),
+    server: impl Server,
+    script: impl AsyncFn(&mut Api) -> String,
+    part: &str,
+) -> String {
+    let mut problem = String::new();
+    for version in VERSIONS {
+        let before = mapping(version, entry);
+        problem = script(&mut api(document, &before, server.clone()).await).await;
+        let after = merged(&before, line_with(&problem, part));
+        assert_eq!(complaints(document, &after), [""; 0], "{after}");
+        let left = script(&mut api(document, &after, server.clone()).await).await;
+        assert_eq!(left, "", "{after}");
+    }
+    problem
+}
+
+/// Applies each configuration, up to the first warning, error or lasting diff.
+async fn apply_all(api: &mut Api, configs: &[Json]) -> String {
+    for config in configs {
+        let plan = match api.core.plan(WIDGET, config.clone()).await {
+            Ok(plan) => plan,
+            Err(failure) => return failure.to_string(),
+        };
+        let applied = api.core.apply_plan(&plan, config.clone()).await;
+        let mut problem = applied.map_or_else(|why| why.to_string(), |all| text_of(&all));
+        if problem.is_empty() {
+            problem = unless_planned(api, config, Action::NoOp).await;
+        }
+        if !problem.is_empty() {
+            return problem;
+        }
+    }
+    String::new()
+}
+
+/// What is wrong with the next plan.
+async fn unless_planned(api: &mut Api, config: &Json, action: Action) -> String {
+    match api.core.plan(WIDGET, config.clone()).await {
+        Ok(plan) if plan.action == action || !plan.warnings.is_empty() => text_of(&plan.warnings),
+        Ok(plan) => format!("the plan is {:?}", plan.action),
+        Err(failure) => failure.to_string(),
+    }
+}
+
+/// [`cures`] for a sequence of configurations.
+async fn cures_applies(
+    subject: (&Json, &str),
+    server: impl Server,
+    configs: &[Json],
+    part: &str,
+) -> String {
+    cures(
+        subject,
+        server,
+        async |api| apply_all(api, configs).await,
+        part,
+    )
+    .await
+}
+
+/// A server that changes each widget that it stores.
+fn editing(edit: impl Fn(&mut Json) + Clone + Send + 'static) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| store.editing(line, body, &edit)
+}
+
+fn of_type(name: &str) -> Json {
+    json!({"type": name})
+}
+
+fn named(name: &str) -> Json {
+    json!({"name": name})
+}
+
+/// A widget `a` with each of these values in `it`.
+fn with_it<const N: usize>(values: [Json; N]) -> [Json; N] {
+    values.map(|value| json!({"name": "a", "it": value}))
+}

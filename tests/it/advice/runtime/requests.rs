@@ -1,0 +1,149 @@
+//! Requests that the API refuses for their headers, their company or their rate.
+
+use super::*;
+use crate::convergence::attach_in;
+use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+/// Creates and updates a widget on a server that demands `If-Match`, or on one without ETags.
+async fn conditional_update(mapping: &str, has_etags: bool) -> String {
+    let store = Arc::<Mutex<Store>>::default();
+    let handler = async move |method: Method, uri: Uri, headers: HeaderMap, body: String| {
+        let body = serde_json::from_str(&body).unwrap_or_default();
+        let (status, body) =
+            match has_etags && method == Method::PUT && !headers.contains_key("if-match") {
+                true => (428, json!({})),
+                false => store
+                    .lock()
+                    .unwrap()
+                    .respond(&format!("{method} {uri}"), &body),
+            };
+        let header = if has_etags { "etag" } else { "x-version" };
+        (
+            StatusCode::from_u16(status).unwrap(),
+            [(header, "\"1\"")],
+            body.to_string(),
+        )
+    };
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move { axum::serve(listener, axum::Router::new().fallback(handler)).await });
+    let mut core = attach_in(Path::new(""), &document("put", json!({})), mapping, &url).await;
+    core.apply(WIDGET, named("a")).await.unwrap();
+    core.apply(WIDGET, named("b"))
+        .await
+        .map_or_else(|why| why.to_string(), |_| String::new())
+}
+
+async fn cures_update(entry: &str, has_etags: bool, part: &str) {
+    let before = mapping(4, entry);
+    let problem = conditional_update(&before, has_etags).await;
+    let after = merged(&before, line_with(&problem, part));
+    assert_eq!(conditional_update(&after, has_etags).await, "");
+}
+
+#[tokio::test]
+async fn etag_required_for_a_428() {
+    cures_update("", true, "etag: required").await;
+}
+
+#[tokio::test]
+async fn etag_never_for_a_server_without_etags() {
+    cures_update("etag: required", false, "etag: never").await;
+}
+
+/// Refuses a create until the previous widget is ready, which it is at its second read.
+fn one_at_a_time(store: &mut Store, line: &str, body: &Json) -> Response {
+    if line == "POST /widgets" && store.count > 0 {
+        return (409, json!({"message": "another operation is running"}));
+    }
+    store.count = if line == "POST /widgets" {
+        2
+    } else {
+        store.count.saturating_sub(1)
+    };
+    let (status, mut widget) = store.respond(line, body);
+    widget["phase"] = json!(if store.count > 0 { "busy" } else { "ready" });
+    (status, widget)
+}
+
+#[tokio::test]
+async fn lock_for_a_conflict_with_a_sibling() {
+    let document = document(
+        "put",
+        json!({"phase": {"type": "string", "readOnly": true}}),
+    );
+    let both = async |mapping: &str| {
+        let mut first = api(&document, mapping, one_at_a_time).await;
+        let mut second = attach_in(Path::new(""), &document, mapping, &first.server.url).await;
+        let (one, other) = tokio::join!(
+            first.core.apply(WIDGET, named("a")),
+            second.apply(WIDGET, named("b"))
+        );
+        one.and(other)
+            .map_or_else(|why| why.to_string(), |_| String::new())
+    };
+    let before = mapping(4, "wait: {field: phase, done: [ready], every: 1s}");
+    let problem = both(&before).await;
+    assert!(!problem.contains("import"), "{problem}");
+    assert_eq!(
+        both(&merged(&before, line_with(&problem, "lock: "))).await,
+        ""
+    );
+}
+
+/// The first `count` creates get `response`. Returns the error of a create with this provider block.
+async fn refused(count: usize, response: Response, mut block: Json) -> String {
+    let mut api = api(
+        &document("put", json!({})),
+        "version: 4",
+        move |store, line, body| {
+            store.count += usize::from(line == "POST /widgets");
+            if store.count <= count {
+                response.clone()
+            } else {
+                store.respond(line, body)
+            }
+        },
+    )
+    .await;
+    block["endpoint"] = json!(api.server.url);
+    api.core.configure(block).await.unwrap();
+    apply_all(&mut api, &[named("a")]).await
+}
+
+#[tokio::test]
+async fn a_conflict_without_a_sibling_suggests_an_import_and_its_text_can_be_retried() {
+    let conflict = || (409, json!({"message": "busy"}));
+    let problem = refused(1, conflict(), json!({})).await;
+    assert!(
+        problem.contains("import it") && suggested(&problem).is_empty(),
+        "{problem}"
+    );
+    for text in ["409 Conflict", "POST /widgets returned 409 Conflict: busy."] {
+        assert!(problem.contains(text), "{problem}");
+        assert_eq!(
+            refused(1, conflict(), json!({"retry_on_errors": [text]})).await,
+            ""
+        );
+    }
+    for text in ["Conflict", "423 Locked"] {
+        assert_eq!(
+            refused(1, conflict(), json!({"retry_on_errors": [text]})).await,
+            problem
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_rate_limit_names_the_arguments_of_the_provider_block() {
+    let limited = || (429, Json::Null);
+    let problem = refused(1, limited(), json!({"max_retries": 0})).await;
+    let names = Vec::from_iter(problem.split('`').skip(1).step_by(2));
+    assert_eq!(names, ["requests_per_second", "max_retries"], "{problem}");
+    assert_eq!(
+        refused(1, limited(), json!({names[0]: 50, names[1]: 1})).await,
+        ""
+    );
+}

@@ -1,0 +1,293 @@
+//! Values that the API stores or returns otherwise than planned.
+
+use super::*;
+
+fn with(update: &str, schema: Json) -> Json {
+    document(update, json!({"it": schema}))
+}
+
+/// An update changes only the members for which `takes` holds.
+fn choosy(takes: fn(&str, &Json) -> bool) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| match line.split_once(' ') {
+        Some(("PATCH" | "PUT", path)) => {
+            let mut body = body.clone();
+            body.as_object_mut()
+                .unwrap()
+                .retain(|name, value| takes(name, value));
+            store.respond(&format!("PATCH {path}"), &body)
+        }
+        _ => store.respond(line, body),
+    }
+}
+
+#[tokio::test]
+async fn volatile_for_a_computed_value_that_an_update_changes() {
+    let document = with("put", json!({"type": "string", "readOnly": true}));
+    let server = editing(|widget| widget["it"] = json!(format!("of {}", widget["name"])));
+    let configs = [named("a"), named("b")];
+    cures_applies((&document, ""), server, &configs, "it: {volatile: true}").await;
+}
+
+#[tokio::test]
+async fn server_default_for_a_value_that_was_never_configured() {
+    let server = editing(|widget| widget["it"] = json!("chosen"));
+    let subject = (
+        &with("put", of_type("string")),
+        "attributes: {it: {optional: true}}",
+    );
+    cures_applies(subject, server, &[named("a")], "it: {default: server}").await;
+}
+
+#[tokio::test]
+async fn default_for_a_value_that_only_another_replaces() {
+    let choice = json!({"type": "string", "enum": ["low", "high"]});
+    for (schema, value, default) in [
+        (of_type("integer"), json!(5), "0"),
+        (json!({"type": "integer", "minimum": 1}), json!(5), "1"),
+        (choice, json!("high"), "low"),
+    ] {
+        let server = choosy(|_, value| !value.is_null() && *value != "");
+        let part = format!("it: {{default: {default}}}");
+        let configs = with_it([value, Json::Null]);
+        let problem = cures_applies((&with("patch", schema), ""), server, &configs, &part).await;
+        assert!(!problem.contains("default: server"), "{problem}");
+    }
+}
+
+#[tokio::test]
+async fn send_empty_for_a_string_whose_schema_forbids_that() {
+    let document = with("patch", json!({"type": "string", "minLength": 1}));
+    let (server, configs) = (
+        choosy(|_, value| !value.is_null()),
+        with_it([json!("x"), Json::Null]),
+    );
+    cures_applies((&document, ""), server, &configs, "it: {clear: send_empty}").await;
+}
+
+#[tokio::test]
+async fn put_for_a_key_that_a_patch_cannot_remove() {
+    let mut document = with(
+        "patch",
+        json!({"type": "object", "additionalProperties": of_type("string")}),
+    );
+    let item = &mut document["paths"]["/widgets/{id}"];
+    item["put"] = item["patch"].clone();
+    let server = |store: &mut Store, line: &str, body: &Json| {
+        let mut body = body.clone();
+        if line.starts_with("PATCH") {
+            let mut all = store.widgets["w1"]["it"].clone();
+            let sent = body["it"].as_object().into_iter().flatten();
+            sent.filter(|(_, value)| !value.is_null())
+                .for_each(|(key, value)| all[key] = value.clone());
+            body["it"] = all;
+        }
+        store.respond(line, &body)
+    };
+    let configs = with_it([json!({"a": "1", "b": "2"}), json!({"a": "1"})]);
+    let subject = (&document, "update: {call: 'PATCH /widgets/{id}'}");
+    cures_applies(subject, server, &configs, "PUT /widgets/{id}").await;
+}
+
+#[tokio::test]
+async fn never_read_for_a_value_that_no_response_has() {
+    let server = editing(|widget| drop(widget.as_object_mut().unwrap().remove("it")));
+    let subject = (&with("put", of_type("string")), "");
+    cures_applies(subject, server, &with_it([json!("x")]), "it: {read: never}").await;
+}
+
+#[tokio::test]
+async fn never_read_for_a_renamed_attribute() {
+    let server = editing(|widget| drop(widget.as_object_mut().unwrap().remove("it")));
+    for name in ["area", "zone"] {
+        let entry = format!("attributes: {{it: {{rename: {name}}}}}");
+        let (configs, part) = (
+            [json!({"name": "a", name: "x"})],
+            format!("{name}: {{read: never}}"),
+        );
+        cures_applies(
+            (&with("put", of_type("string")), &entry),
+            server.clone(),
+            &configs,
+            &part,
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn rounded_for_a_number_that_is_stored_as_a_float() {
+    let cases: [(fn(f64) -> Json, &str); 2] = [
+        (
+            |number| json!(f64::from(number as f32)),
+            "it: {equal: float32}",
+        ),
+        (|number| json!(number), "it: {equal: float64}"),
+    ];
+    // Terraform computes `1 / 3` to 512 bits, and a string is converted to the attribute's type.
+    let configs =
+        with_it(["0.3333333333333333333333333", "0.6666666666666666666666667"].map(Json::from));
+    for (round, part) in cases {
+        for update in ["put", ""] {
+            let server =
+                editing(move |widget| widget["it"] = round(widget["it"].as_f64().unwrap()));
+            let problem = cures_applies(
+                (&with(update, of_type("number")), ""),
+                server,
+                &configs,
+                part,
+            )
+            .await;
+            assert_eq!(suggested(&problem).len(), 1, "{problem}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn subset_for_json_that_the_server_adds_to() {
+    let server = editing(|widget| widget["it"]["added"] = json!(1));
+    let subject = (
+        &with("put", json!({})),
+        "attributes: {it: {type: json, equal: exact}}",
+    );
+    cures_applies(
+        subject,
+        server,
+        &with_it([json!(r#"{"a":1}"#)]),
+        "it: {equal: subset}",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn own_listed_for_a_list_with_an_element_of_the_server() {
+    let server = editing(|widget| {
+        let all = widget["it"].as_array_mut().unwrap();
+        all.retain(|one| one != "theirs");
+        all.push(json!("theirs"));
+    });
+    let document = with("put", json!({"type": "array", "items": of_type("string")}));
+    cures_applies(
+        (&document, ""),
+        server,
+        &with_it([json!(["ours"])]),
+        "it: {own: listed}",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn replace_for_a_value_that_an_update_ignores() {
+    let (server, configs) = (
+        choosy(|name, _| name != "it"),
+        with_it([json!("x"), json!("y")]),
+    );
+    cures_applies(
+        (&with("patch", of_type("string")), ""),
+        server,
+        &configs,
+        "it: {replace: true}",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn type_for_a_computed_value_of_another_one() {
+    for (value, name) in [
+        (json!({"bytes": 1}), "json"),
+        (json!("many"), "string"),
+        (json!(0.5), "number"),
+    ] {
+        let document = with("put", json!({"type": "integer", "readOnly": true}));
+        let server = editing(move |widget| widget["it"] = value.clone());
+        cures_applies(
+            (&document, ""),
+            server,
+            &[named("a")],
+            &format!("it: {{type: {name}}}"),
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn read_as_for_another_spelling() {
+    let choice = json!({"type": "string", "enum": ["low", "high"]});
+    for (schema, rows, part) in [
+        (
+            of_type("boolean"),
+            json!([[true, "On"], [false, "Off"]]),
+            r#"{"true": "On", "false": "Off"}"#,
+        ),
+        (
+            of_type("integer"),
+            json!([[-1, "unlimited"], [3, 3]]),
+            r#"{"-1": unlimited}"#,
+        ),
+        (choice, json!([["high", "2"]]), r#"{high: "2"}"#),
+    ] {
+        let rows = rows.as_array().unwrap().clone();
+        let configs = Vec::from_iter(rows.iter().map(|row| json!({"name": "a", "it": row[0]})));
+        let server = editing(move |widget| {
+            widget["it"] = rows.iter().find(|row| row[0] == widget["it"]).unwrap()[1].clone();
+        });
+        cures_applies((&with("put", schema), ""), server, &configs, part).await;
+    }
+}
+
+#[tokio::test]
+async fn a_line_never_has_a_secret() {
+    let server = editing(|widget| widget["it"] = json!("hashed-5e884898"));
+    let document = with(
+        "put",
+        json!({"type": "string", "enum": ["sesame-1", "sesame-2"]}),
+    );
+    let entry = "attributes: {it: {sensitive: true}}";
+    let mut api = api(&document, &mapping(4, entry), server).await;
+    let problem = apply_all(&mut api, &with_it([json!("sesame-1")])).await;
+    assert!(
+        !problem.contains("sesame") && !problem.contains("5e884898"),
+        "{problem}"
+    );
+}
+
+#[tokio::test]
+async fn read_from_for_a_value_in_another_property() {
+    let moves: [(fn(Json) -> Json, &str); 2] = [
+        (|value| json!({"granted": value}), "from: /granted"),
+        (|value| json!({"it": {"bytes": value}}), "from: /it/bytes"),
+    ];
+    for (moved, part) in moves {
+        let server = editing(move |widget| {
+            let members = widget.as_object_mut().unwrap();
+            let value = members.remove("it").unwrap();
+            members.extend(moved(value).as_object().unwrap().clone());
+        });
+        let configs = with_it([json!(30), json!(60)]);
+        cures_applies(
+            (&with("put", of_type("integer")), ""),
+            server,
+            &configs,
+            part,
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn unwrap_for_values_in_a_deep_envelope() {
+    let server = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+        (status @ (200 | 201), widget @ Json::Object(_)) => {
+            (status, json!({"result": {"data": widget}}))
+        }
+        other => other,
+    };
+    let subject = (&with("put", of_type("string")), "");
+    let problem = cures_applies(
+        subject,
+        server,
+        &with_it([json!("x"), json!("y")]),
+        "unwrap: /result/data",
+    )
+    .await;
+    assert!(!problem.contains("read: never"), "{problem}");
+}
