@@ -111,7 +111,7 @@ fn a_likely_secret_is_marked() {
             "rules: ",
         ),
     ] {
-        let document = described(&calls.replace("key", "signing_key"));
+        let document = described(&calls.replace("key", "routing_key"));
         let mapping = cured(&document, "version: 1", Code::LikelySecret, part);
         assert_eq!(
             complaints(&document, &mapping.replace("true", "false")),

@@ -37,7 +37,7 @@ pub(crate) fn follow(project: &Project, report: &Json) -> String {
     lines.join("\n")
 }
 
-/// The run fails and prints a line with `part`. With all its lines, it passes. Returns the server and that report.
+/// The run fails and prints a line with `part`. With all its lines, it passes. Returns the server and the first report.
 #[track_caller]
 fn cures(
     (document, version): (&str, u8),
@@ -48,9 +48,10 @@ fn cures(
     shop.project.write("openapi.yaml", document);
     shop.project
         .write("mapping.yaml", &format!("version: {version}"));
-    let lines = follow(&shop.project, &shop.project.json("shelf --timeout 2s", 1));
+    let report = shop.project.json("shelf --timeout 2", 1);
+    let lines = follow(&shop.project, &report);
     assert!(lines.contains(part), "{lines}");
-    let report = shop.project.json("shelf --timeout 2s", 0);
+    shop.project.json("shelf --timeout 2", 0);
     (shop, report)
 }
 
@@ -179,19 +180,6 @@ fn an_argument_that_is_read_from_another_property_stays_an_argument() {
 }
 
 #[test]
-fn a_value_that_responses_have_is_not_called_unseen() {
-    let shop = Shop::start(|call| call.usual());
-    let before = "version: 3\nresources: {shelf: {attributes: {description: {read: never}}}}";
-    shop.project.write("mapping.yaml", before);
-    let report = shop.project.json("shelf", 0);
-    assert_eq!(
-        report["resources"]["shop_shelf"]["unreturned"],
-        json!([]),
-        "{report:#}"
-    );
-}
-
-#[test]
 fn values_in_a_deep_envelope() {
     let behaviour = |call: &mut Call| match call.usual() {
         (status @ (200 | 201), body @ Json::Object(_)) => {
@@ -199,7 +187,11 @@ fn values_in_a_deep_envelope() {
         }
         other => other,
     };
-    cures((SHOP, 3), behaviour, "unwrap: /result/data");
+    let (_, report) = cures((SHOP, 3), behaviour, "unwrap: /result/data");
+    assert!(
+        !report.to_string().contains("no response shows"),
+        "{report:#}"
+    );
 }
 
 /// The notes of a run that passes, before and after the line in them that has `part`.
@@ -238,13 +230,14 @@ fn a_list_that_hides_drift() {
 #[test]
 fn an_optional_argument_that_cannot_be_removed() {
     let shop = Shop::start(|call| match call.body.get("size") {
-        Some(Json::Null) => (422, json!({"message": "invalid"})),
+        None | Some(Json::Null) if call.method == "PUT" => (422, json!({"message": "invalid"})),
         _ => call.usual(),
     });
+    let document = SHOP.replace("patch:", "put:");
     let size = "        admin: {type: boolean}\n        size: {type: integer}";
     shop.project.write(
         "openapi.yaml",
-        &SHOP.replace("        admin: {type: boolean}", size),
+        &document.replace("        admin: {type: boolean}", size),
     );
     shop.project.write(
         "overrides.yaml",
@@ -256,4 +249,31 @@ fn an_optional_argument_that_cannot_be_removed() {
         "version: 3",
         "size: {required: true}",
     );
+}
+
+#[test]
+fn a_removed_value_that_stays_has_the_line_of_the_providers_warning() {
+    let shop = Shop::start(|call| {
+        if let Some(all) = call.body.as_object_mut() {
+            all.retain(|name, value| name != "size" || !value.is_null());
+        }
+        call.usual()
+    });
+    let size = "        admin: {type: boolean}\n        size: {type: integer}";
+    shop.project.write(
+        "openapi.yaml",
+        &SHOP.replace("        admin: {type: boolean}", size),
+    );
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_shelf: {create: {size: 3}}}",
+    );
+    let words = "shelf --overrides overrides.yaml";
+    let report = shop.project.json(words, 1);
+    let detail = &report["resources"]["shop_shelf"]["steps"]["remove"]["failed"][0]["detail"];
+    shop.project.write(
+        "mapping.yaml",
+        line_with(detail.as_str().unwrap(), "size: {default: 0}"),
+    );
+    shop.project.json(words, 0);
 }

@@ -129,10 +129,12 @@ impl Lifecycle<'_> {
                 "`{path}` keeps its value when it is removed from the configuration"
             )));
         }
-        let message = format!(
+        let mut message = format!(
             "`{path}` was removed, but the server has {}",
             self.show(path, stored.value().unwrap_or(&Json::Null))
         );
+        // The provider's warning has the line to try.
+        message.extend(warning.err().map(|one| format!(". {}", one.message)));
         Err(Failure::new(Cause::NotRemoved, message))
     }
 }

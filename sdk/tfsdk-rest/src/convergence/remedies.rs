@@ -214,7 +214,8 @@ impl Case<'_> {
         // A flag with another name may belong to anything.
         let is_vague = |place: &String| {
             let name = tfsdk_conventions::fold(attribute.name);
-            matches!(attribute.kind, Kind::Boolean) && !tfsdk_conventions::fold(place).contains(&name)
+            matches!(attribute.kind, Kind::Boolean)
+                && !tfsdk_conventions::fold(place).contains(&name)
         };
         places.retain(|place| !is_taken(place) && !is_vague(place));
         if places.iter().any(|place| place.ends_with(&own)) {
@@ -224,7 +225,7 @@ impl Case<'_> {
         self.may_show(&place).then_some(())?;
         Some(match place.strip_suffix(&own).filter(|_| is_wrapped) {
             Some(envelope) => Remedy::Unwrap(format!("{base}{envelope}")),
-            None => self.set(Setting::ReadFrom(place, pointer::in_request(attribute))),
+            None => self.set(Setting::ReadFrom(place)),
         })
     }
 

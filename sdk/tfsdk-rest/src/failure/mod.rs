@@ -2,7 +2,7 @@
 
 mod remedy;
 
-pub(crate) use remedy::{Lookup, Remedy, Setting, paragraph};
+pub(crate) use remedy::{Lookup, Place, Remedy, Setting, paragraph};
 
 use std::fmt;
 use tfsdk::{AttributePath, Diagnostics};

@@ -8,10 +8,10 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 pub(crate) enum Remedy {
     /// For the attribute at this dotted address.
     Attribute(String, Setting),
-    /// The create response has the id at this pointer or header, by which the object was read.
-    ProvenId(String),
+    /// Where the create response has the id by which the object was read.
+    ProvenId(Place),
     /// The same for a value that was not tried.
-    PossibleId(String),
+    PossibleId(Place),
     /// The list's call, and the property of its elements that equals an attribute.
     Find(Lookup),
     /// The same, to refuse a create that would return an existing object.
@@ -27,7 +27,7 @@ pub(crate) enum Remedy {
     /// All responses to the read that mean that the object does not exist.
     Gone(Vec<Value>),
     /// The marking property, and its value unless any will do.
-    SoftDelete(String, Option<String>),
+    SoftDelete(Place, Option<String>),
     /// The path of the update.
     Put(String),
     EtagRequired,
@@ -52,8 +52,25 @@ pub(crate) enum Setting {
     Type(&'static str),
     /// The API's values by Terraform's.
     ReadAs(Vec<(String, Value)>),
-    /// Where responses have it, and where requests have it.
-    ReadFrom(String, String),
+    /// Where responses have it.
+    ReadFrom(String),
+}
+
+/// A pointer into a response, or a header.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Place {
+    pub path: String,
+    pub is_documented: bool,
+}
+
+impl Place {
+    /// `line`, which names this place in the response to `step`, with what makes the generator accept it.
+    fn allowed(&self, line: Suggestion, step: &str) -> Suggestion {
+        match self.is_documented {
+            true => line,
+            false => line.set(step, Value::object([("undocumented", true.into())])),
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,11 +106,9 @@ impl Setting {
             Self::Computed => one("computed", true.into()),
             Self::Type(name) => one("type", (*name).into()),
             Self::ReadAs(rows) => one("from", one("as", Value::Object(rows.clone()))),
-            Self::ReadFrom(from, to) => Value::object([
-                ("from", from.as_str().into()),
-                ("to", to.as_str().into()),
-                ("read", "always".into()),
-            ]),
+            Self::ReadFrom(from) => {
+                Value::object([("from", from.as_str().into()), ("read", "always".into())])
+            }
         }
     }
 
@@ -108,7 +123,7 @@ impl Setting {
             Self::NeverRead => (ALWAYS, " Plans then show no drift in it."),
             Self::Computed => ("if the API always assigns it", ""),
             Self::ReadAs(_) => ("if that is the API's spelling of the value", ""),
-            Self::ReadFrom(..) => ("if responses have the value there", ""),
+            Self::ReadFrom(_) => ("if responses have the value there", ""),
             Self::Volatile
             | Self::ServerDefault
             | Self::Rounded(_)
@@ -130,7 +145,9 @@ impl Remedy {
             Self::Attribute(address, setting) => {
                 entry.set("attributes", one(address, setting.entry()))
             }
-            Self::ProvenId(source) | Self::PossibleId(source) => entry.set("id", source.as_str()),
+            Self::ProvenId(place) | Self::PossibleId(place) => {
+                place.allowed(entry.set("id", place.path.as_str()), "create")
+            }
             Self::Find(lookup) => entry.set("find", lookup.value()),
             Self::FindFirst(lookup) => entry
                 .set("find", lookup.value())
@@ -144,8 +161,10 @@ impl Remedy {
             Self::Gone(all) => entry.set("read", one("gone", Value::List(all.clone()))),
             Self::SoftDelete(field, value) => {
                 let values = value.as_deref().map(|one| ("values", Value::list([one])));
-                let sign = [("field", field.as_str().into())].into_iter().chain(values);
-                entry.set("soft_delete", Value::object(sign))
+                let sign = [("field", field.path.as_str().into())]
+                    .into_iter()
+                    .chain(values);
+                field.allowed(entry.set("soft_delete", Value::object(sign)), "read")
             }
             Self::Put(path) => entry.set("update", one("call", format!("PUT {path}").into())),
             Self::EtagRequired => entry.set("etag", "required"),

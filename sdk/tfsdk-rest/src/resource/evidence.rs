@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use crate::declaration::{Attribute, Presence, Sent};
-use crate::value::{declared, from_text, is_respelling, look_up};
+use crate::value::{declared, from_text, is_respelling, look_up, pointer};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
 use tfsdk::Value;
@@ -44,6 +44,16 @@ pub(super) struct Evidence {
 }
 
 impl RestResource {
+    /// Whether an attribute is read from `place` of a response that has the object at `unwraps`.
+    pub(super) fn has_property(&self, unwraps: &str, place: &str) -> bool {
+        let mut read = self
+            .declaration
+            .attributes
+            .iter()
+            .filter(|one| one.returned);
+        read.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == place)
+    }
+
     /// No candidates yet; `None` if no path parameter identifies the object.
     pub(super) fn evidence(&self) -> Option<Evidence> {
         let resource = self.declaration;
@@ -129,7 +139,7 @@ impl Evidence {
         // Of a list, only a single element is sure to be the object.
         let unwraps = unwraps.split("/0").next().unwrap_or_default();
         if let Some(object) = response::unwrap(json, unwraps).filter(|_| !unwraps.is_empty()) {
-            self.search(object, &crate::value::pointer::of(unwraps), root);
+            self.search(object, &pointer::of(unwraps), root);
         }
         match json {
             Json::String(_) | Json::Number(_) => {
@@ -157,7 +167,7 @@ impl Evidence {
             if own.is_some_and(|own| own.sensitive || own.write_only) {
                 continue;
             }
-            let (name, pointer) = (fold(key), format!("{at}{}", crate::value::pointer::of(key)));
+            let (name, pointer) = (fold(key), format!("{at}{}", pointer::of(key)));
             let is_argument = own.is_some_and(|own| own.presence != Presence::Computed);
             match value {
                 // An argument may refer to another object of the same type.

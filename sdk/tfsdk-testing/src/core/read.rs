@@ -75,6 +75,11 @@ impl Core {
         Ok(refreshed)
     }
 
+    /// The warnings of the last read of an object, such as the refresh before a plan.
+    pub fn read_warnings(&self) -> &[super::Message] {
+        &self.read_warnings
+    }
+
     pub(super) async fn read(
         &mut self,
         target: &Target,
@@ -122,7 +127,7 @@ impl Core {
                 );
             }
         }
-        answer.finish()?;
+        self.read_warnings = answer.finish()?;
         Ok(ReadObject {
             state: value,
             private: response.private,

@@ -57,7 +57,7 @@ async fn soft_delete_for_a_list_that_marks_deleted_objects() {
             "{field: /state, values: [ARCHIVED]}",
         ),
     ] {
-        let properties = json!({mark: {"readOnly": true, "type": if value.is_string() { "string" } else { "boolean" }}});
+        let properties = json!({"state": {"type": "string", "readOnly": true}});
         let server = move |store: &mut Store, line: &str, body: &Json| match line {
             "GET /widgets" if store.widgets.is_empty() => {
                 (200, json!([{"id": "w1", "name": "a", mark: value}]))
@@ -66,7 +66,7 @@ async fn soft_delete_for_a_list_that_marks_deleted_objects() {
         };
         let subject = (
             &document("put", properties),
-            "soft_delete: none, consistency: {read_retry: 1s}",
+            "consistency: {read_retry: 1s}",
         );
         cures(subject, server, deleted_outside, part).await;
     }

@@ -76,7 +76,7 @@ async fn find_for_a_response_with_the_id_of_another_object() {
 #[tokio::test]
 async fn wrap_for_a_name_that_only_the_create_has_in_an_object() {
     let document = described(
-        "post /widgets draft@Draft Widget=id,name
+        "post /widgets draft@Draft,notify? Widget=id,name
         get /widgets - *Widget=id,name
         get /widgets/{id} - Widget=id,name
         delete /widgets/{id} - -
@@ -87,7 +87,7 @@ async fn wrap_for_a_name_that_only_the_create_has_in_an_object() {
         _ => store.respond(line, body),
     };
     for version in VERSIONS {
-        let mut mapping = mapping(version, "create: {wrap: ''}");
+        let mut mapping = mapping(version, "");
         let rounds = [
             (json!({"draft": named("a")}), "wrap: /draft"),
             (named("a"), "find: {list"),

@@ -45,6 +45,8 @@ async fn cures(
 
 /// Applies each configuration, up to the first warning, error or lasting diff.
 async fn apply_all(api: &mut Api, configs: &[Json]) -> String {
+    // Terraform leaves it to the provider whether an identity may change.
+    api.core.allow_identity_changes();
     for config in configs {
         let plan = match api.core.plan(WIDGET, config.clone()).await {
             Ok(plan) => plan,
@@ -65,6 +67,7 @@ async fn apply_all(api: &mut Api, configs: &[Json]) -> String {
 /// What is wrong with the next plan.
 async fn unless_planned(api: &mut Api, config: &Json, action: Action) -> String {
     match api.core.plan(WIDGET, config.clone()).await {
+        Ok(_) if !api.core.read_warnings().is_empty() => text_of(api.core.read_warnings()),
         Ok(plan) if plan.action == action || !plan.warnings.is_empty() => text_of(&plan.warnings),
         Ok(plan) => format!("the plan is {:?}", plan.action),
         Err(failure) => failure.to_string(),

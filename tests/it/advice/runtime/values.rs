@@ -21,11 +21,19 @@ fn choosy(takes: fn(&str, &Json) -> bool) -> impl Server {
 }
 
 #[tokio::test]
-async fn volatile_for_a_computed_value_that_an_update_changes() {
-    let document = with("put", json!({"type": "string", "readOnly": true}));
+async fn volatile_for_a_value_of_the_server_that_an_update_changes() {
     let server = editing(|widget| widget["it"] = json!(format!("of {}", widget["name"])));
-    let configs = [named("a"), named("b")];
-    cures_applies((&document, ""), server, &configs, "it: {volatile: true}").await;
+    let subject = (
+        &with("patch", of_type("string")),
+        "attributes: {it: {default: server}}",
+    );
+    cures_applies(
+        subject,
+        server,
+        &[named("a"), named("b")],
+        "it: {volatile: true}",
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -33,7 +41,7 @@ async fn server_default_for_a_value_that_was_never_configured() {
     let server = editing(|widget| widget["it"] = json!("chosen"));
     let subject = (
         &with("put", of_type("string")),
-        "attributes: {it: {optional: true}}",
+        "attributes: {it: {equal: exact}}",
     );
     cures_applies(subject, server, &[named("a")], "it: {default: server}").await;
 }
@@ -145,10 +153,7 @@ async fn rounded_for_a_number_that_is_stored_as_a_float() {
 #[tokio::test]
 async fn subset_for_json_that_the_server_adds_to() {
     let server = editing(|widget| widget["it"]["added"] = json!(1));
-    let subject = (
-        &with("put", json!({})),
-        "attributes: {it: {type: json, equal: exact}}",
-    );
+    let subject = (&with("put", json!({})), "attributes: {it: {equal: exact}}");
     cures_applies(
         subject,
         server,
@@ -167,7 +172,7 @@ async fn own_listed_for_a_list_with_an_element_of_the_server() {
     });
     let document = with("put", json!({"type": "array", "items": of_type("string")}));
     cures_applies(
-        (&document, ""),
+        (&document, "attributes: {it: {equal: exact}}"),
         server,
         &with_it([json!(["ours"])]),
         "it: {own: listed}",

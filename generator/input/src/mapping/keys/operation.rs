@@ -20,7 +20,7 @@ blocks! {
         "cookies": CONSTANTS => "Cookies: constants, or `\"{ATTRIBUTE}\"`.";
         "wrap": Text => "The property path of the object in the request. The step `0` is a list of one.";
         "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object.";
-        "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`.";
+        "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`, or without the property that `id` or `soft_delete` names.";
         "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. The key `...` merges an object into its own.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
         "gone": STATUSES => "Responses to this operation that mean the object does not exist.";

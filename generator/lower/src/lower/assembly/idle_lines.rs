@@ -125,6 +125,9 @@ fn lines(object: &Tree, at: &Pointer) -> Vec<Pointer> {
                     .chain(members)
                     .flat_map(|(step, one)| lines(one, &place.child(&step))),
             );
+        } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
+        {
+            // Version 4 implies it, and the provider suggests one line for all versions.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }

@@ -81,6 +81,10 @@ pub fn said(api: &Api, create: &Operation, own: Option<&ResourceMapping>, sink: 
         Id::Told(Told::Header(name)) => {
             response_property::header(create, name, &said.position, sink)
         }
+        Id::Told(Told::Answer(_))
+            if own
+                .and_then(|own| own.create.as_ref())
+                .is_some_and(|one| one.undocumented) => {}
         Id::Told(Told::Answer(pointer)) => {
             let answer = (create, create.success());
             let told = (pointer.as_str(), &said.position);

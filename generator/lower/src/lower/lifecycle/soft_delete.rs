@@ -44,7 +44,9 @@ pub fn decide(
     match subject.own.and_then(|own| own.soft_delete.as_ref()) {
         Some(stated) if stated.value.field == "none" && !attributes.contains_key("none") => {}
         Some(stated) => {
-            resource.soft_delete = mapped(api, stated, attributes, (shapes, *is_assumed), sink)
+            let read = subject.own.and_then(|own| own.read.as_ref());
+            let is_open = *is_assumed || read.is_some_and(|one| one.undocumented);
+            resource.soft_delete = mapped(api, stated, attributes, (shapes, is_open), sink)
         }
         None if subject.context.mapping.follows(Rule::InferredSoftDelete)
             && resource.operations.delete.is_some() =>

@@ -268,8 +268,7 @@ impl RestResource {
 
     pub(super) fn not_read_back(&self, creation: &Creation<'_>, state: &Value) -> Failure {
         let mut remedies = self.other_ways(creation);
-        let is_stated = self.declaration.binding.consistency.is_some();
-        remedies.extend((!is_stated).then_some(Remedy::ReadRetry));
+        remedies.push(Remedy::ReadRetry);
         let failure = Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
              ID is wrong, Terraform cannot destroy the object{}: run `terraform state rm`, \

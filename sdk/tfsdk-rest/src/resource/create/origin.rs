@@ -3,12 +3,12 @@
 use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Form, Kind};
 use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::value::time::{CreationTime, creation_time};
-use crate::value::{View, decode_quietly, enum_members, equal, is_zero, member};
+use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
 use tfsdk::Value;
@@ -111,7 +111,11 @@ impl RestResource {
 /// default or a member of an enum.
 fn has_other_value(attribute: &'static Attribute, config: &Value, found: &Value) -> bool {
     let [configured, stored] = [config, found].map(|object| member(object, attribute.name));
+    let rounded = |value| format::canonical(Form::Float32, value);
+    let is_rounded =
+        matches!(attribute.kind, Kind::Number) && rounded(configured) == rounded(stored);
     configured != stored
+        && !is_rounded
         && !is_zero(stored)
         && enum_members(attribute).is_empty()
         && attribute.returned
