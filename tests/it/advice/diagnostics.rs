@@ -107,7 +107,7 @@ fn a_likely_secret_is_marked() {
     for (calls, part) in [
         ("crud /widgets name,key id,name,key", "resources: "),
         (
-            "crud /widgets name id,name\nget /widgets - *id,name,key",
+            "crud /widgets name id,name\nget /gadgets/{id} - id,name,key",
             "rules: ",
         ),
     ] {

@@ -1,6 +1,6 @@
 //! The lines in the report of `gen test --live`. `live::fix` applies those of its own servers in the same way.
 
-use super::{line_with, merged, suggested};
+use super::{line_with, merged};
 use crate::live::Project;
 use crate::live::shop::{Call, Response, Shop};
 use serde_json::{Value as Json, json};
@@ -58,18 +58,19 @@ fn cures(
 #[test]
 fn an_envelope_that_only_the_create_has() {
     let body = "post: {requestBody: {content: {application/json: {schema: {type: object, required: [draft], \
-        properties: {draft: {$ref: '#/components/schemas/Shelf'}, notify: {type: boolean}}}}}}";
+        properties: {notify: {type: boolean}, draft: {type: object, required: [name], \
+        properties: {name: {type: string}, description: {type: string}}}}}}}}";
     let behaviour = |call: &mut Call| {
         if call.method == "POST" {
             call.body = call.body["draft"].take();
         }
         call.usual()
     };
-    cures(
-        (&SHOP.replacen(BODY, body, 1), 3),
-        behaviour,
-        "create: {wrap: draft}",
-    );
+    let shop = Shop::start(behaviour);
+    shop.project
+        .write("openapi.yaml", &SHOP.replacen(BODY, body, 1));
+    let report = cures_note(&shop, "shelf", "version: 3", "create: {wrap: draft}");
+    assert_eq!(report["resources"]["shop_shelf"]["unreturned"], json!([]));
 }
 
 #[test]
@@ -194,20 +195,21 @@ fn values_in_a_deep_envelope() {
     );
 }
 
-/// The notes of a run that passes, before and after the line in them that has `part`.
+/// The run passes, and a note has a line with `part`, which removes it. Returns the report with that line.
 #[track_caller]
-fn cures_note(shop: &Shop, words: &str, before: &str, part: &str) {
-    let notes = |mapping: &str| {
+fn cures_note(shop: &Shop, words: &str, before: &str, part: &str) -> Json {
+    let run = |mapping: &str| {
         shop.project.write("mapping.yaml", mapping);
         let report = shop.project.json(words, 0);
         let notes = report["resources"]["shop_shelf"]["notes"]
             .as_array()
             .unwrap()
             .iter();
-        String::from_iter(notes.filter_map(Json::as_str))
+        (String::from_iter(notes.filter_map(Json::as_str)), report)
     };
-    let left = notes(&merged(before, line_with(&notes(before), part)));
-    assert_eq!(suggested(&left), [""; 0]);
+    let (notes, report) = run(&merged(before, line_with(&run(before).0, part)));
+    assert!(!notes.contains(part), "{notes}");
+    report
 }
 
 #[test]

@@ -60,16 +60,20 @@ pub(crate) enum Setting {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Place {
     pub path: String,
-    pub is_documented: bool,
+    /// The operation, if the document may not have this place in its response.
+    pub undocumented_in: Option<String>,
 }
 
 impl Place {
     /// `line`, which names this place in the response to `step`, with what makes the generator accept it.
     fn allowed(&self, line: Suggestion, step: &str) -> Suggestion {
-        match self.is_documented {
-            true => line,
-            false => line.set(step, Value::object([("undocumented", true.into())])),
-        }
+        let Some(call) = self.undocumented_in.as_deref() else {
+            return line;
+        };
+        line.set(
+            step,
+            Value::object([("call", call.into()), ("undocumented", true.into())]),
+        )
     }
 }
 

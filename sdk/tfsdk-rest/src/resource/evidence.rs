@@ -1,7 +1,8 @@
 //! Where a response may name an object's id, documented or not. Pure, no IO.
 
 use super::RestResource;
-use crate::declaration::{Attribute, Presence, Sent};
+use crate::declaration::{Attribute, Operation, Presence, Sent};
+use crate::failure::Place;
 use crate::value::{declared, from_text, is_respelling, look_up, pointer};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
@@ -44,14 +45,20 @@ pub(super) struct Evidence {
 }
 
 impl RestResource {
-    /// Whether an attribute is read from `place` of a response that has the object at `unwraps`.
-    pub(super) fn has_property(&self, unwraps: &str, place: &str) -> bool {
+    /// `path` in the response to `operation`, which has the object at `unwraps`.
+    pub(super) fn place(&self, operation: &Operation, unwraps: &str, path: String) -> Place {
         let mut read = self
             .declaration
             .attributes
             .iter()
             .filter(|one| one.returned);
-        read.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == place)
+        let is_known = !path.starts_with('/')
+            || read.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == path);
+        let call = format!("{} {}", operation.method.http(), operation.path);
+        Place {
+            path,
+            undocumented_in: (!is_known).then_some(call),
+        }
     }
 
     /// No candidates yet; `None` if no path parameter identifies the object.

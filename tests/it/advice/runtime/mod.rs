@@ -36,7 +36,15 @@ async fn cures(
         let before = mapping(version, entry);
         problem = script(&mut api(document, &before, server.clone()).await).await;
         let after = merged(&before, line_with(&problem, part));
-        assert_eq!(complaints(document, &after), [""; 0], "{after}");
+        let mut new = complaints(document, &after);
+        // The line may make a key of the former entry redundant.
+        new.retain(|one| {
+            let key = one
+                .split_once("` has no effect: ")
+                .map(|parts| &parts.0[1..]);
+            !key.is_some_and(|key| entry.contains(&format!("{key}: ")))
+        });
+        assert_eq!(new, [""; 0], "{after}");
         let left = script(&mut api(document, &after, server.clone()).await).await;
         assert_eq!(left, "", "{after}");
     }

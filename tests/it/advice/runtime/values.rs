@@ -38,12 +38,20 @@ async fn volatile_for_a_value_of_the_server_that_an_update_changes() {
 
 #[tokio::test]
 async fn server_default_for_a_value_that_was_never_configured() {
-    let server = editing(|widget| widget["it"] = json!("chosen"));
-    let subject = (
-        &with("put", of_type("string")),
-        "attributes: {it: {equal: exact}}",
-    );
-    cures_applies(subject, server, &[named("a")], "it: {default: server}").await;
+    let server = editing(|widget| {
+        if widget["name"] == "b" {
+            widget["it"] = json!("chosen");
+        }
+    });
+    let entry = "attributes: {it: {optional: true, equal: exact}}";
+    let subject = (&with("patch", of_type("string")), entry);
+    cures_applies(
+        subject,
+        server,
+        &[named("a"), named("b")],
+        "it: {default: server}",
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -129,7 +137,10 @@ async fn rounded_for_a_number_that_is_stored_as_a_float() {
             |number| json!(f64::from(number as f32)),
             "it: {equal: float32}",
         ),
-        (|number| json!(number), "it: {equal: float64}"),
+        (
+            |number| json!((3.0 * number).round() / 3.0),
+            "it: {equal: float64}",
+        ),
     ];
     // Terraform computes `1 / 3` to 512 bits, and a string is converted to the attribute's type.
     let configs =

@@ -8,7 +8,7 @@ use super::in_list::Listed;
 use super::read::Lookup;
 use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries};
-use crate::failure::{Failure, Place, Remedy};
+use crate::failure::{Failure, Remedy};
 use crate::wire::request::Request;
 use crate::wire::response::{Decoded, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
@@ -184,16 +184,8 @@ impl RestResource {
             let mut texts = value.iter().chain([place]);
             texts.all(|text| exchange.shown_text(text).as_str() == text)
         });
-        let remedy = mark.map(|(path, value)| {
-            let is_documented = self.has_property("", &path);
-            Remedy::SoftDelete(
-                Place {
-                    path,
-                    is_documented,
-                },
-                value,
-            )
-        });
+        let remedy = (mark.zip(self.declaration.binding.read.as_ref()))
+            .map(|((path, value), read)| Remedy::SoftDelete(self.place(read, "", path), value));
         let failure = failure
             .advise(
                 "It stays in the state as it was last read. If reads lag behind writes, plan again later. If the object \

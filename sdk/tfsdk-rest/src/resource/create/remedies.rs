@@ -2,7 +2,7 @@
 
 use super::Creation;
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::failure::{Failure, Lookup, Place, Remedy, Setting};
+use crate::failure::{Failure, Lookup, Remedy, Setting};
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence};
 use crate::value::{member, pointer};
@@ -85,10 +85,7 @@ impl RestResource {
                     && !text.contains(' ')
                     && !tfsdk_conventions::secret::is_masked(name)
                     && creation.exchange.shown_text(&place).as_str() == place;
-                is_new.then_some(Remedy::PossibleId(Place {
-                    path: place,
-                    is_documented: false,
-                }))
+                is_new.then(|| Remedy::PossibleId(self.place(creation.operation, "", place)))
             });
         Some(Vec::from_iter(untried))
             .filter(|all| all.len() <= MOST_GUESSES)
@@ -106,11 +103,13 @@ impl RestResource {
             pointer::of(creation.operation.unwraps) + &pointer::of_attribute(evidence.attribute);
         match found.selector == own && evidence.attribute.presence != Presence::Computed {
             true => Remedy::Attribute(evidence.name.to_owned(), Setting::Computed),
-            false => Remedy::ProvenId(Place {
-                path: creation.exchange.shown_text(&found.selector).to_string(),
-                is_documented: !found.selector.starts_with('/')
-                    || self.has_property(creation.operation.unwraps, &found.selector),
-            }),
+            false => {
+                let (create, path) = (
+                    creation.operation,
+                    creation.exchange.shown_text(&found.selector),
+                );
+                Remedy::ProvenId(self.place(create, create.unwraps, path.to_string()))
+            }
         }
     }
 }
