@@ -126,3 +126,32 @@ fn a_candidate_is_confirmed() {
     let mapping = "version: 4\ngenerate: {confidence: high}\nlint: {low_confidence: error}";
     cured(&document, mapping, Code::Lint, "at: /widgets");
 }
+
+#[test]
+fn a_security_scheme_that_is_not_used_gets_an_entry_or_a_hook() {
+    let http = |scheme: &str| json!({"type": "http", "scheme": scheme});
+    let key = |name: &str| json!({"type": "apiKey", "in": "header", "name": name});
+    for (scheme, code, part) in [
+        (Some(http("digest")), Code::Unread, "digest: true"),
+        (
+            Some(http("negotiate")),
+            Code::Unread,
+            "token: {scheme: own}",
+        ),
+        (Some(http("negotiate")), Code::Unread, "before_request"),
+        (
+            Some(key("X-Signature")),
+            Code::Unread,
+            "api_key: {scheme: own}",
+        ),
+        (None, Code::Malformed, "token: {}"),
+    ] {
+        let mut document = described("crud /widgets name id,name");
+        document["security"] = json!([{"own": []}]);
+        if let Some(scheme) = scheme {
+            document["components"]["securitySchemes"]["own"] = scheme;
+        }
+        let mapping = cured(&document, "version: 1", code, part);
+        assert_eq!(complaints(&document, &mapping), [""; 0]);
+    }
+}

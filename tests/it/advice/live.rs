@@ -66,11 +66,11 @@ fn an_envelope_that_only_the_create_has() {
         }
         call.usual()
     };
-    let shop = Shop::start(behaviour);
-    shop.project
-        .write("openapi.yaml", &SHOP.replacen(BODY, body, 1));
-    let report = cures_note(&shop, "shelf", "version: 3", "create: {wrap: draft}");
-    assert_eq!(report["resources"]["shop_shelf"]["unreturned"], json!([]));
+    cures(
+        (&SHOP.replacen(BODY, body, 1), 3),
+        behaviour,
+        "create: {wrap: draft}",
+    );
 }
 
 #[test]
@@ -195,21 +195,17 @@ fn values_in_a_deep_envelope() {
     );
 }
 
-/// The run passes, and a note has a line with `part`, which removes it. Returns the report with that line.
+/// The run passes, and a note has a line with `part`, which removes it.
 #[track_caller]
-fn cures_note(shop: &Shop, words: &str, before: &str, part: &str) -> Json {
-    let run = |mapping: &str| {
+fn cures_note(shop: &Shop, words: &str, before: &str, part: &str) {
+    let notes = |mapping: &str| {
         shop.project.write("mapping.yaml", mapping);
-        let report = shop.project.json(words, 0);
-        let notes = report["resources"]["shop_shelf"]["notes"]
-            .as_array()
-            .unwrap()
-            .iter();
-        (String::from_iter(notes.filter_map(Json::as_str)), report)
+        shop.project.json(words, 0)["resources"]["shop_shelf"]["notes"].take()
     };
-    let (notes, report) = run(&merged(before, line_with(&run(before).0, part)));
-    assert!(!notes.contains(part), "{notes}");
-    report
+    let all = notes(before);
+    let text = String::from_iter(all.as_array().unwrap().iter().filter_map(Json::as_str));
+    let left = notes(&merged(before, line_with(&text, part))).to_string();
+    assert!(!left.contains(part), "{left}");
 }
 
 #[test]

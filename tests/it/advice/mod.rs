@@ -1,4 +1,5 @@
 //! Advice is true: each test provokes a problem, merges the printed line into the mapping, and sees the problem go.
+//! The lines of `gen import` are applied in `commands::likely_secrets`.
 
 mod coverage;
 mod diagnostics;
@@ -33,7 +34,7 @@ fn suggested(text: &str) -> Vec<&str> {
 
 /// The first line in `text` that has `part`.
 #[track_caller]
-fn line_with<'a>(text: &'a str, part: &str) -> &'a str {
+pub(crate) fn line_with<'a>(text: &'a str, part: &str) -> &'a str {
     let line = suggested(text).into_iter().find(|line| line.contains(part));
     line.unwrap_or_else(|| panic!("no line has `{part}`: {text}"))
 }

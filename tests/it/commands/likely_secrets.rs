@@ -1,6 +1,7 @@
 //! `gen import` writes no value that `gen` reports as a likely secret (G307).
 
 use super::{Project, assert_has};
+use crate::advice::{line_with, merged};
 use serde_json::{Value as Json, json};
 use tests::scripted::Scripted;
 
@@ -110,4 +111,30 @@ async fn a_type_whose_id_is_a_likely_secret_is_skipped() {
     let (report, files) = import("version: 2\nresources: {db: {id: signing_key}}").await;
     assert!(!files.contains("hunter2"), "{files}");
     assert_has(&report, &["its ID looks like a secret"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_line_of_each_note_removes_it() {
+    for (entry, note, part) in [
+        (
+            "id: signing_key",
+            "its ID",
+            "signing_key: {sensitive: false}",
+        ),
+        ("", "`replicas[0].smtp_pass`", "replicas.smtp_pass: {sensitive: true}"),
+        (
+            "attributes: {signing_key: {rename: blob}}",
+            "`blob`",
+            "blob: {sensitive: true}",
+        ),
+    ] {
+        let before = format!("version: 2\nresources: {{db: {{{entry}}}}}");
+        let (report, note) = (
+            import(&before).await.0,
+            format!("{note} looks like a secret"),
+        );
+        assert_has(&report, &[&note]);
+        let report = import(&merged(&before, line_with(&report, part))).await.0;
+        assert!(!report.contains(&note), "{report}");
+    }
 }

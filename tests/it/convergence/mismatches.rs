@@ -139,7 +139,7 @@ async fn a_refused_write_stays_visible_and_names_a_mapping_line() {
             w.api.take();
             let warnings = w.apply(&config).await;
             assert!(
-                warnings.contains(&format!("`attributes: {{{name}: {{")),
+                warnings.contains(&format!("`resources: {{widget: {{attributes: {{{name}: {{")),
                 "{config}: {warnings}"
             );
             assert!(

@@ -92,7 +92,10 @@ impl Case<'_> {
             (Mismatch::Kept, _) if is_ignored && self.plan.is_none() => {
                 return self.of_removal(attribute);
             }
-            (Mismatch::Kept, _) => Setting::ServerDefault,
+            (Mismatch::Kept, _) if attribute.presence == Presence::Optional => {
+                Setting::ServerDefault
+            }
+            (Mismatch::Kept, _) => Setting::Volatile,
             _ if self.config.is_none() => Setting::Volatile,
             (Mismatch::Missing, _) => {
                 return vec![
@@ -162,7 +165,8 @@ impl Case<'_> {
             false => self.other_value(attribute).map(Setting::Default),
         };
         let own = setting.map(|setting| self.set(setting));
-        own.into_iter().chain(self.put()).collect()
+        let last = own.is_none().then(|| self.set(Setting::ReplaceWhenUnset));
+        own.into_iter().chain(self.put()).chain(last).collect()
     }
 
     /// The likeliest default, other than the value that has stayed.

@@ -38,6 +38,7 @@ pub(crate) enum Remedy {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Setting {
     Volatile,
+    /// The API sets it, also in an update.
     ServerDefault,
     /// A value that is sent in place of a removed one.
     Default(Value),
@@ -48,6 +49,7 @@ pub(crate) enum Setting {
     Subset,
     OwnListed,
     Replace,
+    ReplaceWhenUnset,
     Computed,
     Type(&'static str),
     /// The API's values by Terraform's.
@@ -99,7 +101,9 @@ impl Setting {
         let one = |key, value: Value| Value::object([(key, value)]);
         match self {
             Self::Volatile => one("volatile", true.into()),
-            Self::ServerDefault => one("default", "server".into()),
+            Self::ServerDefault => {
+                Value::object([("default", "server".into()), ("volatile", true.into())])
+            }
             Self::Default(value) => one("default", value.clone()),
             Self::SendEmpty => one("clear", "send_empty".into()),
             Self::NeverRead => one("read", "never".into()),
@@ -107,6 +111,7 @@ impl Setting {
             Self::Subset => one("equal", "subset".into()),
             Self::OwnListed => one("own", "listed".into()),
             Self::Replace => one("replace", true.into()),
+            Self::ReplaceWhenUnset => one("replace", one("when", "unset".into())),
             Self::Computed => one("computed", true.into()),
             Self::Type(name) => one("type", (*name).into()),
             Self::ReadAs(rows) => one("from", one("as", Value::Object(rows.clone()))),
@@ -125,6 +130,7 @@ impl Setting {
             ),
             Self::SendEmpty => ("if an empty value clears it", ""),
             Self::NeverRead => (ALWAYS, " Plans then show no drift in it."),
+            Self::ReplaceWhenUnset => ("if no update can remove it", ""),
             Self::Computed => ("if the API always assigns it", ""),
             Self::ReadAs(_) => ("if that is the API's spelling of the value", ""),
             Self::ReadFrom(_) => ("if responses have the value there", ""),

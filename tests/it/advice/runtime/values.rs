@@ -49,7 +49,7 @@ async fn server_default_for_a_value_that_was_never_configured() {
         subject,
         server,
         &[named("a"), named("b")],
-        "it: {default: server}",
+        "it: {default: server",
     )
     .await;
 }
@@ -207,6 +207,19 @@ async fn replace_for_a_value_that_an_update_ignores() {
 }
 
 #[tokio::test]
+async fn replace_when_unset_for_a_string_that_no_update_removes() {
+    let server = choosy(|_, value| !value.is_null() && *value != "");
+    let configs = with_it([json!("x"), json!("y"), Json::Null]);
+    cures_applies(
+        (&with("patch", of_type("string")), ""),
+        server,
+        &configs,
+        "{when: unset}",
+    )
+    .await;
+}
+
+#[tokio::test]
 async fn type_for_a_computed_value_of_another_one() {
     for (value, name) in [
         (json!({"bytes": 1}), "json"),
@@ -260,6 +273,7 @@ async fn a_line_never_has_a_secret() {
     let entry = "attributes: {it: {sensitive: true}}";
     let mut api = api(&document, &mapping(4, entry), server).await;
     let problem = apply_all(&mut api, &with_it([json!("sesame-1")])).await;
+    assert_eq!(suggested(&problem).len(), 1, "{problem}");
     assert!(
         !problem.contains("sesame") && !problem.contains("5e884898"),
         "{problem}"

@@ -1,6 +1,6 @@
 //! The guesses behind a resource that the mapping has not settled.
 
-use super::reasons;
+use super::{reasons, unused_delete};
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
 use crate::lower::identity::missing_id;
@@ -13,8 +13,6 @@ use crate::model::{
 use crate::naming::fold;
 use crate::openapi::{Location, Method};
 use tfsdk_conventions::id;
-
-pub const NO_DELETE: &str = "delete.none";
 
 /// The doubts that remain.
 pub fn doubts(
@@ -34,9 +32,11 @@ pub fn doubts(
     doubts.extend(of_unknown_id(context, proposal, resource));
     for reason in &resource.reasons {
         let (rule, because, line) = match () {
-            () if reason.is(Fact::NoDelete) => {
-                (NO_DELETE, "no operation deletes it", "on_destroy: forget")
-            }
+            () if reason.is(Fact::NoDelete) => (
+                "delete.none",
+                "no operation deletes it",
+                "on_destroy: forget",
+            ),
             () if reason.is(Fact::WaitUndecided) => (
                 Fact::WaitUndecided.rule(),
                 "the create returns 202, and nothing shows when it has finished",
@@ -44,7 +44,15 @@ pub fn doubts(
             ),
             _ => continue,
         };
-        doubts.push(medium(rule, because.to_owned(), vec![line.to_owned()]));
+        let delete = (reason.is(Fact::NoDelete))
+            .then(|| unused_delete::entry(context.api, proposal, resource))
+            .flatten();
+        let lines = delete.map(|entry| format!("delete: {entry}")).into_iter();
+        doubts.push(medium(
+            rule,
+            because.to_owned(),
+            lines.chain([line.to_owned()]).collect(),
+        ));
     }
     if let Some(own) = own {
         doubts.retain(|doubt| !is_settled(doubt, own));

@@ -9,7 +9,7 @@ pub mod unused_operations;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::lower::context::Subject;
 use crate::mapping::{Lint, Mapping};
-use crate::model::{Confidence, Provider, Resource};
+use crate::model::{Confidence, Fact, Provider, Resource};
 use crate::openapi::Api;
 use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -18,13 +18,9 @@ use tfsdk_conventions::suggestion::Suggestion;
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     resource.doubts = confidence::doubts(context, proposal, own, resource);
-    let mut doubts = resource.doubts.iter();
-    if let Some(index) = doubts.position(|doubt| doubt.rule == confidence::NO_DELETE)
+    if Fact::NoDelete.is_among(&resource.reasons)
         && let Some(delete) = unused_delete::entry(context.api, proposal, resource)
     {
-        resource.doubts[index]
-            .alternatives
-            .insert(0, format!("delete: {delete}"));
         context.undeleted.suggest(&proposal.name, delete);
     }
     let version = context.mapping.version.unwrap_or_default();

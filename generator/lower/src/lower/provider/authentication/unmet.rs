@@ -7,6 +7,7 @@ use crate::mapping::Mapping;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Tells of schemes that are not supported, and of names that no scheme has, unless the mapping says how
 /// to sign in.
@@ -41,31 +42,29 @@ fn unsupported(
     name: &str,
     scheme: &SecurityScheme,
 ) -> Option<Diagnostic> {
-    const HOOK: &str = "`provider: {hooks: [before_request]}`";
-    let entry = |key: &str, more: &str| {
-        format!("`provider: {{auth: {{{key}: {{scheme: {name}{more}}}}}}}`")
-    };
+    let hook = Suggestion::at(["provider"]).set("hooks", Value::list(["before_request"]));
+    let entry = |key: &str| Suggestion::at(["provider", "auth", key]).set("scheme", name);
     let (problem, help) = match (api.mechanism(name), scheme) {
         (Some(Mechanism::Digest), _) => (
             "is not inferred under mapping version 1".to_owned(),
             format!(
                 "add {}, or set `version: 2`",
-                entry("account", ", digest: true")
+                entry("account").set("digest", true)
             ),
         ),
         (Some(Mechanism::SigV4), _) => (
             "is not supported: it is AWS Signature Version 4, not an API key".to_owned(),
             format!(
-                "add {HOOK} to the mapping and sign requests in the Rust file that this creates; \
+                "add {hook} to the mapping and sign requests in the Rust file that this creates; \
                  docs/authentication.md has the code"
             ),
         ),
         (Some(Mechanism::Signature(place)), _) => (
             format!("may not be an API key: `{place}` suggests a signature of each request"),
             format!(
-                "add {HOOK} to the mapping and compute it in the Rust file that this creates; if \
+                "add {hook} to the mapping and compute it in the Rust file that this creates; if \
                  it is a constant, confirm that with {}",
-                entry("NAME", "")
+                entry("api_key")
             ),
         ),
         (_, SecurityScheme::Other(why)) if !why.is_empty() && !api.is_http_scheme(name) => (
@@ -73,16 +72,16 @@ fn unsupported(
             format!(
                 "correct it in the document, with an overlay if the document is not yours; or, \
                  if the API accepts a bearer token, add {} to the mapping",
-                entry("token", "")
+                entry("token")
             ),
         ),
         (_, SecurityScheme::Other(why)) if !why.is_empty() => (
             format!("is not supported: {why}"),
             format!(
-                "add {HOOK} to the mapping and implement the scheme in the Rust file that this \
+                "add {hook} to the mapping and implement the scheme in the Rust file that this \
                  creates; or, if the API also accepts a token, add {} (its `prefix` replaces \
                  `Bearer`)",
-                entry("token", "")
+                entry("token")
             ),
         ),
         _ => return None,
@@ -130,9 +129,11 @@ fn undefined(api: &Api, name: &str, place: &Position) -> Diagnostic {
     let message = format!("the document has no security scheme `{name}`");
     let help = match surely(api.security_schemes.keys(), name) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => "define the scheme, with an overlay if the document is not yours, or configure \
-             authentication: `provider: {auth: {token: {}}}` sends a bearer token"
-            .to_owned(),
+        None => format!(
+            "define the scheme, with an overlay if the document is not yours, or configure \
+             authentication: {} sends a bearer token",
+            Suggestion::at(["provider", "auth", "token"])
+        ),
     };
     Diagnostic::warning(Code::Malformed, message)
         .at(place, "not used for authentication")
