@@ -4,14 +4,14 @@
 # 38 | ...ype: object, properties: {id: {type: string}, user: {$ref: "#/components/schemas/Stored"}}}}}}}
 #    |                                                  ^^^^ treated as an ordinary property
 #    |
-#    = help: if so, write `read: {unwrap: user}` in the mapping under `resources: invitation:`; otherwise write `read: {unwrap: ""}`
+#    = help: if so, write `resources: {invitation: {read: {unwrap: user}}}` in the mapping; otherwise write `resources: {invitation: {read: {unwrap: ""}}}`
 # warning[G309]: the `shed` object may be wrapped in `settings` in the response of `GET /sheds/{id}`
 #   --> openapi.yaml:51:129
 #    |
 # 51 | ...e: object, properties: {id: {type: string}, settings: {$ref: "#/components/schemas/New"}}}}}}}
 #    |                                                ^^^^^^^^ treated as an ordinary property
 #    |
-#    = help: if so, write `read: {unwrap: settings}` in the mapping under `resources: shed:`; otherwise write `read: {unwrap: ""}`
+#    = help: if so, write `resources: {shed: {read: {unwrap: settings}}}` in the mapping; otherwise write `resources: {shed: {read: {unwrap: ""}}}`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -4,7 +4,7 @@
 # 75 |         pin: {type: string, x-speakeasy-terraform-write-only: true}
 #    |         ^^^ `pin`
 #    |
-#    = help: write `pin: {sensitive: true}` in the mapping under `resources: meadow: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
+#    = help: add `resources: {meadow: {attributes: {pin: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: farm
 registry: acme/farm
 version: 0.1.0

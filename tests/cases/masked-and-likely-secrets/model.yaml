@@ -24,7 +24,7 @@
 # 24 |         routing_key: {type: [string, "null"]}
 #    |         ----------- `routing_key`
 #    |
-#    = help: write `cookie: {sensitive: true}` in the mapping under `resources: lamp: attributes:` to hide it, or `{sensitive: false}` if it is not a secret; also affected: `tokens`
+#    = help: add `resources: {lamp: {attributes: {cookie: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret; also affected: `tokens`
 name: desk
 registry: acme/desk
 version: 0.1.0

@@ -4,7 +4,7 @@
 # 38 |         smtp_pass: {type: string}
 #    |         ^^^^^^^^^ `smtp_pass`
 #    |
-#    = help: write `smtp_pass: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
+#    = help: add `resources: {bed: {attributes: {smtp_pass: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0

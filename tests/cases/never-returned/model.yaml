@@ -4,7 +4,7 @@
 # 25 |         seed: {type: string}
 #    |         ^^^^ `seed`
 #    |
-#    = help: write `seed: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
+#    = help: add `resources: {bed: {attributes: {seed: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0

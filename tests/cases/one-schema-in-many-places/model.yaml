@@ -33,7 +33,7 @@
 # 30 |     Fence: {type: object, properties: {height: {type: integer}, pin: {type: string}}}
 #    |                                                                 --- `west.pin`
 #    |
-#    = help: write `east.pin: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
+#    = help: add `resources: {bed: {attributes: {east.pin: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0
