@@ -121,7 +121,11 @@ async fn the_line_of_each_note_removes_it() {
             "its ID",
             "signing_key: {sensitive: false}",
         ),
-        ("", "`replicas[0].smtp_pass`", "replicas.smtp_pass: {sensitive: true}"),
+        (
+            "",
+            "`replicas[0].smtp_pass`",
+            "replicas.smtp_pass: {sensitive: true}",
+        ),
         (
             "attributes: {signing_key: {rename: blob}}",
             "`blob`",

@@ -195,7 +195,10 @@ async fn loops_are_errors_that_name_the_call() {
         failure.starts_with("Page 2 of GET /x links to a page that was already read"),
         "{failure}"
     );
-    assert!(failure.contains("`pagination` in the mapping, or set it to `none`"), "{failure}");
+    assert!(
+        failure.contains("`pagination` in the mapping, or set it to `none`"),
+        "{failure}"
+    );
     let mock = Mock::start(|_| page(&[1, 2], "")).await;
     let failure = all(&NUMBER, &mock).await.unwrap_err();
     assert!(failure.contains("repeats the objects"), "{failure}");
