@@ -3,6 +3,7 @@
 mod cookbook;
 mod coverage;
 mod explain;
+mod guidance;
 mod import;
 mod import_keys;
 mod init;

@@ -72,7 +72,7 @@ pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, BYTES, Part, Style, Whole};
 pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
-pub use reasons::{NEEDED, Reasons};
+pub use reasons::{NEEDED, Reason, Reasons};
 pub use reset::Reset;
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
@@ -488,14 +488,4 @@ pub enum Literal {
     Boolean(bool),
     /// A list, set, map or object as JSON text.
     Json(String),
-}
-
-/// Why something is as it is.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Reason {
-    /// A stable name of the rule: `presence.read_only`.
-    pub rule: String,
-    /// What the rule saw, in words.
-    pub because: String,
 }

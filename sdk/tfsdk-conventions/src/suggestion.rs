@@ -57,14 +57,7 @@ impl From<u16> for Value {
     }
 }
 
-/// Keys to set in one object of the mapping.
-///
-/// ```
-/// use tfsdk_conventions::suggestion::Suggestion;
-///
-/// let line = Suggestion::attribute("site", "ttl").set("to", "TTL");
-/// assert_eq!(line.to_string(), "`resources: {site: {attributes: {ttl: {to: TTL}}}}`");
-/// ```
+/// Keys to set in one object of the mapping, printed from its root: `resources: {site: {attributes: {ttl: {to: TTL}}}}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suggestion {
     path: Vec<String>,

@@ -310,7 +310,7 @@ fn mistakes_are_errors_that_name_the_fix() {
         (
             "GET /teams/{team}/limits",
             "PUT /teams/{team}/limits",
-            "is not a `GET`",
+            "is neither a `GET` nor a `POST`",
         ),
         (
             "GET /teams/{team}/limits",

@@ -69,11 +69,11 @@ async fn with_read_always_from_may_name_an_undocumented_property() {
 
 #[tokio::test]
 #[should_panic(expected = "rights.is_admin")]
-async fn without_it_an_undocumented_property_is_an_error() {
+async fn before_version_4_an_undocumented_property_needs_it() {
     let document = document("patch", json!({"admin": {"type": "boolean"}}));
     api(
         &document,
-        &mapping("admin: {from: rights.is_admin}"),
+        &format!("version: 3\n{}", mapping("admin: {from: rights.is_admin}")),
         moving,
     )
     .await;

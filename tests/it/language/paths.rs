@@ -83,7 +83,7 @@ async fn from_to_and_wrap_take_indices_and_attributes() {
     };
     let wrap = "{wrap: '{name}', undocumented: true}";
     let entry = format!(
-        "create: {wrap}, update: {wrap}, attributes: {{size: {{from: 'sizes.{{name}}', to: rows.0.size}}}}"
+        "create: {wrap}, update: {wrap}, attributes: {{rows: {{ignore: true}}, size: {{from: 'sizes.{{name}}', to: rows.0.size}}}}"
     );
     lifecycle(
         serving(&document, &mapping(4, &entry), respond).await,

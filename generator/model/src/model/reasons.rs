@@ -1,6 +1,5 @@
 //! Why an attribute is as it is. Thousands of attributes are as they are for the same few reasons.
 
-use super::Reason;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::HashSet;
 use std::ops::{Deref, DerefMut};
@@ -8,6 +7,16 @@ use std::sync::{Arc, LazyLock};
 
 /// The rule of an optional attribute that some request requires.
 pub const NEEDED: &str = "request.needs";
+
+/// Why something is as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Reason {
+    /// A stable name of the rule: `presence.read_only`.
+    pub rule: String,
+    /// What the rule saw, in words.
+    pub because: String,
+}
 
 /// Reasons, read like a list; changing those of one attribute leaves the others alone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

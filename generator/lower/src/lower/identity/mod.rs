@@ -16,6 +16,9 @@ pub mod path_example;
 pub mod path_parameters;
 mod previous_id;
 pub mod stated_keys;
+mod unbound;
+
+pub use self::unbound::unbound;
 
 use self::path_parameters::Paths;
 use crate::diagnostic::Sink;

@@ -10,9 +10,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
-use crate::model::{
-    Attribute, AttributeMap, Clear, Fact, Operations, PlanRule, Presence, Sent, Topic,
-};
+use crate::model::{Attribute, AttributeMap, Clear, Fact, PlanRule, Presence, Sent, Topic};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use crate::source::Position;
@@ -488,26 +486,4 @@ fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
     let because = "it is a path parameter and appears in no body";
     attribute.reasons.push(Fact::PathParameter.because(because));
     attribute
-}
-
-/// Why an operation cannot be called: nothing says what stands in its path.
-pub fn unbound(operations: &Operations) -> Result<(), String> {
-    let all = [
-        Some(&operations.create),
-        operations.read.as_ref(),
-        operations.update.as_ref(),
-        operations.delete.as_ref(),
-    ];
-    for operation in all.into_iter().flatten() {
-        for parameter in infer::parameters(&operation.path) {
-            if !operation.path_parameters.contains_key(&parameter) {
-                return Err(format!(
-                    "no attribute supplies `{{{parameter}}}` of `{} {}`",
-                    operation.method.as_str(),
-                    operation.path
-                ));
-            }
-        }
-    }
-    Ok(())
 }

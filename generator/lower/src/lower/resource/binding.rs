@@ -7,7 +7,7 @@ use crate::infer::{self, responses};
 use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
-use crate::lower::identity::{Identity, list_match, path_parameters};
+use crate::lower::identity::{Identity, list_match, path_parameters, unbound};
 use crate::lower::lifecycle::{destroy, then, update};
 use crate::lower::operation::arguments::{self, Parameters};
 use crate::lower::operation::bodies::{Bodies, RequestBody};
@@ -80,7 +80,7 @@ impl<'a> Binder<'a> {
             &mut attributes,
         );
         required_in_tests::note(subject.context.api, shapes, &mut attributes);
-        path_parameters::unbound(&operations)?;
+        unbound(&operations)?;
         let import = self.identity.import();
         Ok(Resource {
             on_destroy,

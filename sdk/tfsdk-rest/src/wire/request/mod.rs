@@ -6,6 +6,7 @@ mod cleared;
 mod echo;
 mod encode;
 mod form;
+mod json_patch;
 pub(crate) mod kept;
 mod key;
 mod mask;

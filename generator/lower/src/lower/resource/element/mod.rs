@@ -13,7 +13,7 @@ use crate::lower::body::{envelope, shared_envelope};
 use crate::lower::context::{Context, Subject};
 
 use crate::lower::field::per_body::Shapes;
-use crate::lower::identity::path_parameters::{self, Paths};
+use crate::lower::identity::{path_parameters::Paths, unbound};
 use crate::lower::lifecycle::{self, destroy};
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::request;
@@ -168,7 +168,7 @@ impl<'a> Parent<'a> {
         let parameters = Parameters::of(subject);
         parameters.report(&[read, write], sink);
         parameters.bind_all([write, read, write, write].map(Some), &mut resource, sink);
-        path_parameters::unbound(&resource.operations)?;
+        unbound(&resource.operations)?;
         Ok(resource)
     }
 

@@ -1,0 +1,26 @@
+//! Finds a path parameter that no attribute fills.
+
+use crate::infer;
+use crate::model::Operations;
+
+/// Why an operation cannot be called: nothing says what stands in its path.
+pub fn unbound(operations: &Operations) -> Result<(), String> {
+    let all = [
+        Some(&operations.create),
+        operations.read.as_ref(),
+        operations.update.as_ref(),
+        operations.delete.as_ref(),
+    ];
+    for operation in all.into_iter().flatten() {
+        for parameter in infer::parameters(&operation.path) {
+            if !operation.path_parameters.contains_key(&parameter) {
+                return Err(format!(
+                    "no attribute supplies `{{{parameter}}}` of `{} {}`",
+                    operation.method.as_str(),
+                    operation.path
+                ));
+            }
+        }
+    }
+    Ok(())
+}

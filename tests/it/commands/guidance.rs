@@ -1,0 +1,52 @@
+//! `gen guide`, `gen explain KEY` and `gen explain TYPE --requests`.
+
+use super::{Project, assert_has};
+
+const DOCUMENT: &str = include_str!("../../cookbook/openapi.yaml");
+
+fn without_document(arguments: &[&str]) -> String {
+    let output = std::process::Command::new(super::build::program("gen"))
+        .args(arguments)
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn the_guide_is_the_short_start_of_the_manual() {
+    let guide = without_document(&["guide"]);
+    assert!(include_str!("../../../docs/mapping.md").starts_with(&guide));
+    assert!(guide.split_whitespace().count() < 1500);
+    assert_has(&guide, &["## The loop", "## Four ideas", "## Recipes"]);
+}
+
+#[test]
+fn a_key_is_explained_with_an_example_and_a_recipe() {
+    assert_has(
+        &without_document(&["explain", "soft_delete"]),
+        &[
+            "marks a deleted object",
+            "soft_delete: {field: state",
+            "Recipe: Deleted objects can still be read",
+        ],
+    );
+}
+
+#[test]
+fn the_requests_of_a_sample_follow_the_mapping() {
+    let project = Project::new(DOCUMENT);
+    project.write(
+        "mapping.yaml",
+        "resources: {site: {then: [{call: 'PUT /sites/{id}/tier', body: [tier]}], attributes: {owner_id: {from: owner.id}}}}",
+    );
+    assert_has(
+        &project.text("explain site --requests"),
+        &[
+            "POST /sites\n",
+            "\"ownerId\":\"OWNER_ID\"",
+            "PUT /sites/ID/tier\n  {\"tier\":\"NEW_TIER\"}",
+            "read: owner.id",
+        ],
+    );
+}
