@@ -17,7 +17,7 @@ use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::changes::value_changed;
 use crate::value::wire_form;
-use crate::value::{changed, pointer, projection};
+use crate::value::{changed, pointer};
 use crate::wire::keyed;
 use bytes::Bytes;
 use std::borrow::Cow;
