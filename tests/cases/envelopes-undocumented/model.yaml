@@ -1,3 +1,10 @@
+# warning[G200]: `undocumented` has no effect: `pot` is the same without it
+#  --> mapping.yaml:5:33
+#   |
+# 5 |     read: {unwrap: /result/pot, undocumented: true}
+#   |                                 ^^^^^^^^^^^^
+#   |
+#   = help: remove it, or see where it applies with `gen explain undocumented`
 name: garden
 registry: acme/garden
 version: 0.1.0
