@@ -29,16 +29,14 @@ impl KeyHelp {
         let (above, name) = subject.rsplit_once('.').unwrap_or(("", subject));
         let mut found = Vec::from_iter(all_keys().filter(|(_, key)| key.name == name));
         if !above.is_empty() {
-            let parent = above
-                .rsplit('.')
-                .find(|step| names().any(|one| one == *step));
-            let parents = all_keys().filter(|(_, key)| Some(key.name) == parent);
-            let blocks = Vec::from_iter(parents.flat_map(|(_, key)| blocks_in(&key.value)));
-            found.retain(|(block, _)| {
-                blocks
-                    .iter()
-                    .any(|one| owner(one, name) == Some(block.name))
+            // A step that the user chose, such as the attribute `size`, may be named like a key.
+            let mut owners = above.rsplit('.').map(|parent| {
+                let parents = all_keys().filter(|(_, key)| key.name == parent);
+                let blocks = parents.flat_map(|(_, key)| blocks_in(&key.value));
+                Vec::from_iter(blocks.filter_map(|block| owner(block, name)))
             });
+            let owners = owners.find(|all| !all.is_empty()).unwrap_or_default();
+            found.retain(|(block, _)| owners.contains(&block.name));
         }
         let examples = Vec::from_iter(examples().map(|text| (text, settings(text))));
         let helps = found.into_iter().map(|(block, key)| {
@@ -64,7 +62,7 @@ impl KeyHelp {
 
     /// The names of all keys.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        names()
+        all_keys().map(|(_, key)| key.name)
     }
 
     /// Whether the text of a mapping has this key.
@@ -101,10 +99,6 @@ pub(super) fn owner(block: &Block, key: &str) -> Option<&'static str> {
 
 fn examples() -> impl Iterator<Item = &'static str> {
     EXAMPLES.split("---\n")
-}
-
-fn names() -> impl Iterator<Item = &'static str> {
-    all_keys().map(|(_, key)| key.name)
 }
 
 fn all_keys() -> impl Iterator<Item = (&'static Block, &'static Key)> {

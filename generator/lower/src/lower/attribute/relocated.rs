@@ -120,7 +120,7 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
     (moved, left)
 }
 
-/// Whether responses have a property that is spelled nearly like the end of `path`, other than the attribute's own.
+/// Whether responses have a property that is spelled nearly like the end of `path`, unless both spell the attribute's name.
 fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
     let (Some(read), Some((last, outer))) = (&shapes.read, path.split_last()) else {
         return false;
@@ -133,7 +133,8 @@ fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
         .iter()
         .map(|one| &one.name);
     let step = if object.is_some() { last } else { &path[0] };
-    surely(properties.filter(|one| !is_called(one, name)), step).is_some()
+    let is_respelled = |one: &str| is_called(one, name) && is_called(step, name);
+    surely(properties.filter(|one| !is_respelled(one)), step).is_some()
 }
 
 /// `body` without the field. A schema that serves both directions has it at `other` too.
