@@ -2,6 +2,9 @@
 
 use super::*;
 
+/// What a server makes of a value, and the line that is then suggested.
+type Behaviour<T> = (fn(T) -> Json, &'static str);
+
 fn with(update: &str, schema: Json) -> Json {
     document(update, json!({"it": schema}))
 }
@@ -132,7 +135,7 @@ async fn never_read_for_a_renamed_attribute() {
 
 #[tokio::test]
 async fn rounded_for_a_number_that_is_stored_as_a_float() {
-    let cases: [(fn(f64) -> Json, &str); 2] = [
+    let cases: [Behaviour<f64>; 2] = [
         (
             |number| json!(f64::from(number as f32)),
             "it: {equal: float32}",
@@ -282,7 +285,7 @@ async fn a_line_never_has_a_secret() {
 
 #[tokio::test]
 async fn read_from_for_a_value_in_another_property() {
-    let moves: [(fn(Json) -> Json, &str); 2] = [
+    let moves: [Behaviour<Json>; 2] = [
         (|value| json!({"granted": value}), "from: /granted"),
         (|value| json!({"it": {"bytes": value}}), "from: /it/bytes"),
     ];
