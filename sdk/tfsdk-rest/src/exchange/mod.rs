@@ -317,6 +317,8 @@ impl<'a> Exchange<'a> {
     pub(crate) fn reply(&self, request: &Request, mut response: Response) -> Reply {
         self.note_not_found(request, &response);
         let gone = response::says_gone(request.gone, &response)
+            || request.method == Method::Get
+                && response::is_empty_for_null(request.gone, &response)
             || self.names_missing_object(request, &response);
         if response.is_success() && !gone {
             if let Some(body) = request.keyed.resolved(&response.body) {

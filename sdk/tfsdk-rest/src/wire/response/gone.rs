@@ -19,6 +19,12 @@ pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
         })
 }
 
+/// Whether `response` is empty where `known` expects null. That holds for a `GET` only: a write may return nothing.
+pub(crate) fn is_empty_for_null(known: &[Gone], response: &Response) -> bool {
+    let expects_null = |gone: &Gone| gone.status == response.status && gone.body == "null";
+    response.body.is_empty() && response.cut_off.is_none() && known.iter().any(expects_null)
+}
+
 /// Whether a successful response to `read` can show that there is no object, by what it lacks.
 pub(crate) fn may_lack_object(read: &Operation) -> bool {
     read.unwraps.split('/').skip(1).any(selects)
@@ -85,7 +91,6 @@ fn body_has(wanted: &str, response: &Response) -> bool {
             Err(_) => String::from_utf8_lossy(&response.body).contains(&part),
         },
         (Ok(wanted), Ok(body)) => has(&body, &wanted),
-        (Ok(Json::Null), Err(_)) => response.body.is_empty() && response.cut_off.is_none(),
         _ => false,
     }
 }

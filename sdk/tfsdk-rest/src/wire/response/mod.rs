@@ -6,7 +6,9 @@ pub(crate) mod rate_limit;
 mod received;
 mod walk;
 
-pub(crate) use gone::{deletion_mark, is_deleted, lacks_object, may_lack_object, says_gone};
+pub(crate) use gone::{
+    deletion_mark, is_deleted, is_empty_for_null, lacks_object, may_lack_object, says_gone,
+};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
 pub(crate) use walk::{Next, Walk};
