@@ -241,6 +241,10 @@ fn replace_operations(
         }
     }
     proposal.list = in_list.or(proposal.list);
+    if in_list.is_some() {
+        // What is picked from a list is one of many, even if inference took the list for settings.
+        proposal.form = infer::Form::Item;
+    }
 }
 
 fn refuse_deleting_then(
