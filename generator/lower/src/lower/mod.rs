@@ -122,6 +122,7 @@ pub(crate) fn lower_part(
         mapping,
         servers: &servers,
         undeleted: &undeleted,
+        collection_deletes: &Default::default(),
         uncalled: &uncalled,
         calls: &calls,
         rules: &rules,

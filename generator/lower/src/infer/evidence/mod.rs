@@ -25,7 +25,8 @@ use super::{Form, Proposal, score, wording};
 use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method, Operation};
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::cell::OnceCell;
+use std::collections::{HashMap, HashSet};
 
 /// Adds the resources that `proposals` lack, and the steps that their resources lack.
 pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
@@ -184,10 +185,32 @@ pub fn sets_property(operation: &Operation) -> bool {
     }
 }
 
-/// Whether `operation` deletes from the collection of `create`, by a key that is not in its path.
-pub fn deletes_from(create: &Operation, operation: &Operation) -> bool {
-    let own = meaning::Meaning::of(operation);
-    own.verb == verb::Verb::Delete
-        && !own.route.has_item()
-        && own.route.collection() == meaning::Meaning::of(create).route.collection()
+/// The deletes whose key is not in their path, by collection. Finding them takes time, so it is done once, if at all.
+#[derive(Debug, Default)]
+pub struct CollectionDeletes(OnceCell<HashMap<String, Vec<usize>>>);
+
+impl CollectionDeletes {
+    /// Those that delete from the collection of `create`.
+    pub fn beside<'a>(&self, api: &'a Api, create: &Operation) -> Vec<&'a Operation> {
+        let collection = Route::of(create.method, &create.path).collection();
+        let writes = self.0.get_or_init(|| writes_by_collection(api));
+        let own = writes.get(&collection).into_iter().flatten();
+        own.map(|index| &api.operations[*index])
+            .filter(|one| Meaning::of(one).verb == Verb::Delete)
+            .collect()
+    }
+}
+
+fn writes_by_collection(api: &Api) -> HashMap<String, Vec<usize>> {
+    let mut all = HashMap::<_, Vec<_>>::new();
+    for (index, operation) in api.operations.iter().enumerate() {
+        if operation.method == Method::Get || operation.path.ends_with('}') {
+            continue;
+        }
+        let route = Route::of(operation.method, &operation.path);
+        if !route.has_item() {
+            all.entry(route.collection()).or_default().push(index);
+        }
+    }
+    all
 }

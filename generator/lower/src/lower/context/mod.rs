@@ -6,6 +6,7 @@ pub mod undeleted;
 use self::skip_reasons::Uncalled;
 use self::undeleted::Undeleted;
 use crate::infer::Proposal;
+use crate::infer::evidence::CollectionDeletes;
 use crate::lower::attribute::cache::Objects;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::overrides::entry;
@@ -27,6 +28,7 @@ pub struct Context<'a> {
     pub mapping: &'a Mapping,
     pub servers: &'a Servers<'a>,
     pub undeleted: &'a Undeleted,
+    pub collection_deletes: &'a CollectionDeletes,
     pub uncalled: &'a Uncalled,
     pub calls: &'a Calls,
     pub rules: &'a Rules<'a>,

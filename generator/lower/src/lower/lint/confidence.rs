@@ -45,7 +45,7 @@ pub fn doubts(
             _ => continue,
         };
         let delete = (reason.is(Fact::NoDelete))
-            .then(|| unused_delete::entry(context.api, proposal, resource))
+            .then(|| unused_delete::entry(context, proposal, resource))
             .flatten();
         let lines = delete.map(|entry| format!("delete: {entry}")).into_iter();
         doubts.push(medium(

@@ -19,7 +19,7 @@ pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     resource.doubts = confidence::doubts(context, proposal, own, resource);
     if Fact::NoDelete.is_among(&resource.reasons)
-        && let Some(delete) = unused_delete::entry(context.api, proposal, resource)
+        && let Some(delete) = unused_delete::entry(context, proposal, resource)
     {
         context.undeleted.suggest(&proposal.name, delete);
     }

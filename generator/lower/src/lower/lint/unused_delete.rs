@@ -1,16 +1,18 @@
 //! An operation beside the create that seems to delete the object, although inference could not address it.
 
 use crate::infer::Proposal;
-use crate::infer::evidence::{self, fields};
+use crate::infer::evidence::fields;
+use crate::lower::context::Context;
 use crate::model::Resource;
-use crate::openapi::Api;
 use tfsdk_conventions::suggestion::Value;
 
 /// The value of the mapping's `delete`, if there is one such operation and it takes one key or a list of keys.
-pub fn entry(api: &Api, proposal: &Proposal, resource: &Resource) -> Option<Value> {
+pub fn entry(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Value> {
+    let api = context.api;
     let (create, key) = (&api.operations[proposal.create?], resource.import.last()?);
-    let mut all = (api.operations.iter()).filter(|one| evidence::deletes_from(create, one));
-    let delete = all.next().filter(|_| all.next().is_none())?;
+    let [delete] = context.collection_deletes.beside(api, create)[..] else {
+        return None;
+    };
     let mut inputs = fields::inputs(api, delete);
     inputs.retain(|one| one.key().is_some());
     if inputs.len() > 1 {
