@@ -192,3 +192,26 @@ fn braces_around_no_attribute_stay_a_constant_before_version_4() {
     );
     assert_eq!(lowered(&document, &mapping(4, entry)).0, None);
 }
+
+#[test]
+fn a_key_that_only_addresses_a_further_request_is_not_updated_by_it() {
+    let document = document(
+        "post /widgets name!,size -\nget /widgets/{name} - name,size\ndelete /widgets/{name} - -\n\
+         put /widgets/resize name!,size -\nput /widgets/{name}/title name! -",
+    );
+    for (then, replaces) in [
+        (
+            "call: PUT /widgets/resize, body: {name: '{name}', size: '{size}'}",
+            true,
+        ),
+        (
+            "call: 'PUT /widgets/{name}/title', body: {name: '{name}'}",
+            false,
+        ),
+    ] {
+        let entry = format!("then: [{{when: update, {then}}}]");
+        let model = lowered(&document, &mapping(4, &entry)).0.unwrap();
+        let name = &model.resources["acme_widget"].attributes["name"];
+        assert_eq!(name.replaces, replaces, "{then}");
+    }
+}

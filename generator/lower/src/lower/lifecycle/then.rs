@@ -15,6 +15,7 @@ use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
+use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
     Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Sent, Then, When,
@@ -58,6 +59,29 @@ pub fn used(api: &Api, own: Option<&ResourceMapping>) -> Vec<usize> {
         .collect()
 }
 
+/// Whether `name` is the key in the read's path, and all that the requests that carry it have to find the object by.
+/// They cannot change it then.
+fn is_only_address(name: &str, operations: &Operations, attributes: &AttributeMap) -> bool {
+    let Some(read) = &operations.read else {
+        return false;
+    };
+    let last = infer::parameters(&read.path).pop();
+    let key = last.map(|own| read.path_parameters.get(&own).cloned().unwrap_or(own));
+    let is_computed =
+        |name: &&str| (attributes.find(name)).is_some_and(|one| one.presence == Presence::Computed);
+    let has_other_key = |then: &Then| {
+        infer::parameters(&then.call.path).len() >= infer::parameters(&read.path).len()
+            || then
+                .call
+                .query
+                .values()
+                .any(|one| one.attribute().is_some())
+            || then.carried().iter().any(is_computed)
+    };
+    let mut carriers = (operations.then.iter()).filter(|then| then.carried().contains(&name));
+    key.as_deref() == Some(name) && !carriers.any(has_other_key)
+}
+
 impl<'a> Followed<'a> {
     /// The calls that follow, as the mapping says. Attributes that only they set become such that
     /// can be configured.
@@ -92,7 +116,10 @@ impl<'a> Followed<'a> {
             let names = calls.flat_map(Then::carried).map(str::to_owned);
             names.collect::<BTreeSet<String>>()
         };
-        let (changed, made) = (carried(true), carried(false));
+        let (mut changed, made) = (carried(true), carried(false));
+        if self.subject.context.mapping.follows(Rule::StatedRequests) {
+            changed.retain(|name| !is_only_address(name, operations, attributes));
+        }
         for (name, attribute) in &mut *attributes {
             attribute.replaces |= made.contains(name) && attribute.sent == Sent::Never;
         }
