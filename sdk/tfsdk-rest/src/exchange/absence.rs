@@ -30,7 +30,7 @@ impl Exchange<'_> {
             let start = lower.find(phrase)?;
             text.get(start..start + phrase.len())
         })?;
-        Some(with(read, response.status, phrase.into()))
+        Some(Remedy::gone(read, response.status, Some(phrase.into())))
     }
 
     pub(super) fn with_remedy(&self, reply: Reply, remedy: Option<Remedy>) -> Reply {
@@ -67,7 +67,10 @@ impl Exchange<'_> {
         let failure = failure.advise(
             "If the object was deleted outside Terraform, remove it with `terraform state rm`.",
         );
-        self.suggest(failure, Some(with(read, response.status, body)))
+        self.suggest(
+            failure,
+            Some(Remedy::gone(read, response.status, Some(body))),
+        )
     }
 
     fn is_read(&self, operation: &Operation) -> bool {
@@ -76,19 +79,22 @@ impl Exchange<'_> {
     }
 }
 
-/// A list in the mapping replaces the former one, so it repeats the known responses.
-fn with(read: &Operation, status: u16, body: Value) -> Remedy {
-    let entry = |status: u16, body| Value::object([("status", status.into()), ("body", body)]);
-    let known = |gone: &Gone| match Json::parse(gone.body) {
-        Ok(body) => entry(gone.status, value(&body)),
-        Err(_) => gone.status.into(),
-    };
-    let mut all = match read.gone {
-        [] => vec![404.into(), 410.into()],
-        all => all.iter().map(known).collect(),
-    };
-    all.push(entry(status, body));
-    Remedy::Gone(all)
+impl Remedy {
+    /// A list in the mapping replaces the former one, so it repeats the known responses.
+    pub(crate) fn gone(read: &Operation, status: u16, body: Option<Value>) -> Self {
+        let entry = |status: u16, body| match body {
+            Some(body) => Value::object([("status", status.into()), ("body", body)]),
+            None => status.into(),
+        };
+        let known =
+            |gone: &Gone| entry(gone.status, Json::parse(gone.body).ok().as_ref().map(value));
+        let mut all = match read.gone {
+            [] => vec![404.into(), 410.into()],
+            all => all.iter().map(known).collect(),
+        };
+        all.push(entry(status, body));
+        Self::Gone(all)
+    }
 }
 
 fn value(json: &Json) -> Value {

@@ -48,6 +48,22 @@ async fn gone_for_a_response_that_is_null_or_an_error_that_says_so() {
 }
 
 #[tokio::test]
+async fn gone_for_a_denial_of_what_the_list_lacks() {
+    let server = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+        (404, _) => (403, json!({"message": "forbidden"})),
+        other => other,
+    };
+    let refreshed = async |api: &mut Api| {
+        api.converges(&named("a")).await;
+        api.store().widgets.clear();
+        api.core.refresh(WIDGET).await.unwrap();
+        text_of(api.core.read_warnings())
+    };
+    let subject = (&document("put", json!({})), "");
+    cures(subject, server, refreshed, "[404, 410, 403]").await;
+}
+
+#[tokio::test]
 async fn soft_delete_for_a_list_that_marks_deleted_objects() {
     for (mark, value, part) in [
         ("isDeleted", json!(true), "{field: /isDeleted}"),

@@ -8,7 +8,7 @@ use super::in_list::Listed;
 use super::read::Lookup;
 use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries};
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Remedy, paragraph};
 use crate::wire::request::Request;
 use crate::wire::response::{Decoded, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
@@ -65,13 +65,16 @@ impl RestResource {
                 if self.import_advice().is_none()
                     && Box::pin(self.means_gone(exchange, &failure, known)).await =>
             {
+                let read = self.declaration.binding.read.as_ref();
+                let remedy = read.map(|read| Remedy::gone(read, 403, None));
                 diagnostics.warning(
                     format!("{} counts as deleted", self.declaration.type_name),
                     format!(
                         "{} The API's list lacks the object{}, so it was removed from the state. If the credentials have \
-                         only lost access to it, restore that access before you apply.",
+                         only lost access to it, restore that access before you apply.{}",
                         failure.cause(),
-                        self.told(exchange, known)
+                        self.told(exchange, known),
+                        paragraph(self.declaration.type_name, remedy.as_slice())
                     ),
                 );
                 Ok(Existence::Gone)
