@@ -46,6 +46,13 @@ A field is read at an endpoint of its own:
 Requests take an id and responses return an object:
   /resources/hosting_site/attributes/owner_id/wire: "/owner/id"
   /resources/hosting_site/attributes/owner_id/sent_at: "/ownerId"
+The object is returned below its own name:
+  /resources/hosting_site/operations/read/unwraps: "/*"
+The API spells a value in its own way:
+  /resources/hosting_site/attributes/disk_gb/reasons/3: {"rule": "mapping.sent_as", "because": "string"}
+  /resources/hosting_site/attributes/region/reasons/2/rule: "mapping.read_as"
+The delete takes a list:
+  /resources/hosting_site/operations/delete/body/fixed: '{"ids":["{id}"]}'
 A list stops after the first page:
   /resources/hosting_site/operations/list/paging/pages/cursor: {"parameter": "resume", "next": "/meta/stopped_at"}
 A missing object does not return 404:

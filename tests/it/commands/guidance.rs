@@ -1,6 +1,10 @@
 //! `gen guide`, `gen explain KEY` and `gen explain TYPE --requests`.
 
 use super::{Project, assert_has};
+use generator::Inputs;
+use generator::diagnostic::Sink;
+use generator::source::Sources;
+use std::path::Path;
 
 const DOCUMENT: &str = include_str!("../../cookbook/openapi.yaml");
 
@@ -22,6 +26,29 @@ fn the_guide_is_the_short_start_of_the_manual() {
 }
 
 #[test]
+fn each_block_of_the_guide_has_valid_keys_and_values() {
+    let guide = without_document(&["guide"]);
+    let blocks = Vec::from_iter(guide.split("```yaml\n").skip(1));
+    assert!(blocks.len() > 5);
+    for block in blocks {
+        let (text, _) = block.split_once("```").unwrap();
+        let (sources, mut sink) = (Sources::default(), Sink::default());
+        let add = |name, text: &str| sources.add(Path::new(name), text.to_owned()).unwrap();
+        let inputs = Inputs {
+            document: add("openapi.yaml", DOCUMENT),
+            mapping: Some(add("mapping.yaml", text)),
+            ..Inputs::default()
+        };
+        let is_loaded = generator::load(sources, &inputs, &mut sink).is_ok();
+        assert!(
+            is_loaded && sink.diagnostics().is_empty(),
+            "{text}{:#?}",
+            sink.diagnostics()
+        );
+    }
+}
+
+#[test]
 fn a_key_is_explained_with_an_example_and_a_recipe() {
     assert_has(
         &without_document(&["explain", "soft_delete"]),
@@ -31,6 +58,12 @@ fn a_key_is_explained_with_an_example_and_a_recipe() {
             "Recipe: Deleted objects can still be read",
         ],
     );
+}
+
+#[test]
+fn the_commonest_meaning_of_a_key_comes_first() {
+    assert!(without_document(&["explain", "wrap"]).starts_with("`wrap` (call)"));
+    assert!(without_document(&["explain", "default"]).starts_with("`default` (settings)"));
 }
 
 #[test]

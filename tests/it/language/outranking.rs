@@ -96,3 +96,41 @@ async fn with_clear_omit_a_removal_is_a_put_without_the_property() {
     api.converges(&sizes()[0]).await;
     assert_eq!(api.first(), json!({"size": "small"}));
 }
+
+#[tokio::test]
+async fn a_read_by_list_outranks_inferred_settings_at_that_path() {
+    let mut document = document(
+        "post /widgets Widget=name!,size -\nget /widgets - widgets,more?\npatch /widgets name!,size -\npost /widgets/drop name! -",
+    );
+    let page = &mut document["paths"]["/widgets"]["get"]["responses"]["200"]["content"];
+    page["application/json"]["schema"]["properties"]["widgets"] =
+        json!({"type": "array", "items": {"$ref": "#/components/schemas/Widget"}});
+    let respond = |object: &mut Json, line: &str, body: &Json| {
+        match line {
+            "POST /widgets" | "PATCH /widgets" => *object = body.clone(),
+            "POST /widgets/drop" if body["name"] == "a" => *object = Json::Null,
+            "GET /widgets" => {
+                let all = [json!({"name": "theirs"}), object.clone()];
+                let all = Vec::from_iter(all.into_iter().filter(|one| !one.is_null()));
+                return Some((200, json!({"widgets": all, "more": false})));
+            }
+            _ => return None,
+        }
+        Some((204, Json::Null))
+    };
+    let entry = "create: POST /widgets, update: {call: PATCH /widgets, body: full}, \
+        read: {list: GET /widgets, where: {name: name}}, delete: {call: POST /widgets/drop, body: {name: '{name}'}}";
+    let api = serving(&document, &mapping(4, entry), respond).await;
+    lifecycle(api, sizes(), ("size", json!("odd")), "a").await;
+}
+
+#[tokio::test]
+async fn a_write_that_returns_nothing_does_not_mean_gone_where_a_read_of_null_does() {
+    let respond = |object: &mut Json, line: &str, body: &Json| {
+        let (_, body) = by_name(|object| (200, object.clone()))(object, line, body)?;
+        Some((200, body))
+    };
+    let mapping = mapping(4, "gone: [404, {status: 200, body: null}]");
+    let api = serving(&named_document("size", "size"), &mapping, respond).await;
+    lifecycle(api, sizes(), ("size", json!("odd")), "a").await;
+}

@@ -7,6 +7,9 @@ use serde_json::Value as Json;
 
 const EXAMPLES: &str = include_str!("keys/examples.yaml");
 
+/// The blocks whose meaning of a key comes first.
+const COMMONEST: [&str; 3] = ["resource", "call", "settings"];
+
 /// One meaning of a key. A name such as `wrap` has one in each block that takes it.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -38,6 +41,11 @@ impl KeyHelp {
             let owners = owners.find(|all| !all.is_empty()).unwrap_or_default();
             found.retain(|(block, _)| owners.contains(&block.name));
         }
+        found.sort_by_key(|(block, _)| {
+            !COMMONEST
+                .iter()
+                .any(|one| block.name.eq_ignore_ascii_case(one))
+        });
         let examples = Vec::from_iter(examples().map(|text| (text, settings(text))));
         let helps = found.into_iter().map(|(block, key)| {
             let uses = |settings: &[Setting]| settings.iter().any(|one| one.is(block.name, name));
