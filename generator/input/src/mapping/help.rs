@@ -193,7 +193,7 @@ mod tests {
     #[test]
     fn the_keys_above_a_key_select_its_meaning() {
         let blocks = |subject| Vec::from_iter(KeyHelp::of(subject).iter().map(|one| one.block));
-        assert_eq!(blocks("wrap"), ["UPGRADE", "CALL"]);
+        assert_eq!(blocks("wrap"), ["CALL", "UPGRADE"]);
         assert_eq!(blocks("resources.widget.create.wrap"), ["CALL"]);
         assert_eq!(blocks("attributes.size.default"), ["SETTINGS"]);
         assert_eq!(blocks("wait.field"), ["WAIT"]);
