@@ -67,12 +67,33 @@ pub fn analyse(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<report::Analysis, Stopped>) {
+    analyse_with(sources, inputs, sink, |_| {})
+}
+
+/// Like [`analyse`], and accepts a provider that has nothing yet.
+pub fn analyse_draft(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (Sources, Result<report::Analysis, Stopped>) {
+    analyse_with(sources, inputs, sink, |sink| {
+        sink.regrade(diagnostic::Code::NothingToGenerate, None);
+    })
+}
+
+fn analyse_with(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+    review: impl FnOnce(&mut Sink),
+) -> (Sources, Result<report::Analysis, Stopped>) {
     let (api, mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
     let previous = inputs.lock.previous();
     let lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    review(sink);
     let model = complete(lowered, &mapping, inputs, sink);
     (
         api.sources.clone(),

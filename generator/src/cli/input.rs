@@ -3,7 +3,7 @@
 use super::arguments::InputArguments;
 use super::progress::Progress;
 use super::report;
-use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::diagnostic::{Code, Diagnostic, Sink, Stopped};
 use crate::evolve::Lock;
 use crate::files::Problem;
 use crate::model::Provider;
@@ -121,10 +121,16 @@ fn run(
 
 /// For reports. Warnings and notes would bury them, so those are printed only when asked for.
 pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
+    analyse_by(input, crate::analyse)
+}
+
+type Analyse = fn(Sources, &Inputs, &mut Sink) -> (Sources, Result<Analysis, Stopped>);
+
+pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
     let (sources, inputs) = open(input, mapping_path(input), &mut Vec::new())?;
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
-    let (sources, analysis) = crate::analyse(sources, &inputs, &mut sink);
+    let (sources, analysis) = analyse(sources, &inputs, &mut sink);
     drop(progress);
     report::hosts(&sources, input);
     if analysis.is_err() || input.verbose || input.strict {

@@ -73,7 +73,11 @@ type NeverRead = BTreeMap<String, Vec<String>>;
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let Some((analysis, sink)) = input::analyse(input) else {
+    let analysed = match arguments.live.fix {
+        true => input::analyse_by(input, gen_lower::analyse_draft),
+        false => input::analyse(input),
+    };
+    let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
     let complete = report::is_complete(&sink, &analysis.model);

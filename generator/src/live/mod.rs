@@ -1,7 +1,7 @@
 //! `gen test --live`: proves a provider on a real server, and derives the mapping that it needs.
 //!
-//! `plan` decides what to create. For each resource, `schedule` lets `experiment` fill a `table` by raw requests,
-//! `derive` turns that into mapping entries, which `fix` writes, and `lifecycle` verifies the provider. Both work on a
+//! `plan` decides what to create. For each resource, `schedule` lets `search` find its operations, and `experiment`
+//! fill a `table` by raw requests. `derive` turns that into mapping entries, which `fix` writes, and `lifecycle` verifies the provider. Both work on a
 //! `bench`, and reach the API only through `server`, which guards and journals every write.
 
 mod bench;
@@ -16,12 +16,14 @@ mod plan;
 mod removal;
 mod report;
 mod schedule;
+mod search;
 mod server;
 mod table;
 mod trace;
 
 pub use fix::{Draft, Files, OVERLAY, Rebuild};
 pub use report::Report;
+pub use search::Searches;
 pub use server::{Journal, Store};
 
 use crate::report::Analysis;
@@ -49,6 +51,8 @@ pub struct Options {
     pub overrides: Json,
     /// The type names on the command line; empty for all.
     pub named: BTreeSet<String>,
+    /// None without `--fix`.
+    pub searches: Searches,
 }
 
 /// The resources of a run, for the user to confirm.
@@ -66,6 +70,7 @@ impl Options {
             model: &analysis.model,
             overrides: &self.overrides,
             named: &self.named,
+            searched: self.searches.pending(),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::fix::{Fixer, Suggestion};
 use super::outcome::{Cause, Failure, Outcome, Step};
 use super::table::Table;
-use super::{Context, Selection, derive, experiment, lifecycle};
+use super::{Context, Selection, derive, experiment, lifecycle, search};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -102,6 +102,7 @@ async fn test(
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
 ) -> Result<Tested, String> {
+    let miss = Box::pin(search::run(context, fixer, type_name)).await?;
     let analysis = fixer.borrow().analysis.clone();
     let (recipes, may_fix) = (
         context.recipes(&analysis, type_name)?,
@@ -133,7 +134,11 @@ async fn test(
             Err(Failure::new(Cause::Overwritten, evidence)),
         );
     }
-    if outcome.failures().next().is_none() {
+    if outcome.failures().next().is_some() {
+        outcome
+            .notes
+            .extend(miss.map(|why| format!("the search for other operations ended: {why}")));
+    } else {
         let unwritten = suggestions.iter().flat_map(|one| &one.additions);
         outcome.notes.extend(unwritten.map(|one| {
             format!(

@@ -66,7 +66,8 @@ use std::rc::Rc;
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
-pub use self::reference::operation_index::spelled;
+pub(crate) use self::reference::lookup::means;
+pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
 
 /// Adds the operations that only the mapping has, and resolves the property paths of all types but resources, whose

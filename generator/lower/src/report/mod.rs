@@ -54,6 +54,17 @@ impl Analysis {
             .map(|index| &self.api.operations[*index])
     }
 
+    /// The index of the operation that `call` stands for.
+    pub fn index_of(&self, call: &model::Operation) -> Option<usize> {
+        self.indexes(call).first().copied()
+    }
+
+    /// Whether the mapping's `ignore` names the operation.
+    pub fn is_ignored(&self, operation: &openapi::Operation) -> bool {
+        let mut entries = self.mapping.ignore.iter();
+        entries.any(|entry| crate::lower::means(&entry.value, operation))
+    }
+
     /// The model with the further lists by which `gen import` finds objects.
     pub fn model_for_import(&self) -> Provider {
         let mut model = self.model.clone();

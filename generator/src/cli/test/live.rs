@@ -6,7 +6,7 @@ use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::files::Problem;
 use crate::live::{
-    self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store,
+    self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Searches, Selection, Store,
 };
 use crate::report::Analysis;
 use crate::source;
@@ -35,7 +35,7 @@ pub struct LiveArguments {
 
     /// Add the mapping entries that the server's behaviour calls for
     #[arg(long, requires = "live")]
-    fix: bool,
+    pub fix: bool,
 
     /// Run the commands with the `terraform` or `tofu` on the PATH, or that of TERRAFORM_BINARY
     #[arg(long, requires = "live", conflicts_with_all = ["fix", "cleanup"])]
@@ -94,7 +94,6 @@ pub fn run(
     complete: bool,
 ) -> Result<u8, Problem> {
     let (own, input) = (&arguments.live, &arguments.input);
-    let options = options(arguments, url, &analysis)?;
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
     let mut environment = Environment {
@@ -110,6 +109,7 @@ pub fn run(
     let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
     let save = |files: &Files| save_mapping(&mapping, files);
     let result = if own.cleanup {
+        let options = options(arguments, url, &analysis, Searches::default())?;
         let journal = read_journal(&own.journal, url)?;
         runtime.block_on(live::clean_up(&options, &analysis, journal, environment))
     } else {
@@ -133,8 +133,13 @@ pub fn run(
             analyse: &analyse,
             save: own.fix.then_some(&save),
         });
+        let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| own.fix) {
+            Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
+            None => (Searches::default(), analysis),
+        };
+        let options = options(arguments, url, &analysis, searches)?;
         let selection = options.select(&analysis, own.fix);
-        confirm(arguments, url, &selection)?;
+        confirm(arguments, &options, &selection)?;
         runtime.block_on(live::run(&options, analysis, selection, environment))
     };
     progress.bar.finish_and_clear();
@@ -144,12 +149,17 @@ pub fn run(
     let code = if result.is_success() { DONE } else { WRONG };
     Ok(report::strictly(
         input,
-        complete && result.skipped == 0,
+        complete && result.skipped == 0 && result.unresolved.is_empty(),
         code,
     ))
 }
 
-fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Options, Problem> {
+fn options(
+    arguments: &Arguments,
+    url: &str,
+    analysis: &Analysis,
+    searches: Searches,
+) -> Result<Options, Problem> {
     if arguments.live.terraform && tfsdk_testing::terraform::terraform_binary().is_none() {
         return Err(problem(
             "`--terraform` finds neither `terraform` nor `tofu`",
@@ -174,6 +184,7 @@ fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Opti
     let text = super::overrides_path(arguments).map(|path| super::read_overrides(&path));
     let text = text.transpose()?;
     Ok(Options {
+        searches,
         url: url.to_owned(),
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         most_requests: arguments.live.max_requests,
@@ -191,19 +202,23 @@ fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Opti
     })
 }
 
-fn confirm(arguments: &Arguments, url: &str, selection: &Selection) -> Result<(), Problem> {
+fn confirm(arguments: &Arguments, options: &Options, selection: &Selection) -> Result<(), Problem> {
     if selection.tests.is_empty() || arguments.live.yes && arguments.input.format == Format::Json {
         return Ok(());
     }
     let mut text = format!(
-        "This creates, changes and deletes objects at {url}, with `{}` in their names:\n",
-        selection.token
+        "This creates, changes and deletes objects at {}, with `{}` in their names:\n",
+        options.url, selection.token
     );
     for (name, created) in &selection.tests {
         text += &match &created[..created.len().saturating_sub(1)] {
             [] => format!("  {name}\n"),
             parents => format!("  {name}, with {}\n", parents.join(", ")),
         };
+        if let Some(family) = options.searches.family(name) {
+            let calls = Vec::from_iter(family.operations().map(|one| one.call()));
+            text += &format!("    tries {}\n", calls.join(", "));
+        }
     }
     report::err(&harmless(&text));
     if arguments.live.yes {
@@ -361,7 +376,7 @@ fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<An
     }
     match draft.change {
         Some((before, type_name)) => gen_lower::analyse_again(sources, &inputs, before, type_name),
-        None => crate::analyse(sources, &inputs, &mut Sink::default())
+        None => gen_lower::analyse_draft(sources, &inputs, &mut Sink::default())
             .1
             .ok(),
     }

@@ -2,6 +2,7 @@
 
 use super::{Facts, Fix, Need, overlay};
 use crate::live::body::{self, members, normalised};
+use crate::live::server::is_opaque;
 use crate::live::table::Created;
 use crate::live::trace;
 use crate::model::{Kind, Operation, Presence, Told};
@@ -60,7 +61,7 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
     let id = table.created.as_ref().and_then(|one| one.id.clone());
     let has_own_id = |object: &Json| id.is_some() && body::text(&object["id"]) == id;
     let observed = responses.into_iter().filter_map(|(key, operation, body)| {
-        let (operation, body) = (operation?, body?);
+        let (operation, body) = (operation.filter(|one| !is_opaque(&one.unwraps))?, body?);
         let pointer = trace::pointer(&trace::envelope(
             facts.recipe,
             facts.config(),

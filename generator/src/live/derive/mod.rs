@@ -16,10 +16,12 @@ mod update;
 mod values;
 mod waits;
 
+pub use address::as_pointer;
 pub use refresh::{add_refresh, note_on_refresh};
 pub use standing::{Standing, standings, unread};
 
 use super::plan::Recipe;
+use super::server::is_opaque;
 use super::table::Table;
 use super::trace::{self, Tracer};
 use crate::declared;
@@ -71,7 +73,7 @@ pub struct Fix {
 }
 
 impl Fix {
-    fn new(keys: &[&str], value: impl Into<Json>, evidence: &str) -> Self {
+    pub fn new(keys: &[&str], value: impl Into<Json>, evidence: &str) -> Self {
         let empty = Self {
             entries: Vec::new(),
             evidence: evidence.to_owned(),
@@ -79,11 +81,11 @@ impl Fix {
         empty.and(keys, value)
     }
 
-    fn attribute(path: &str, key: &str, value: impl Into<Json>, evidence: &str) -> Self {
+    pub fn attribute(path: &str, key: &str, value: impl Into<Json>, evidence: &str) -> Self {
         Self::new(&["attributes", path, key], value, evidence)
     }
 
-    fn and(mut self, keys: &[&str], value: impl Into<Json>) -> Self {
+    pub fn and(mut self, keys: &[&str], value: impl Into<Json>) -> Self {
         self.entries.push((
             keys.iter().map(|&key| key.to_owned()).collect(),
             value.into(),
@@ -274,7 +276,7 @@ impl<'a> Facts<'a> {
             .operations
             .read
             .as_ref()
-            .filter(|read| read.among.is_empty());
+            .filter(|read| read.among.is_empty() && !is_opaque(&read.unwraps));
         read.map(|read| address::as_pointer(&read.unwraps))
             .unwrap_or_default()
     }

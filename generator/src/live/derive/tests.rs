@@ -59,6 +59,7 @@ impl Drafts for Offline {
 
     fn recipe(&self, analysis: &Analysis) -> Option<Recipe> {
         let planner = Planner {
+            searched: BTreeSet::new(),
             model: &analysis.model,
             overrides: &Json::Null,
             named: &BTreeSet::new(),

@@ -38,33 +38,23 @@ pub struct Change<'a> {
 
 pub struct Requests<'a> {
     recipe: &'a Recipe,
-    /// The arguments that the provider's environment variables supply.
-    provided: Vec<(String, Json)>,
+    model: &'a Provider,
     /// A declaration is never freed, so each is made once.
     codecs: RefCell<Vec<(Variant, Codec)>>,
 }
 
 impl<'a> Requests<'a> {
-    pub fn new(recipe: &'a Recipe, model: &Provider) -> Self {
-        let provided = recipe.provided.iter().filter_map(|name| {
-            let setting = model
-                .parameters
-                .get(recipe.resource.from_provider.get(name)?)?;
-            Some((
-                name.clone(),
-                std::env::var(&setting.environment).ok()?.into(),
-            ))
-        });
+    pub fn new(recipe: &'a Recipe, model: &'a Provider) -> Self {
         Self {
             recipe,
-            provided: provided.collect(),
+            model,
             codecs: RefCell::default(),
         }
     }
 
     pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
         let mut config = config.clone();
-        self.provide(&mut config);
+        self.recipe.provide(self.model, &mut config);
         self.codec(variant).create(&config.to_string())
     }
 
@@ -75,7 +65,7 @@ impl<'a> Requests<'a> {
             change.config,
             &self.values(&object),
         );
-        self.provide(&mut prior);
+        self.recipe.provide(self.model, &mut prior);
         for (name, value) in change.id {
             if body::get(change.config, name).is_null() {
                 body::set(&mut prior, name, value.as_str().into());
@@ -128,12 +118,6 @@ impl<'a> Requests<'a> {
     fn values(&self, object: &Json) -> Json {
         let reading = self.codec(&Variant::default()).read(&object.to_string());
         serde_json::from_str(&reading.values).unwrap_or_default()
-    }
-
-    fn provide(&self, config: &mut Json) {
-        for (name, value) in &self.provided {
-            body::set(config, name, value.clone());
-        }
     }
 
     fn codec(&self, variant: &Variant) -> Codec {

@@ -2,6 +2,7 @@
 
 mod edit;
 mod generalise;
+mod structure;
 mod yaml;
 
 pub use edit::Addition;
@@ -99,6 +100,8 @@ pub struct Fixer<'a> {
     /// With the additions so far.
     pub analysis: Rc<Analysis>,
     pub additions: Vec<Addition>,
+    /// Those of [`super::Searches::assumed`] whose search has not ended.
+    assumed: Vec<Addition>,
     /// How many actions of this run an analysis already finds in the overlay's file.
     saved_actions: usize,
     /// The mapping's names of the resources whose object was read.
@@ -112,6 +115,7 @@ impl<'a> Fixer<'a> {
             rebuild,
             analysis: Rc::new(analysis),
             additions: Vec::new(),
+            assumed: context.options.searches.assumed.clone(),
             saved_actions: 0,
             measured: Vec::new(),
         }
@@ -235,9 +239,17 @@ impl<'a> Fixer<'a> {
 
     /// Entries must not add or remove a resource. `only` is the one resource that the new ones affect.
     fn analyse(&self, additions: &[Addition], only: Option<&str>) -> Result<Analysis, Refusal> {
+        let analysis = self.draft(additions, only)?;
+        let names = self.analysis.model.resources.keys();
+        let is_alike = analysis.model.resources.keys().eq(names);
+        is_alike.then_some(analysis).ok_or(Refusal::Invalid)
+    }
+
+    fn draft(&self, additions: &[Addition], only: Option<&str>) -> Result<Analysis, Refusal> {
         let rebuild = self.rebuild.as_ref().ok_or(Refusal::Invalid)?;
         rebuild.files(additions).ok_or(Refusal::Taken)?;
-        let (actions, entries) = split(additions);
+        let (actions, mut entries) = split(additions);
+        entries.extend(self.assumed.iter().cloned());
         let actions = &actions[self.saved_actions..];
         let overlay = edit::apply(EMPTY_OVERLAY, actions).filter(|_| !actions.is_empty());
         let mapping = edit::apply(&rebuild.mapping, &entries).ok_or(Refusal::Taken)?;
@@ -246,13 +258,17 @@ impl<'a> Fixer<'a> {
             overlay: overlay.as_deref(),
             change: only.map(|type_name| (&*self.analysis, type_name)),
         });
-        let is_alike = |new: &Analysis| {
-            new.model
-                .resources
-                .keys()
-                .eq(self.analysis.model.resources.keys())
-        };
-        analysis.filter(is_alike).ok_or(Refusal::Invalid)
+        analysis.ok_or(Refusal::Invalid)
+    }
+
+    /// Whether the entries have neither a secret nor a value of this run.
+    fn is_printable(&self, fix: &Fix) -> bool {
+        let server = &self.context.server;
+        let is_harmless =
+            |text: &str| server.mask(text) == text && !text.to_lowercase().contains(&server.token);
+        let mut entries = fix.entries.iter();
+        is_harmless(&fix.evidence)
+            && entries.all(|(keys, value)| is_harmless(&format!("{keys:?} {value}")))
     }
 }
 
@@ -263,15 +279,6 @@ struct ResourceDrafts<'a> {
 
 impl Drafts for ResourceDrafts<'_> {
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal> {
-        let server = &self.fixer.context.server;
-        let is_harmless = |text: &str| server.mask(text) == text && !text.contains(&server.token);
-        let is_printable = |fix: &Fix| {
-            is_harmless(&fix.evidence)
-                && fix
-                    .entries
-                    .iter()
-                    .all(|(keys, value)| is_harmless(&format!("{keys:?} {value}")))
-        };
         // Another resource may share an overlay's schema, or lose an operation that an entry names.
         let mut keys = fixes
             .iter()
@@ -279,7 +286,7 @@ impl Drafts for ResourceDrafts<'_> {
             .flat_map(|(keys, _)| keys);
         let is_local = !keys.any(|key| [ACTIONS[0], "then", "call"].contains(&key.as_str()));
         let additions = self.fixer.with(self.type_name, fixes);
-        match fixes.iter().all(is_printable) {
+        match fixes.iter().all(|fix| self.fixer.is_printable(fix)) {
             true => self
                 .fixer
                 .analyse(&additions, is_local.then_some(self.type_name)),

@@ -6,7 +6,7 @@ mod references;
 mod values;
 
 pub use names::{STYLES, name_attribute, random_letters, renamed};
-pub use probes::{DEEPEST, Probe, Quotas, candidates};
+pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler, UNUSED_IDS, choices};
 
@@ -37,6 +37,8 @@ pub struct Planner<'a> {
     /// The whole overrides file.
     pub overrides: &'a Json,
     pub named: &'a BTreeSet<String>,
+    /// The types whose operations a search has yet to find.
+    pub searched: BTreeSet<String>,
 }
 
 impl Planner<'_> {
@@ -95,7 +97,9 @@ impl Planner<'_> {
         let mut recipe = self
             .recipe(type_name)
             .ok_or("the provider does not have it")?;
-        recipe.obstacle().map_or(Ok(()), Err)?;
+        recipe
+            .obstacle(self.searched.contains(type_name))
+            .map_or(Ok(()), Err)?;
         path.push(type_name.to_owned());
         for (name, reference) in recipe.references.clone() {
             let mut with_parent = order.clone();
@@ -116,6 +120,20 @@ impl Planner<'_> {
 impl Recipe {
     pub fn attribute(&self, path: &str) -> Option<&Attribute> {
         self.resource.attributes.find(path)
+    }
+
+    /// Adds the arguments that the provider's environment variables supply.
+    pub fn provide(&self, model: &Provider, config: &mut Json) {
+        for name in &self.provided {
+            let setting = self
+                .resource
+                .from_provider
+                .get(name)
+                .and_then(|one| model.parameters.get(one));
+            if let Some(value) = setting.and_then(|one| std::env::var(&one.environment).ok()) {
+                super::body::set(config, name, value.into());
+            }
+        }
     }
 
     /// The properties that lead to the attribute in responses.
@@ -189,7 +207,7 @@ impl Recipe {
         self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
     }
 
-    fn obstacle(&self) -> Option<String> {
+    fn obstacle(&self, is_searched: bool) -> Option<String> {
         let resource = &self.resource;
         let by_name = |what: &str| {
             Some(format!(
@@ -207,8 +225,10 @@ impl Recipe {
                     .to_owned(),
             ),
             None if self.is_singleton() && !self.is_named => by_name("it is a singleton"),
-            None if !self.can_delete() && !self.is_named => by_name("it cannot be deleted"),
-            None if resource.deletes_others() && !self.is_named => {
+            None if !self.can_delete() && !self.is_named && !is_searched => {
+                by_name("it cannot be deleted")
+            }
+            None if resource.deletes_others() && !self.is_named && !is_searched => {
                 by_name("its delete may remove other objects")
             }
             None => self.missing_parent().map(|name| {
@@ -274,6 +294,7 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
         .filter(|read| read.among.is_empty());
     let operation = read
         .or(operations.delete.as_ref())
+        .or(Some(&operations.create).filter(|_| operations.read.is_none()))
         .filter(|_| resource.element.is_none())?;
     // An object that is deleted at the URL of its list has no URL of its own.
     if operations

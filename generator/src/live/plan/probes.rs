@@ -297,8 +297,19 @@ impl Sampler<'_> {
     }
 }
 
+fn is_risky(path: &str) -> bool {
+    let (name, last) = (normalised(path), path.rsplit(['.', '_']).next());
+    let ends = ["id", "ids", "kind", "type", "version", "status", "state"];
+    RISKY.iter().any(|word| name.contains(word)) || ends.iter().any(|end| last == Some(end))
+}
+
+/// Whether any made-up value may be sent for an attribute of which only this name is known.
+pub fn is_harmless(name: &str) -> bool {
+    let last = name.rsplit('_').next().unwrap_or(name);
+    !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
+}
+
 fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
-    let name = normalised(path);
     // A member alone would make its object incomplete, unless the first configuration has that.
     let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
     let is_in_simple_object = around.all(|outer| {
@@ -329,10 +340,7 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
         && attribute.deprecated.is_empty()
         && attribute.sent != Sent::Never
         && !attribute.validators.iter().any(Validator::is_relation)
-        && !RISKY.iter().any(|word| name.contains(word))
-        && !["id", "ids", "kind", "type", "version", "status", "state"]
-            .iter()
-            .any(|end| path.rsplit(['.', '_']).next() == Some(end))
+        && !is_risky(path)
         && !path.starts_with("timeouts")
         && path != recipe.resource.protected_by
 }

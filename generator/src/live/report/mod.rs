@@ -29,6 +29,9 @@ pub struct Report {
     /// Why the run ended early.
     pub stopped: Option<String>,
     pub resources: BTreeMap<String, ResourceReport>,
+    /// The creates for which `--fix` found no resource, with the reason.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub unresolved: BTreeMap<String, String>,
     /// What `--fix` added to the mapping.
     pub fixes: Vec<Entry>,
     /// How many objects `--cleanup` found in the journal.
@@ -194,6 +197,7 @@ impl Report {
             }
             report.resources.insert(name.clone(), resource);
         }
+        report.set_unresolved(context, fixer);
         report.failed = report
             .resources
             .values()
@@ -207,6 +211,27 @@ impl Report {
         report.passed = report.resources.len() - report.failed - report.skipped;
         report.fixes = fixer.additions.iter().map(Entry::from).collect();
         report
+    }
+
+    /// Lists what was only assumed to be a resource as a create without one.
+    fn set_unresolved(&mut self, context: &Context, fixer: &Fixer) {
+        let (options, resources) = (context.options, &fixer.analysis.model.resources);
+        for (name, resource) in &self.resources {
+            let family = options
+                .searches
+                .family(name)
+                .filter(|_| fixer.is_assumed(name));
+            if let Some((family, why)) = family.zip(resource.skipped.as_ref()) {
+                options.searches.report(&family, why);
+            }
+        }
+        self.resources.retain(|name, one| {
+            resources.contains_key(name) && !fixer.is_assumed(name) || !one.steps.is_empty()
+        });
+        let all = options.searches.unresolved().into_iter();
+        self.unresolved = all
+            .map(|(call, why)| (call, one_line(&context.server.mask(&why))))
+            .collect();
     }
 
     /// A run in which everything was skipped has proved nothing.

@@ -34,6 +34,14 @@ impl Report {
                     .map(|one| format!("  {}\n", commented(&one.line, &one.evidence))),
             );
         }
+        if !self.unresolved.is_empty() {
+            text += "\nno resource was found for these creates; name the operations of each under `resources`, or `ignore` it:\n";
+            text.extend(
+                self.unresolved
+                    .iter()
+                    .map(|(call, why)| format!("  {call}: {why}\n")),
+            );
+        }
         if !self.leftovers.is_empty() {
             text += "\nleft on the server; `--cleanup` tries again:\n";
             let lines = self.leftovers.iter().map(|one| {

@@ -35,7 +35,7 @@ impl Server {
         object.references = owner.into_iter().chain(self.referenced(&sent)).collect();
         let is_inside = owner.is_some() || self.has_token(&request.path);
         match object.is_created_in_place() {
-            true if is_inside => {}
+            true if is_inside || object.is_named_by(&object.parents) => {}
             true => self.check_place(&mut object, intent.may_exist).await?,
             false
                 if !is_inside

@@ -1,7 +1,7 @@
 //! Lets a write through only if it creates a test object or addresses one.
 
-use super::Server;
 use super::exchange::{self, Exchange};
+use super::{Object, Server};
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -13,7 +13,16 @@ impl Server {
                 .iter()
                 .any(|route| route.matches(request).is_some())
         };
-        request.method == Method::Get || request.method == Method::Post && is_search()
+        // The provider may lack the read with which a search has found an object.
+        let reads = |object: &Object| {
+            let mut routes = object.read.iter().chain(&object.list);
+            object.is_alive()
+                && object.is_searched
+                && routes.any(|route| route.matches(request).is_some())
+        };
+        request.method == Method::Get
+            || request.method == Method::Post
+                && (is_search() || self.state().objects.iter().any(reads))
     }
 
     pub(super) async fn authorise(&self, request: &HttpRequest) -> Result<(), String> {

@@ -296,7 +296,12 @@ impl Server {
             let Some(page) = page else {
                 return (number > 2).then_some((all, is_short));
             };
-            let mut found = own_elements(object, &page.body);
+            let place = object.list.as_ref().filter(|_| object.is_searched);
+            let mut found = match place.and_then(|list| list.unwrapped(&page.body)) {
+                Some(Json::Array(all)) => all.iter().collect(),
+                Some(one) => vec![one],
+                None => own_elements(object, &page.body),
+            };
             if found.is_empty()
                 && let Some(entries) = page.body.as_object()
             {

@@ -27,7 +27,7 @@ pub use exchange::Exchange;
 pub use journal::{Journal, Store};
 pub use locate::Lookup;
 pub use object::{Object, Stage};
-pub use route::{Parameters, Route, split_link};
+pub use route::{Parameters, Route, decoded, is_opaque, split_link};
 pub use secrets::MASK;
 
 use crate::model::{Provider, Resource};
@@ -183,6 +183,11 @@ impl Server {
             own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
         };
         self.lane().searches = model.resources.values().flat_map(reads).collect();
+    }
+
+    /// Lets the requests of `route` pass as reads, until the next provider is prepared.
+    pub fn allow_read(&self, route: Route) {
+        self.lane().searches.push(route);
     }
 
     pub fn expect_create(&self, intent: Option<Intent>) {

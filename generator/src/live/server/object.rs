@@ -50,6 +50,12 @@ pub struct Object {
     /// Every operation that changes it.
     pub writes: Vec<Route>,
     pub soft_delete: Option<SoftDelete>,
+    /// Whether its routes are those that a search has found.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_searched: bool,
+    /// The statuses, other than the usual ones, with which its read says that it is gone.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gone: Vec<u16>,
     /// The lane that created it.
     #[serde(skip)]
     pub lane: usize,
@@ -134,6 +140,11 @@ impl Object {
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
+            is_searched: false,
+            gone: (operations.read.iter().flat_map(|read| &read.gone))
+                .map(|one| one.status)
+                .filter(|status| *status > 404 && *status < 500)
+                .collect(),
             lane: 0,
             creation: None,
             task: Json::Null,

@@ -212,7 +212,10 @@ impl Server {
         let is_known = object.ids.contains(id);
         if !has_content(read) {
             // Some servers hide what does not exist behind 403.
-            if !(is_absence(read) || read.status == 403 && is_known) {
+            if !(is_absence(read)
+                || object.gone.contains(&read.status)
+                || read.status == 403 && is_known)
+            {
                 return Lookup::Unknown;
             }
             if object.ids.last() == Some(id) {
@@ -220,13 +223,22 @@ impl Server {
             }
             return Lookup::Missing;
         }
-        if object.is_read_by(id, &read.body) {
-            self.remember(index, id, Some(&read.body));
+        let route = object.read.as_ref();
+        let Some(found) = route.map_or(Some(&read.body), |route| route.unwrapped(&read.body))
+        else {
+            return if is_known {
+                Lookup::Missing
+            } else {
+                Lookup::Unknown
+            };
+        };
+        if object.is_read_by(id, found) {
+            self.remember(index, id, Some(found));
             self.lane().proof = Some((index, id.clone()));
-        } else if !(is_known && object.history.is_remnant(&read.body)) {
+        } else if !(is_known && object.history.is_remnant(found)) {
             return Lookup::Unknown;
         }
-        Lookup::Found(read.body.clone())
+        Lookup::Found(found.clone())
     }
 
     /// Records a proven id, and the response that has shown the object.

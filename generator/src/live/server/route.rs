@@ -3,6 +3,7 @@
 use super::form;
 use super::keys::{self, BodyKey};
 use crate::model::{self, Argument, Operation, Presence, Resource};
+use gen_search::{BODY, Call, PATH, QUERY, tree};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
@@ -42,6 +43,9 @@ pub struct Route {
     server: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     signing: Vec<Vec<String>>,
+    /// The JSON pointer of the object in a response, if it lies in a list or below its own name; or that of a list.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub envelope: String,
 }
 
 impl Route {
@@ -85,13 +89,18 @@ impl Route {
             headers: headers.collect(),
             server: operation.server.clone(),
             signing: operation.signing.clone(),
+            envelope: String::new(),
         }
     }
 
     /// An operation on one object of `resource`, with its keys wherever the model has them.
     pub fn to_object(operation: &Operation, resource: &Resource) -> Self {
         let identity = keys::identity(resource);
-        Self::with_keys(operation, resource, &identity, &identity)
+        let mut route = Self::with_keys(operation, resource, &identity, &identity);
+        if is_opaque(&operation.unwraps) {
+            route.envelope.clone_from(&operation.unwraps);
+        }
+        route
     }
 
     /// The create of `resource`, whose keys are those that it has in common with the read's address.
@@ -152,8 +161,61 @@ impl Route {
             query: BTreeMap::new(),
             template: Json::Null,
             body_keys: BTreeMap::new(),
+            envelope: String::new(),
             ..self.clone()
         }
+    }
+
+    /// The route of one request of a search, at the same server. Its key is the attribute `key`.
+    pub fn to_call(&self, call: &Call, key: &str) -> Self {
+        let (operation, request) = (&call.operation, &call.request);
+        let place = call.key.as_ref().map_or(&[][..], |(steps, _)| steps);
+        let is_key = |part: &str, name: &str| place.starts_with(&tree::steps(&[part, name]));
+        let text = |value: &Json| {
+            let value = value.get(0).unwrap_or(value);
+            tree::text(value).unwrap_or_else(|| value.to_string())
+        };
+        let pieces = operation.path.split(['{', '}']).enumerate();
+        let pieces = pieces.map(|(index, piece)| match index % 2 {
+            0 => piece.to_owned(),
+            _ if is_key(PATH, piece) => format!("{{{key}}}"),
+            _ => encoded(&text(&request[PATH][piece])),
+        });
+        let query = request[QUERY].as_object().into_iter().flatten();
+        let query = query.map(|(name, value)| match is_key(QUERY, name) {
+            true => (name.clone(), Argument::Attribute(key.to_owned())),
+            false => (name.clone(), Argument::Constant(text(value))),
+        });
+        let in_body = place.split_first().filter(|(part, _)| *part == BODY);
+        let in_body = in_body.map(|(_, steps)| {
+            let key = BodyKey {
+                attribute: key.to_owned(),
+                is_number: tree::get(request, place).is_number(),
+            };
+            (tree::pointer(steps), key)
+        });
+        let media_type = operation.media_type.clone();
+        let media_type = media_type.map(|name| ("content-type".to_owned(), name));
+        Self {
+            method: crate::lower::method(operation.method),
+            path: pieces.collect(),
+            query: query.collect(),
+            template: request[BODY].clone(),
+            body_keys: in_body.into_iter().collect(),
+            optional: BTreeSet::new(),
+            headers: self.headers.iter().cloned().chain(media_type).collect(),
+            envelope: String::new(),
+            ..self.clone()
+        }
+    }
+
+    /// The part of a response at its envelope, if there is one.
+    pub fn unwrapped<'a>(&self, body: &'a Json) -> Option<&'a Json> {
+        let mut steps = self.envelope.split('/').skip(1);
+        steps.try_fold(body, |value, step| match value.as_object() {
+            Some(all) if is_name_step(step) => all.values().find(|one| one.is_object()),
+            _ => value.pointer(&format!("/{step}")),
+        })
     }
 
     /// The attributes that it needs.
@@ -288,6 +350,16 @@ impl Route {
             body => body.to_string().into(),
         }
     }
+}
+
+/// Whether an envelope leads through a list or the object's own name, where the test does not look for values.
+pub fn is_opaque(envelope: &str) -> bool {
+    let mut steps = envelope.split('/').skip(1).enumerate();
+    steps.any(|(at, step)| is_name_step(step) || at > 0 && step == tree::FIRST)
+}
+
+fn is_name_step(step: &str) -> bool {
+    step == "*" || step.starts_with('{')
 }
 
 /// The identity without the object's own id.

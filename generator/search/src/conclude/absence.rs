@@ -1,0 +1,230 @@
+//! How a server shows that an object is gone: what its responses for two deleted objects have in common, and that
+//! for an invalid request lacks.
+
+use crate::log::{Purpose, Response};
+use crate::observe::{Ending, Subject};
+use crate::tree::{self, Steps};
+use serde_json::Value as Json;
+
+/// A sign of a missing object, other than 404, 410 and a list that lacks it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Absence {
+    /// This status, with a body that has this value or text if the status does not say enough.
+    Response(u16, Option<Json>),
+    /// The object with this value at a place, or with any value.
+    Mark(Steps, Option<Json>),
+}
+
+impl Absence {
+    pub(super) fn of(subjects: &[Subject]) -> Option<Self> {
+        let [first, second] = subjects else {
+            return None;
+        };
+        match (first.deletion()?, second.deletion()?) {
+            ((_, Ending::Marked(one)), (_, Ending::Marked(other))) => mark(second, &one, &other),
+            ((one, _), (other, _)) if other.check.call.key.is_some() => {
+                let invalid = second.record.all(Purpose::Invalid).next();
+                let responses = [&one.check.response, &other.check.response];
+                Self::between(responses, invalid.map(|one| &one.response), other.before)
+            }
+            _ => None,
+        }
+    }
+
+    /// From the responses for two missing objects and for an invalid request, and an object that exists.
+    fn between(
+        [one, other]: [&Response; 2],
+        invalid: Option<&Response>,
+        object: &Json,
+    ) -> Option<Self> {
+        let status = other.status;
+        let invalid = invalid
+            .filter(|one| one.status == status)
+            .map_or(&Json::Null, |one| &one.body);
+        let body = match status {
+            404 | 410 => return None,
+            _ if one.status != status => return None,
+            200..300
+                if tree::leaves(&other.body)
+                    .iter()
+                    .all(|(_, one)| one.is_null()) =>
+            {
+                other.body.clone()
+            }
+            200..300 => emptied(&one.body, &other.body, object)?,
+            _ => match signature(&one.body, &other.body, invalid) {
+                Some(body) => body,
+                // Any request may get these, and the provider would forget objects that exist.
+                None if matches!(status, 400 | 422 | 500..) || !invalid.is_null() => return None,
+                None => return Some(Self::Response(status, None)),
+            },
+        };
+        Some(Self::Response(status, Some(body)))
+    }
+}
+
+/// A change that both deletes have made, and that no argument of the create makes.
+fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Option<Absence> {
+    let is_argument = |steps: &Steps| {
+        let name = tfsdk_conventions::fold(tree::name(steps));
+        subject
+            .family
+            .create
+            .body()
+            .any(|input| input.name() == name)
+    };
+    let both = other
+        .iter()
+        .filter(|(steps, _)| !is_argument(steps))
+        .filter_map(|(steps, value)| {
+            let (_, earlier) = one.iter().find(|(own, _)| own == steps)?;
+            let is_word = value
+                .as_str()
+                .is_none_or(|text| !text.contains(|c: char| c.is_ascii_digit()));
+            Some((
+                steps,
+                Some(value).filter(|value| {
+                    *value == earlier && is_word && value.as_u64().is_none_or(|number| number < 2)
+                }),
+            ))
+        });
+    let (steps, value) = both.min_by_key(|(steps, value)| (value.is_none(), steps.len()))?;
+    Some(Absence::Mark(steps.clone(), value.cloned()))
+}
+
+/// The values that both responses have at places where an object that exists has none.
+fn emptied(one: &Json, other: &Json, object: &Json) -> Option<Json> {
+    let mut all = tree::leaves(other);
+    all.retain(|(steps, value)| {
+        tree::get(one, steps) == *value
+            && steps.len() == 1
+            && object.get(&steps[0]).is_none()
+            && value.is_string()
+    });
+    all.first()
+        .map(|(steps, value)| at(steps, (*value).clone()))
+}
+
+fn at(steps: &[String], value: Json) -> Json {
+    let mut body = Json::Null;
+    tree::put(&mut body, steps, value);
+    body
+}
+
+/// A code that both errors have, or else their longest common run of words.
+fn signature(one: &Json, other: &Json, invalid: &Json) -> Option<Json> {
+    let texts = tree::leaves(other)
+        .into_iter()
+        .filter_map(|(steps, value)| {
+            Some((tree::get(one, &steps).as_str()?, value.as_str()?, steps))
+        });
+    let texts = Vec::from_iter(texts);
+    let is_own = |text: &str| !invalid.to_string().contains(text);
+    // A single word, such as `error`, is a code only if it was seen to differ.
+    let is_code = |text: &str| {
+        let words = gen_model::naming::words(text).unwrap_or_default();
+        !text.contains([' ', '/'])
+            && words.len() > usize::from(invalid.is_null())
+            && !is_general(&words)
+    };
+    let code = texts.iter().find(|(one, other, steps)| {
+        one == other && is_code(one) && is_own(one) && !steps.is_empty()
+    });
+    let runs = texts.iter().map(|(one, other, _)| common_run(one, other));
+    let run = runs
+        .filter(|run| {
+            run.contains(' ')
+                && is_own(run)
+                && !is_general(&gen_model::naming::words(run).unwrap_or_default())
+        })
+        .max_by_key(String::len);
+    code.map(|(code, _, steps)| at(steps, (*code).into()))
+        .or(run.map(Json::from))
+}
+
+/// Whether the words only name a status that any request may get.
+fn is_general(words: &[String]) -> bool {
+    let all = [
+        "bad",
+        "request",
+        "invalid",
+        "argument",
+        "internal",
+        "server",
+        "error",
+        "exception",
+        "unprocessable",
+        "entity",
+        "failed",
+        "precondition",
+    ];
+    words.iter().all(|word| all.contains(&word.as_str()))
+}
+
+/// The longest run of words that two messages share.
+fn common_run(one: &str, other: &str) -> String {
+    let is_variable = |word: &&str| {
+        !other.split(' ').any(|own| own == *word) || word.contains(|c: char| c.is_ascii_digit())
+    };
+    let words = Vec::from_iter(one.split(' '));
+    let runs = words.split(is_variable).map(|run| run.join(" "));
+    let longest = runs
+        .filter(|run| other.contains(run))
+        .max_by_key(String::len);
+    longest
+        .unwrap_or_default()
+        .trim_end_matches(['.', ':'])
+        .to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    fn absence(
+        status: u16,
+        error: impl Fn(&str) -> Json,
+        invalid: Option<Json>,
+    ) -> Option<Absence> {
+        let response = |body| Response::new(status, Default::default(), body);
+        let [one, other] = ["ash", "elm"].map(|key| response(error(key)));
+        Absence::between(
+            [&one, &other],
+            invalid.map(response).as_ref(),
+            &json!({"name": "oak"}),
+        )
+    }
+
+    #[test]
+    fn a_sign_is_what_two_missing_objects_share_and_an_invalid_request_lacks() {
+        let sign = |body| Some(Absence::Response(400, Some(body)));
+        let coded = |key: &str| json!({"kind": "client_fault", "why": "row_vanished", "text": key});
+        let invalid = json!({"kind": "client_fault", "why": "key_lacking"});
+        assert_eq!(
+            absence(400, coded, Some(invalid)),
+            sign(json!({"why": "row_vanished"}))
+        );
+        let worded = |key: &str| json!({"errors": [format!("Der Baum {key} ist hier unbekannt.")]});
+        assert_eq!(
+            absence(400, worded, None),
+            sign(json!("ist hier unbekannt"))
+        );
+    }
+
+    #[test]
+    fn an_error_that_any_request_may_get_is_no_sign() {
+        let same = json!({"message": "the request cannot be served"});
+        assert_eq!(absence(400, |_| same.clone(), Some(same.clone())), None);
+        assert_eq!(
+            absence(500, |_| json!({"error": "Internal Server Error"}), None),
+            None
+        );
+        assert_eq!(absence(400, |_| json!({"code": "BAD_REQUEST"}), None), None);
+        assert_eq!(
+            absence(412, |_| Json::Null, None),
+            Some(Absence::Response(412, None))
+        );
+    }
+}

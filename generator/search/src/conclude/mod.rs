@@ -1,0 +1,198 @@
+//! From the log of a search to the structure that it proves.
+
+mod absence;
+mod step;
+
+pub use absence::Absence;
+pub use step::Step;
+
+use crate::call::{Key, Origin};
+use crate::document::Family;
+use crate::log::{Log, Purpose, Record};
+use crate::observe::{Effect, Reading, Subject};
+use crate::tree::{self, Steps};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+/// The operations with which an object was created, read, updated and deleted.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Structure {
+    pub create: Step,
+    pub read: Step,
+    /// A list that has the object, unless that is `read`.
+    pub list: Option<Step>,
+    pub update: Option<Step>,
+    /// Further updates, each with the inputs that only it stores.
+    pub setters: Vec<(Step, Vec<Steps>)>,
+    pub delete: Step,
+    pub absence: Option<Absence>,
+    /// The key of the delete.
+    pub key: Key,
+    /// Where an element of a list has that key.
+    pub listed_key: Option<Steps>,
+    /// The place of a name in the create request, and that in an element of a list.
+    pub listed_name: Option<(Steps, Steps)>,
+}
+
+/// Why a search has found no structure.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Miss {
+    /// `create`, `read`, `update` or `delete`.
+    pub step: &'static str,
+    /// The operations that were tried for it, each with its last status, or 0 if it was not sent.
+    pub tried: Vec<(String, u16)>,
+}
+
+impl Miss {
+    fn of(step: &'static str, purpose: Purpose, record: Option<&Record>) -> Self {
+        let mut tried = Vec::<(String, u16)>::new();
+        for one in record.iter().flat_map(|record| record.all(purpose)) {
+            tried.retain(|(call, _)| *call != one.call.operation.call());
+            tried.push((one.call.operation.call(), one.response.status));
+        }
+        Self { step, tried }
+    }
+}
+
+/// The structure with which all steps have worked.
+///
+/// # Errors
+/// The first step for which no operation has worked.
+pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
+    let record = log.records.last();
+    let miss = |step, purpose| Miss::of(step, purpose, record);
+    let subject = record.and_then(|one| Subject::of(family, one));
+    let subject = subject
+        .filter(|_| log.records.len() > 1 || subject.is_some_and(|one| one.deletion().is_none()));
+    let subject = subject.ok_or_else(|| miss("create", Purpose::Create))?;
+    let readings = subject.readings();
+    let best = readings
+        .first()
+        .ok_or_else(|| miss("read", Purpose::Find))?;
+    let (deletion, _) = subject
+        .deletion()
+        .ok_or_else(|| miss("delete", Purpose::Delete))?;
+    let key = deletion
+        .write
+        .call
+        .key()
+        .ok_or_else(|| miss("delete", Purpose::Delete))?;
+    // One key for all steps makes the simpler resource.
+    let is_as_good = |one: &&Reading| {
+        one.call.operation.index == best.call.operation.index && one.call.key() == Some(key)
+    };
+    let read = readings.iter().find(is_as_good).unwrap_or(best);
+    let list = readings.iter().find(|one| one.list().is_some());
+    let (update, setters) = updates(&subject, read);
+    let mut plain = family
+        .updates
+        .iter()
+        .filter(|one| family.is_plain_update(one));
+    // The caller knows more of an update that it prefers, such as its preconditions.
+    if update.is_none() && plain.next().is_some_and(|one| !family.prefers(one)) {
+        return Err(miss("update", Purpose::Update));
+    }
+    let listed = |value| subject.place_of(value, list?.sighting.object);
+    let names = subject
+        .keys()
+        .into_iter()
+        .filter_map(|key| match key.origin {
+            Origin::Sent(steps) => {
+                Some((steps, subject.place_of(&key.value, list?.sighting.object)?))
+            }
+            _ => None,
+        });
+    let listed_name = names.into_iter().next();
+    let is_unreachable = read.list().is_some() && listed(&key.value).is_none()
+        || key.origin == Origin::Shown && listed_name.is_none() && read.call.key() == Some(key);
+    if is_unreachable {
+        return Err(miss("read", Purpose::Find));
+    }
+    let subjects = log
+        .records
+        .iter()
+        .filter_map(|one| Subject::of(family, one));
+    Ok(Structure {
+        create: Step::of_write(&subject, subject.creation, read),
+        read: Step::of_read(&subject, read),
+        list: list
+            .filter(|_| read.list().is_none())
+            .map(|one| Step::of_read(&subject, one)),
+        update,
+        setters,
+        delete: Step::of_write(&subject, deletion.write, read),
+        absence: Absence::of(&Vec::from_iter(subjects)),
+        listed_key: listed(&key.value),
+        listed_name,
+        key: key.clone(),
+    })
+}
+
+/// The update that erases least and stores most, and the others for what that lacks.
+fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<Steps>)>) {
+    let family = subject.family;
+    let mut all = subject.effects(Purpose::Update);
+    all.retain(|one| one.after.is_some());
+    let stores = |effect: &Effect| !subject.stored(effect).is_empty();
+    let is_whole = |effect: &Effect| {
+        let operation = &effect.write.call.operation;
+        family.is_plain_update(operation) || operation.index == family.create.index
+    };
+    let main = all
+        .iter()
+        .filter(|one| is_whole(one) || stores(one))
+        .min_by_key(|one| {
+            let size = one.write.call.operation.body().count();
+            let rank = family
+                .updates
+                .iter()
+                .position(|own| own.index == one.write.call.operation.index);
+            let is_kept = is_whole(one) && family.prefers(&one.write.call.operation);
+            (
+                !stores(one),
+                !is_kept,
+                Reverse(subject.stored(one).len()),
+                subject.erased(one),
+                !is_whole(one),
+                Reverse(size),
+                rank,
+            )
+        });
+    let Some(main) = main else {
+        return (None, Vec::new());
+    };
+    let own = main.write.call.operation.body();
+    let mut covered: BTreeSet<_> = own.map(|one| one.name()).collect();
+    let mut setters = Vec::new();
+    for effect in all.iter().filter(|one| subject.erased(one) == 0) {
+        let (call, stored) = (&effect.write.call, subject.stored(effect));
+        let is_key = |steps: &Steps| call.key.as_ref().is_some_and(|(own, _)| own == steps);
+        let mut inputs = Vec::from_iter(call.operation.body());
+        inputs
+            .retain(|one| !is_key(&one.steps) && family.source_of(&call.operation, one).is_some());
+        // An operation that takes the values of the update too would reset them.
+        let is_apart = inputs.iter().all(|one| !covered.contains(&one.name()));
+        if is_apart && inputs.iter().any(|one| stored.contains(&one.name())) {
+            covered.extend(inputs.iter().map(|one| one.name()));
+            let places = inputs.iter().map(|one| one.property().to_vec()).collect();
+            setters.push((Step::of_write(subject, effect.write, read), places));
+        }
+    }
+    (Some(Step::of_write(subject, main.write, read)), setters)
+}
+
+impl Structure {
+    /// Whether the create request had a value under the name of the key, which the server has not used.
+    pub fn ignored_id(&self) -> Option<Steps> {
+        let sent = tree::leaves(&self.create.call.request[crate::BODY]);
+        let is_assigned = !matches!(self.key.origin, Origin::Sent(_));
+        let (steps, _) = sent.into_iter().find(|(steps, value)| {
+            let is_own =
+                steps[..] == [&self.create.wrap[..], std::slice::from_ref(&self.key.name)].concat();
+            is_assigned && is_own && !tree::is_same(value, &self.key.value)
+        })?;
+        Some(steps)
+    }
+}

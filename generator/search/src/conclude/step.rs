@@ -1,0 +1,232 @@
+//! One operation of a structure, as a mapping states it.
+
+use crate::call::{Call, Key};
+use crate::document::{BODY, PATH, QUERY};
+use crate::log::Observation;
+use crate::observe::{Reading, Sighting, Subject};
+use crate::tree::{self, FIRST, Steps};
+use serde_json::{Value as Json, json};
+
+/// In a body, the object of all other arguments.
+const OTHERS: &str = "{*}";
+
+/// A request that has worked, and the envelopes around the object.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Step {
+    pub call: Call,
+    /// The body of its response.
+    pub response: Json,
+    /// The place of the object in the request's body.
+    pub wrap: Steps,
+    /// The place of the object in the response, or that of its list; `None` if it has none.
+    pub unwrap: Option<Steps>,
+    /// The object in the response.
+    pub object: Json,
+    /// Inputs that repeat a value of the create, each with the place of that.
+    copies: Vec<(Steps, Steps)>,
+    /// Whether its body has the object.
+    has_object: bool,
+}
+
+impl Step {
+    pub(super) fn of_read(subject: &Subject, reading: &Reading) -> Self {
+        let body = &reading.response.body;
+        let place = reading.list().unwrap_or(&reading.sighting.envelope);
+        Self {
+            call: reading.call.clone(),
+            response: body.clone(),
+            wrap: Steps::new(),
+            unwrap: Some(general(subject, body, place)),
+            object: reading.sighting.object.clone(),
+            copies: copies(subject, reading.call, None),
+            has_object: false,
+        }
+    }
+
+    pub(super) fn of_write(subject: &Subject, write: &Observation, read: &Reading) -> Self {
+        let (call, body) = (&write.call, &write.response.body);
+        let has_object = write.purpose != crate::log::Purpose::Delete;
+        let wrap = if has_object {
+            wrap(subject, call, read)
+        } else {
+            Steps::new()
+        };
+        let keys = subject.keys();
+        let id = keys.iter().find(|key| {
+            subject
+                .place_of(&key.value, read.sighting.object)
+                .is_some_and(|steps| steps.len() == 1)
+                && !subject.is_tracer(&key.value)
+        });
+        // A response with nothing but the name is a receipt.
+        let is_object = |found: &Sighting| {
+            let members = found.object.as_object().into_iter().flatten();
+            members
+                .filter(|(name, _)| read.sighting.object.get(name).is_some())
+                .count()
+                > 1
+        };
+        let found = subject
+            .sighting(body, id.map(|key| &key.value))
+            .filter(|one| has_object && is_object(one));
+        Self {
+            call: call.clone(),
+            response: body.clone(),
+            unwrap: found
+                .as_ref()
+                .map(|one| general(subject, body, &one.envelope)),
+            object: found.map(|one| one.object.clone()).unwrap_or_default(),
+            copies: copies(subject, call, Some(&wrap[..]).filter(|_| has_object)),
+            wrap,
+            has_object,
+        }
+    }
+
+    /// The `call`, `query`, and `body` or `wrap` of its mapping entry. `attribute` names the attribute for a place in
+    /// the create request, and `key` the one for a key. With `only`, the body has these inputs and not the object.
+    pub fn request(
+        &self,
+        attribute: &dyn Fn(&[String]) -> String,
+        key: &dyn Fn(&Key) -> String,
+        only: Option<&[(Steps, Steps)]>,
+    ) -> Json {
+        let placeholder = |name: String| Json::from(format!("{{{name}}}"));
+        let mut template = json!({});
+        for (steps, source) in self.copies.iter().chain(only.into_iter().flatten()) {
+            tree::put(&mut template, steps, placeholder(attribute(source)));
+        }
+        if let Some((steps, own)) = &self.call.key {
+            tree::put(&mut template, steps, placeholder(key(own)));
+        }
+        let mut call = self.call.operation.call();
+        for (name, value) in template[PATH].as_object().into_iter().flatten() {
+            call = call.replace(&format!("{{{name}}}"), value.as_str().unwrap_or_default());
+        }
+        let mut entry = json!({"call": call});
+        for (name, value) in template[QUERY].as_object().into_iter().flatten() {
+            entry[QUERY][name] = value.get(0).unwrap_or(value).clone();
+        }
+        let mut body = template[BODY].take();
+        match (self.has_object && only.is_none(), &body) {
+            (true, Json::Null) if self.wrap.is_empty() => {}
+            (true, Json::Null) => entry["wrap"] = tree::spelled(&self.wrap).into(),
+            (false, Json::Null) => {}
+            (has_object, _) => {
+                let mut place = self.wrap.clone();
+                place.extend(
+                    tree::get(&body, &place)
+                        .is_object()
+                        .then(|| "...".to_owned()),
+                );
+                if has_object {
+                    tree::put(&mut body, &place, OTHERS.into());
+                }
+                entry[BODY] = body;
+            }
+        }
+        entry
+    }
+}
+
+/// The place with `*` for a member that is named after the object.
+fn general(subject: &Subject, body: &Json, place: &[String]) -> Steps {
+    let keys = subject.keys();
+    let step = |(at, step): (usize, &String)| {
+        let name = Json::from(step.as_str());
+        let is_key =
+            subject.is_tracer(&name) || keys.iter().any(|key| tree::is_same(&key.value, &name));
+        let is_member = tree::get(body, &place[..at]).is_object();
+        if is_key && is_member {
+            "*".to_owned()
+        } else {
+            step.clone()
+        }
+    };
+    place.iter().enumerate().map(step).collect()
+}
+
+/// The part of the body's main object that the read does not repeat.
+fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
+    let (home, object) = (call.operation.home(), read.sighting.object);
+    let mut wrap = Vec::from_iter(
+        home[1..]
+            .iter()
+            .take_while(|step| !object[*step].is_object() && !object[*step].is_array())
+            .cloned(),
+    );
+    if wrap.len() + 1 < home.len() {
+        // A list is no envelope without its element.
+        wrap.truncate(
+            wrap.iter()
+                .rposition(|step| step == FIRST)
+                .map_or(wrap.len(), |at| at + 1),
+        );
+    }
+    let inside = tree::get(&call.request[BODY], &wrap)
+        .as_object()
+        .into_iter()
+        .flatten();
+    let is_shown = |(name, value): (&String, &Json)| {
+        object.get(name).is_some()
+            || subject
+                .tracers(value)
+                .iter()
+                .any(|(_, one)| tree::leaves(object).iter().any(|(_, other)| other == one))
+    };
+    let is_update = call.key.is_some();
+    if is_update || inside.into_iter().any(is_shown) {
+        wrap
+    } else {
+        Steps::new()
+    }
+}
+
+/// The inputs outside the object at `wrap` that have an argument of the create.
+fn copies(subject: &Subject, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
+    let (family, operation) = (subject.family, &call.operation);
+    let is_create = operation.index == family.create.index;
+    let mut all = Vec::<(Steps, Steps)>::new();
+    for input in &operation.inputs {
+        let is_inside =
+            input.is_in(BODY) && wrap.is_some_and(|wrap| input.steps[1..].starts_with(wrap));
+        let is_key = call
+            .key
+            .as_ref()
+            .is_some_and(|(steps, _)| *steps == input.steps);
+        let source = family
+            .source_of(operation, input)
+            .filter(|_| !is_inside && !is_key);
+        let pair = match source {
+            // A sibling of the envelope is an argument as a whole.
+            Some(_) if is_create && input.is_in(BODY) => {
+                let shared = input.steps[1..]
+                    .iter()
+                    .zip(wrap.unwrap_or_default())
+                    .take_while(|(one, other)| one == other)
+                    .count();
+                let steps = input.steps[..shared + 2].to_vec();
+                Some((steps.clone(), steps))
+            }
+            Some(_) if is_create && input.is_in(PATH) => {
+                let value = tree::get(&call.request, &input.steps);
+                let mut in_body = subject
+                    .tracers(&call.request)
+                    .into_iter()
+                    .filter(|(steps, one)| steps[0] == BODY && *one == value);
+                Some((
+                    input.steps.clone(),
+                    in_body
+                        .next()
+                        .map_or(input.steps.clone(), |(steps, _)| steps),
+                ))
+            }
+            Some(own) if input.is_required && !is_create => {
+                Some((input.property().to_vec(), own.property().to_vec()))
+            }
+            _ => None,
+        };
+        all.extend(pair.filter(|pair| !all.contains(pair)));
+    }
+    all
+}

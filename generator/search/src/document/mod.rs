@@ -1,0 +1,52 @@
+//! What the document says: which operations may create an object, and which may read, update and delete it.
+//!
+//! This decides what is safe to try, and in which order. The server decides what is right.
+
+mod family;
+mod input;
+mod wording;
+
+pub use family::{Family, families};
+pub use input::{BODY, Input, Kind, PATH, QUERY};
+
+use crate::tree::Steps;
+use gen_input::openapi::Method;
+use wording::Wording;
+
+/// An operation of the document.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Operation {
+    /// Its index among the API's operations.
+    pub index: usize,
+    pub method: Method,
+    pub path: String,
+    /// That of its request body, if it has one.
+    pub media_type: Option<String>,
+    pub(crate) inputs: Vec<Input>,
+    wording: Wording,
+}
+
+impl Operation {
+    /// `POST /pets`
+    pub fn call(&self) -> String {
+        format!("{} {}", self.method.as_str(), self.path)
+    }
+
+    pub(crate) fn body(&self) -> impl Iterator<Item = &Input> + Clone {
+        self.inputs.iter().filter(|one| one.is_in(BODY))
+    }
+
+    /// The innermost part of the body that has at least half of its values, which may be an envelope's content.
+    pub(crate) fn home(&self) -> Steps {
+        let size = |start: &[String]| {
+            let inside = self.body().filter(|one| one.parent().starts_with(start));
+            inside.count()
+        };
+        let starts =
+            (self.body()).flat_map(|one| (1..=one.parent().len()).map(|end| &one.steps[..end]));
+        let large = starts.filter(|start| 2 * size(start) >= self.body().count());
+        let home = large.max_by_key(|start| start.len());
+        home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
+    }
+}

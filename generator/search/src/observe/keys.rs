@@ -1,0 +1,170 @@
+//! The values that may lead to the object.
+
+use super::Subject;
+use crate::call::{Key, Origin};
+use crate::document::{BODY, Input, Kind};
+use crate::tree::{self, Steps};
+use serde_json::Value as Json;
+use tfsdk_conventions::fold;
+
+/// Of those that have no name of a key.
+const MOST_OTHERS: usize = 3;
+/// A shorter value may be the id of anything.
+const SHORTEST_DISTINCT: usize = 12;
+
+impl Subject<'_> {
+    /// Each value once, under its earliest origin.
+    pub fn keys(&self) -> Vec<Key> {
+        let (response, readings) = (&self.creation.response, self.readings());
+        let mut all = self.sent_keys();
+        match self.sighting(&response.body, None) {
+            Some(found) => {
+                all.extend(self.keys_in(found.object, |_| Origin::Returned));
+                // The id may stand beside the object.
+                all.extend(self.keys_in(&response.body, Origin::Told));
+            }
+            None => all.extend(self.told_keys(&response.body)),
+        }
+        all.extend(self.header_keys());
+        for reading in &readings {
+            all.extend(self.keys_in(reading.sighting.object, |_| Origin::Shown));
+        }
+        let mut distinct = Vec::<Key>::new();
+        for mut key in all {
+            if distinct
+                .iter()
+                .all(|one| !tree::is_same(&one.value, &key.value))
+            {
+                let shown = readings
+                    .iter()
+                    .find_map(|one| self.place_of(&key.value, one.sighting.object));
+                if let (Some(steps), false) = (shown, matches!(key.origin, Origin::Sent(_))) {
+                    tree::name(&steps).clone_into(&mut key.name);
+                }
+                distinct.push(key);
+            }
+        }
+        distinct
+    }
+
+    /// Where an object has a key. A small number counts only under the name of an id.
+    pub fn place_of(&self, value: &Json, object: &Json) -> Option<Steps> {
+        let mut all = tree::leaves(object);
+        all.retain(|(steps, one)| {
+            tree::is_same(one, value)
+                && (is_distinct(one) || self.is_tracer(one) || self.is_own_id(steps))
+        });
+        let best = all
+            .into_iter()
+            .min_by_key(|(steps, _)| (steps.len(), !self.is_own_id(steps)));
+        best.map(|(steps, _)| steps)
+    }
+
+    fn is_own_id(&self, steps: &[String]) -> bool {
+        steps.len() == 1 && self.family.names_id(&fold(&steps[0]))
+    }
+
+    fn sent_keys(&self) -> Vec<Key> {
+        let is_required = |steps: &Steps| {
+            let mut inputs = self.family.create.inputs.iter();
+            inputs.any(|one| one.steps == *steps && one.is_required)
+        };
+        let mut all = self.tracers(self.sent());
+        all.retain(|(steps, _)| {
+            let is_named = self.family.may_name_key(&fold(tree::name(steps)));
+            is_named || is_required(steps) && steps.last().is_some_and(|last| last != tree::FIRST)
+        });
+        // A name in both the path and the body is the body's argument.
+        all.sort_by_key(|(steps, _)| {
+            (
+                !self.family.may_name_key(&fold(tree::name(steps))),
+                steps[0] != BODY,
+            )
+        });
+        let key = |(steps, value): (Steps, &Json)| Key {
+            value: value.clone(),
+            name: tree::name(&steps).to_owned(),
+            origin: Origin::Sent(steps),
+        };
+        all.into_iter().take(1 + MOST_OTHERS).map(key).collect()
+    }
+
+    /// The object's own ids, and what else the server has made up for it.
+    fn keys_in(&self, object: &Json, origin: impl Fn(Steps) -> Origin) -> Vec<Key> {
+        let sent = tree::leaves(self.sent());
+        let mut all = tree::leaves(object);
+        all.retain(|(steps, value)| {
+            let is_named = self.family.may_name_key(&fold(tree::name(steps)));
+            let is_made_up = (is_distinct(value) || self.is_tracer(value))
+                && sent.iter().all(|(_, one)| !tree::is_same(one, value));
+            let is_word = tree::text(value).is_some_and(|text| !text.contains([' ', '/', ':']));
+            is_word
+                && (self.is_own_id(steps)
+                    || is_made_up && (steps.len() == 1 || steps.len() == 2 && is_named))
+        });
+        all.sort_by_key(|(steps, _)| {
+            (
+                !self.is_own_id(steps),
+                !self.family.may_name_key(&fold(tree::name(steps))),
+            )
+        });
+        keys(all, origin)
+    }
+
+    /// Any value of a response that is not the object may be its id.
+    fn told_keys(&self, body: &Json) -> Vec<Key> {
+        let mut all = tree::leaves(body);
+        all.retain(|(_, value)| tree::text(value).is_some_and(|text| !text.contains([' ', '/'])));
+        all.sort_by_key(|(steps, _)| !self.family.may_name_key(&fold(tree::name(steps))));
+        keys(all, Origin::Told)
+    }
+
+    fn header_keys(&self) -> impl Iterator<Item = Key> {
+        let headers = self.creation.response.headers.iter();
+        let headers = headers.filter(|(name, _)| *name == "location" || name.ends_with("-id"));
+        headers.filter_map(|(name, value)| {
+            Some(Key {
+                value: value.trim_end_matches('/').rsplit('/').next()?.into(),
+                name: String::new(),
+                origin: Origin::Header(name.clone()),
+            })
+        })
+    }
+
+    /// Whether the input is named like the key: `pet_name` like `name`, and `pet` like any id.
+    pub fn suits(&self, input: &Input, key: &Key) -> bool {
+        let family = self.family;
+        let (own, other) = (input.name(), fold(&key.name));
+        let is_id = |name: &str| family.names_id(name);
+        family.stem(&own) == family.stem(&other)
+            || is_id(&own) && is_id(&other) && !matches!(key.origin, Origin::Sent(_))
+    }
+
+    /// The keys that the input can take, the likeliest first.
+    pub fn keys_for(&self, input: &Input) -> Vec<Key> {
+        let mut all = self.keys();
+        let is_number =
+            |key: &Key| tree::text(&key.value).is_some_and(|text| text.parse::<u64>().is_ok());
+        all.retain(|key| is_number(key) || !matches!(input.kind, Kind::Integer(_)));
+        let rank = |key: &Key| {
+            let is_id =
+                !matches!(key.origin, Origin::Sent(_)) && self.family.names_id(&fold(&key.name));
+            (!self.suits(input, key), !is_id)
+        };
+        all.sort_by_key(rank);
+        all
+    }
+}
+
+fn is_distinct(value: &Json) -> bool {
+    tree::text(value).is_some_and(|text| text.len() >= SHORTEST_DISTINCT)
+}
+
+fn keys(values: Vec<(Steps, &Json)>, origin: impl Fn(Steps) -> Origin) -> Vec<Key> {
+    let key = |(steps, value): (Steps, &Json)| Key {
+        value: value.clone(),
+        name: tree::name(&steps).to_owned(),
+        origin: origin(steps),
+    };
+    values.into_iter().take(1 + MOST_OTHERS).map(key).collect()
+}

@@ -1,0 +1,234 @@
+//! What the record of one object shows.
+
+mod keys;
+mod writes;
+
+pub use writes::{Effect, Ending};
+
+use crate::call::Call;
+use crate::document::{Family, Input};
+use crate::log::{Observation, Purpose, Record, Response};
+use crate::tree::{self, FIRST, Steps};
+use serde_json::Value as Json;
+use std::cmp::Reverse;
+use tfsdk_conventions::fold;
+
+/// An object that the server has accepted, with its record.
+#[derive(Clone, Copy)]
+pub struct Subject<'a> {
+    pub family: &'a Family,
+    pub record: &'a Record,
+    pub creation: &'a Observation,
+}
+
+/// An object in a response.
+#[derive(Clone, Debug)]
+pub struct Sighting<'a> {
+    /// Its place.
+    pub envelope: Steps,
+    pub object: &'a Json,
+}
+
+/// A read or a list that has shown the object.
+#[derive(Clone, Debug)]
+pub struct Reading<'a> {
+    pub call: &'a Call,
+    pub response: &'a Response,
+    pub sighting: Sighting<'a>,
+    /// How many of the create's tracers it shows that its own request lacked.
+    pub shown: usize,
+}
+
+impl Reading<'_> {
+    /// The place of the list, if the object is one of its elements.
+    pub fn list(&self) -> Option<&[String]> {
+        let (_, list) = self.sighting.envelope.split_last()?;
+        self.call.key.is_none().then_some(list)
+    }
+}
+
+impl<'a> Subject<'a> {
+    pub fn of(family: &'a Family, record: &'a Record) -> Option<Self> {
+        let creation = record.creation()?;
+        Some(Self {
+            family,
+            record,
+            creation,
+        })
+    }
+
+    /// The create request.
+    pub fn sent(&self) -> &'a Json {
+        &self.creation.call.request
+    }
+
+    pub fn is_tracer(&self, value: &Json) -> bool {
+        value.is_string() && tree::mentions(value, &self.record.marker)
+    }
+
+    /// The tracers in `value`, with their places.
+    pub fn tracers<'v>(&self, value: &'v Json) -> Vec<(Steps, &'v Json)> {
+        let mut all = tree::leaves(value);
+        all.retain(|(_, one)| self.is_tracer(one));
+        all
+    }
+
+    /// Finds the object in a response: the innermost object that has all its tracers and `key`, or the one around
+    /// that which has more of the create's properties.
+    pub fn sighting(&self, body: &'a Json, key: Option<&Json>) -> Option<Sighting<'a>> {
+        let tracers = self.tracers(body);
+        let (first, _) = tracers.iter().max_by_key(|(steps, _)| steps.len())?;
+        let is_in = |value: &Json, node: &Json| {
+            let all = tree::leaves(node);
+            all.iter().any(|(_, one)| tree::is_same(one, value))
+        };
+        // A link has the name, and is no value of the object.
+        let sent = tracers
+            .iter()
+            .map(|(_, one)| *one)
+            .filter(|one| is_in(one, self.sent()));
+        let anchors = Vec::from_iter(sent.chain(key.filter(|key| is_in(key, body))));
+        let around = tracers.iter().map(|(steps, _)| steps).chain([first]);
+        let around = around.flat_map(|steps| (0..steps.len()).map(|end| &steps[..end]));
+        let whole = around.filter(|steps| {
+            let node = tree::get(body, steps);
+            node.is_object() && anchors.iter().all(|one| is_in(one, node))
+        });
+        let mut envelope = whole
+            .max_by_key(|steps| (self.likeness(tree::get(body, steps)), steps.len()))?
+            .to_vec();
+        envelope.extend(
+            self.beside_name(tree::get(body, &envelope))
+                .filter(|_| !envelope.is_empty()),
+        );
+        let object = tree::get(body, &envelope);
+        Some(Sighting { envelope, object })
+    }
+
+    /// How many of the node's members are named like arguments of the create.
+    fn likeness(&self, node: &Json) -> usize {
+        let inputs = &self.family.create.inputs;
+        let home = self.family.create.home();
+        let is_named = |input: &Input, name: &str| {
+            let own = input
+                .steps
+                .strip_prefix(&home[..])
+                .unwrap_or(&input.steps[1..]);
+            own.first().is_some_and(|step| fold(step) == name)
+        };
+        let names = node
+            .as_object()
+            .into_iter()
+            .flatten()
+            .map(|(name, _)| fold(name));
+        names
+            .filter(|name| inputs.iter().any(|one| is_named(one, name)))
+            .count()
+    }
+
+    /// The member of a pair that is the object, if the other is its name, and the create has no such member.
+    fn beside_name(&self, node: &Json) -> Option<String> {
+        let members = node.as_object().filter(|all| all.len() == 2)?;
+        let is_name = |(steps, value): &(Steps, &Json)| {
+            steps[0] != crate::document::BODY && members.values().any(|one| one == *value)
+        };
+        let (name, _) = members
+            .iter()
+            .find(|(_, one)| one.is_object() && self.likeness(one) > 0)?;
+        self.tracers(self.sent())
+            .iter()
+            .any(is_name)
+            .then(|| name.clone())
+    }
+
+    /// What a response to `call` shows of the object.
+    pub fn reading(&self, call: &'a Call, response: &'a Response) -> Option<Reading<'a>> {
+        let body = Some(&response.body).filter(|_| response.is_success())?;
+        let sighting = match call.key() {
+            None => self.element(body)?,
+            Some(key) => (self.sighting(body, Some(&key.value)))
+                .or_else(|| self.unmarked(call, body))
+                .filter(|one| is_alone(body, &one.envelope))?,
+        };
+        let is_new = |(_, tracer): &&(Steps, &Json)| {
+            let is_in = |value: &Json| {
+                self.tracers(value)
+                    .iter()
+                    .any(|(_, one)| tree::is_same(one, tracer))
+            };
+            is_in(sighting.object) && !is_in(&call.request)
+        };
+        let shown = self.tracers(self.sent()).iter().filter(is_new).count();
+        Some(Reading {
+            call,
+            response,
+            sighting,
+            shown,
+        })
+    }
+
+    /// The only element of a list that has the marker.
+    fn element(&self, body: &'a Json) -> Option<Sighting<'a>> {
+        let place = |(steps, _): &(Steps, &Json)| {
+            let mut starts = (1..=steps.len()).map(|end| &steps[..end]);
+            let is_element =
+                |start: &&[String]| tree::get(body, &start[..start.len() - 1]).is_array();
+            starts.find(is_element).map(<[String]>::to_vec)
+        };
+        let mut places = Vec::from_iter(self.tracers(body).iter().filter_map(place));
+        places.retain(|steps| tree::get(body, steps).is_object());
+        let count = |steps: &&Steps| places.iter().filter(|other| other == steps).count();
+        let envelope = places.iter().max_by_key(count)?.clone();
+        let is_sibling = |other: &Steps| {
+            *other != envelope && other.starts_with(&envelope[..envelope.len() - 1])
+        };
+        let object = tree::get(body, &envelope);
+        (!places.iter().any(is_sibling)).then_some(Sighting { envelope, object })
+    }
+
+    /// A response without a tracer is the object if its key is a tracer, and an unused one gets an error.
+    fn unmarked(&self, call: &Call, body: &'a Json) -> Option<Sighting<'a>> {
+        let mut unused = self.record.all(Purpose::Unused);
+        let is_refused = unused.any(|one| {
+            one.call.operation.index == call.operation.index && one.response.status >= 400
+        });
+        let members = body
+            .as_object()
+            .filter(|_| is_refused && call.key().is_some_and(|key| self.is_tracer(&key.value)))?;
+        let inner = members.iter().max_by_key(|(_, one)| self.likeness(one));
+        let inner = inner.filter(|(_, one)| self.likeness(one) > self.likeness(body));
+        Some(Sighting {
+            envelope: Vec::from_iter(inner.map(|(name, _)| name.clone())),
+            object: inner.map_or(body, |(_, one)| one),
+        })
+    }
+
+    /// All reads and lists that have shown the new object, the best first.
+    pub fn readings(&self) -> Vec<Reading<'a>> {
+        let found = self.record.all(Purpose::Find);
+        let mut all =
+            Vec::from_iter(found.filter_map(|one| self.reading(&one.call, &one.response)));
+        // A list has each object, so it repeats the key; a read of one object need not.
+        let shown = |one: &Reading| {
+            one.shown + usize::from(one.call.key().is_some_and(|key| self.is_tracer(&key.value)))
+        };
+        let most = all.iter().map(shown).max().unwrap_or(0);
+        all.sort_by_key(|one| {
+            (
+                2 * shown(one) < most,
+                one.call.key.is_none(),
+                !self.family.prefers(&one.call.operation),
+                Reverse(shown(one)),
+            )
+        });
+        all
+    }
+}
+
+/// Whether each list on the way has one element, so that the place does not depend on other objects.
+fn is_alone(body: &Json, envelope: &[String]) -> bool {
+    (0..envelope.len()).all(|end| {
+        let list = tree::get(body, &envelope[..end]).as_array();
+        list.is_none_or(|all| all.len() == 1 && envelope[end] == FIRST)
+    })
+}

@@ -1,0 +1,133 @@
+//! What each update and delete has done, by the reads before and after it.
+
+use super::{Sighting, Subject};
+use crate::log::{Observation, Purpose};
+use crate::tree::{self, Steps};
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+use tfsdk_conventions::fold;
+use tfsdk_conventions::status::{is_queued, is_working};
+
+/// An accepted write, between two reads.
+#[derive(Clone)]
+pub struct Effect<'a> {
+    pub write: &'a Observation,
+    pub before: &'a Json,
+    /// The last read before the next write.
+    pub check: &'a Observation,
+    pub after: Option<Sighting<'a>>,
+}
+
+/// What a delete has left.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Ending {
+    Gone,
+    /// The object can still be read, with these values changed.
+    Marked(Vec<(Steps, Json)>),
+    /// The server says that it is at work.
+    Pending,
+    Unchanged,
+}
+
+impl<'a> Subject<'a> {
+    /// The effects of the accepted writes with this purpose.
+    pub fn effects(&self, purpose: Purpose) -> Vec<Effect<'a>> {
+        let all = &self.record.observations;
+        let is_check = |one: &&Observation| one.purpose == Purpose::Check;
+        let effect = |(at, write): (usize, &'a Observation)| {
+            let check = all[at + 1..].iter().take_while(is_check).last()?;
+            let earlier = all[..at]
+                .iter()
+                .rfind(|one| one.call.repeats(&check.call))?;
+            let seen =
+                |one: &'a Observation| Some(self.reading(&one.call, &one.response)?.sighting);
+            Some(Effect {
+                write,
+                before: seen(earlier)?.object,
+                check,
+                after: seen(check),
+            })
+        };
+        let accepted =
+            |(_, one): &(usize, &Observation)| one.purpose == purpose && one.response.is_success();
+        all.iter()
+            .enumerate()
+            .filter(accepted)
+            .filter_map(effect)
+            .collect()
+    }
+
+    /// The folded names of the values that an update has stored.
+    pub fn stored(&self, effect: &Effect) -> BTreeSet<String> {
+        let after = effect.after.as_ref().map_or(&Json::Null, |one| one.object);
+        let mut changed = tree::leaves(after);
+        changed.retain(|(steps, value)| tree::get(effect.before, steps) != *value);
+        let is_stored = |(steps, sent): &(Steps, &Json)| {
+            changed.iter().any(|(own, value)| {
+                let is_alike = value == sent
+                    || tree::is_same(value, sent)
+                    || sent.as_bool().is_some_and(|flag| **value == u8::from(flag));
+                is_alike
+                    && (self.is_tracer(sent)
+                        || own.iter().any(|step| fold(step) == fold(tree::name(steps))))
+            })
+        };
+        let sent = tree::leaves(&effect.write.call.request).into_iter();
+        sent.filter(is_stored)
+            .map(|(steps, _)| fold(tree::name(&steps)))
+            .collect()
+    }
+
+    /// How many tracers an update has erased.
+    pub fn erased(&self, effect: &Effect) -> usize {
+        let after = effect.after.as_ref().map_or(&Json::Null, |one| one.object);
+        let is_lost = |(steps, _): &&(Steps, &Json)| !self.is_tracer(tree::get(after, steps));
+        self.tracers(effect.before).iter().filter(is_lost).count()
+    }
+
+    pub fn ending(&self, effect: &Effect) -> Ending {
+        let Some(after) = &effect.after else {
+            // These say nothing about the object.
+            let is_silent = matches!(effect.check.response.status, 0 | 401 | 429 | 502..);
+            let is_failed_list =
+                effect.check.call.key.is_none() && !effect.check.response.is_success();
+            return if is_silent || is_failed_list {
+                Ending::Unchanged
+            } else {
+                Ending::Gone
+            };
+        };
+        let mut changed = tree::leaves(after.object);
+        changed.retain(|(steps, value)| {
+            let before = tree::get(effect.before, steps);
+            let is_stamp = value.is_number()
+                || value
+                    .as_str()
+                    .is_some_and(|text| text.contains(|c: char| c.is_ascii_digit()));
+            let is_flip =
+                [0, 1].map(Json::from).contains(value) && [0, 1].map(Json::from).contains(before);
+            before != *value && !value.is_null() && (!is_stamp || before.is_null() || is_flip)
+        });
+        let is_busy = |(_, value): &(Steps, &Json)| {
+            let word = fold(value.as_str().unwrap_or_default());
+            word.ends_with("ing") || is_working(&word) || is_queued(&word)
+        };
+        match () {
+            () if changed.iter().any(is_busy) => Ending::Pending,
+            () if changed.is_empty() => Ending::Unchanged,
+            () => Ending::Marked(
+                changed
+                    .into_iter()
+                    .map(|(steps, one)| (steps, one.clone()))
+                    .collect(),
+            ),
+        }
+    }
+
+    /// The delete that has worked.
+    pub fn deletion(&self) -> Option<(Effect<'a>, Ending)> {
+        let last = self.effects(Purpose::Delete).pop()?;
+        let ending = self.ending(&last);
+        matches!(ending, Ending::Gone | Ending::Marked(_)).then_some((last, ending))
+    }
+}

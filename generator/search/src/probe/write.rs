@@ -1,0 +1,258 @@
+//! Tries the updates and deletes that take the object's key.
+
+use super::create::tracer;
+use super::{Prober, Proof, Server, pauses};
+use crate::call::{Call, Key, Origin};
+use crate::document::{BODY, Input, Kind, Operation};
+use crate::log::Purpose;
+use crate::observe::{Ending, Reading, Subject};
+use crate::tree::{self, Steps};
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_conventions::fold;
+
+/// How long a read may take to show an accepted write.
+const LAG: Duration = Duration::from_secs(1);
+/// The same after a delete.
+const DELETION: Duration = Duration::from_secs(4);
+const MOST_UPDATES: usize = 12;
+const MOST_KEYS: usize = 3;
+
+/// The values that an update changes.
+#[derive(Clone, Copy, PartialEq)]
+enum Change {
+    Strings,
+    Others,
+}
+
+impl<S: Server> Prober<'_, S> {
+    pub(super) async fn update(&mut self) -> Option<()> {
+        for operation in self.family.updates.iter().take(MOST_UPDATES) {
+            'keys: for (key, proof) in self.proven_keys(operation)? {
+                for change in [Change::Strings, Change::Others] {
+                    let Some(call) = self.changing(operation, key.clone(), change) else {
+                        continue;
+                    };
+                    let response = self.server.update(&call, &proof).await;
+                    if self.check(Purpose::Update, call, response).await? {
+                        break 'keys;
+                    }
+                }
+            }
+        }
+        Some(())
+    }
+
+    pub(super) async fn delete(&mut self) -> Option<()> {
+        for operation in &self.family.deletes {
+            for (key, proof) in self.proven_keys(operation)? {
+                let call = Call::new(self.family, operation, self.subject()?.sent(), Some(key));
+                let response = self.server.delete(&call, &proof).await;
+                if self.check(Purpose::Delete, call, response).await? {
+                    return Some(());
+                }
+            }
+        }
+        None
+    }
+
+    /// The keys to try for a write, each with the read that shows it to be the object's.
+    fn proven_keys(&self, operation: &Operation) -> Option<Vec<((Steps, Key), Proof)>> {
+        let subject = self.subject()?;
+        let readings = subject.readings();
+        let input = *self.family.key_inputs(operation).first()?;
+        let has_led =
+            |one: &Reading, key: &Key| one.call.key().is_some_and(|own| own.value == key.value);
+        let mut keys = subject.keys_for(input);
+        let is_read = |key: &Key| readings.iter().any(|one| has_led(one, key));
+        let is_upsert = operation.index == self.family.create.index;
+        // With any other value, a `PUT` may create a second object.
+        keys.retain(|key| match &key.origin {
+            _ if is_upsert => tree::get(subject.sent(), &input.steps) == &key.value,
+            _ if subject.suits(input, key) => true,
+            _ if !input.is_required => self.family.stem(&input.name()).is_empty(),
+            Origin::Sent(_) if !readings.iter().any(|one| one.call.key.is_some()) => true,
+            _ => is_read(key) || self.family.names_id(&fold(&key.name)),
+        });
+        keys.sort_by_key(|key| (!subject.suits(input, key), !is_read(key)));
+        let proven = |key: Key| {
+            let shows =
+                |one: &&Reading| subject.place_of(&key.value, one.sighting.object).is_some();
+            let reading = (readings.iter().find(|one| has_led(one, &key)))
+                .or_else(|| readings.iter().find(shows))
+                .or(readings
+                    .first()
+                    .filter(|_| subject.is_tracer(&key.value) || is_returned(&subject, &key)))?;
+            let proof = Proof {
+                lacks_key: !subject.is_tracer(&key.value)
+                    && !has_led(reading, &key)
+                    && !shows(&reading),
+                call: reading.call.clone(),
+                envelope: reading
+                    .list()
+                    .unwrap_or(&reading.sighting.envelope)
+                    .to_vec(),
+            };
+            Some(((input.steps.clone(), key), proof))
+        };
+        Some(
+            keys.into_iter()
+                .filter_map(proven)
+                .take(MOST_KEYS)
+                .collect(),
+        )
+    }
+
+    /// Notes a write, and reads until it shows. Returns whether it has worked; `None` if the object is lost.
+    async fn check(
+        &mut self,
+        purpose: Purpose,
+        call: Call,
+        response: crate::Response,
+    ) -> Option<bool> {
+        let read = self.subject()?.readings().first()?.call.clone();
+        let is_accepted = response.is_success();
+        self.note(purpose, call, response);
+        if !is_accepted {
+            return Some(false);
+        }
+        let mut pauses = pauses(if purpose == Purpose::Delete {
+            DELETION
+        } else {
+            LAG
+        });
+        let mut earlier = None;
+        loop {
+            self.read(Purpose::Check, read.clone()).await;
+            let subject = self.subject()?;
+            let effect = subject.effects(purpose).pop()?;
+            let has_worked = match (purpose, subject.ending(&effect)) {
+                (Purpose::Delete, Ending::Gone) => true,
+                // A mark that lasts is no step on the way.
+                (Purpose::Delete, ending @ Ending::Marked(_)) => {
+                    earlier.replace(ending.clone()) == Some(ending)
+                }
+                (Purpose::Delete, _) => false,
+                _ if effect.after.is_none() => return None,
+                _ => {
+                    !subject.stored(&effect).is_empty()
+                        || !has_news(&subject, &effect.write.call.request, effect.before)
+                }
+            };
+            match pauses.next() {
+                Some(pause) if !has_worked => self.server.wait(pause).await.then_some(())?,
+                _ => return Some(has_worked),
+            }
+        }
+    }
+
+    /// An update with the object's values, of which some are new; `None` if that would repeat the other change.
+    fn changing(&self, operation: &Operation, key: (Steps, Key), change: Change) -> Option<Call> {
+        let subject = self.subject()?;
+        let object = subject.readings().first()?.sighting.object;
+        let mut call = Call::new(self.family, operation, subject.sent(), Some(key.clone()));
+        if operation.index == self.family.create.index {
+            call.request = subject.sent().clone();
+        }
+        let mut has_changed = false;
+        for (number, input) in operation
+            .body()
+            .enumerate()
+            .filter(|(_, one)| one.steps != key.0)
+        {
+            let source = self.family.source_of(operation, input);
+            let sent = source.map_or(&Json::Null, |own| tree::get(subject.sent(), own.property()));
+            let shown = tree::leaves(object)
+                .into_iter()
+                .find(|(steps, _)| fold(tree::name(steps)) == input.name());
+            let shown = shown.map_or(&Json::Null, |(_, value)| value);
+            match () {
+                () if !sent.is_null()
+                    && source.is_some_and(|own| {
+                        own.kind == input.kind && own.steps.last() == input.steps.last()
+                    }) =>
+                {
+                    tree::put(&mut call.request, input.property(), sent.clone());
+                }
+                () if input.is_required && !shown.is_null() => {
+                    tree::put(&mut call.request, &input.steps, shown.clone())
+                }
+                () => {}
+            }
+            let is_near = input.parent() == operation.home() || input.parent() == [BODY];
+            let current = tree::get(&call.request, &input.steps);
+            let new = match change {
+                _ if source.is_none() || self.is_identifying(&subject, input, current) => None,
+                Change::Strings if subject.is_tracer(current) => self.next_tracer(current),
+                _ if !is_near || !self.server.may_set(tree::name(&input.steps)) => None,
+                Change::Strings
+                    if current.is_null() && subject.tracers(subject.sent()).len() < 2 =>
+                {
+                    tracer(input, number, &self.record.marker)
+                }
+                Change::Others if !has_changed => other_value(input, shown),
+                _ => None,
+            };
+            if let Some(value) = new {
+                tree::put(&mut call.request, &input.steps, value);
+                has_changed = true;
+            }
+        }
+        // An update that can change nothing but the name is at least shown to be accepted.
+        let is_idle = change == Change::Others
+            && !self
+                .record
+                .all(Purpose::Update)
+                .any(|one| one.call.operation.index == operation.index);
+        (has_changed || is_idle).then_some(call)
+    }
+
+    /// Whether a new value for the input may move the object.
+    fn is_identifying(&self, subject: &Subject, input: &Input, value: &Json) -> bool {
+        let is_first = subject
+            .keys()
+            .first()
+            .is_some_and(|key| key.value == *value);
+        let has_led = |one: &Reading| one.call.key().is_some_and(|key| key.value == *value);
+        is_first
+            || self.family.may_name_key(&input.name())
+            || subject.readings().iter().any(has_led)
+    }
+
+    /// A tracer in the style of `current` that no update has sent.
+    fn next_tracer(&self, current: &Json) -> Option<Json> {
+        let (marker, text) = (&self.record.marker, current.as_str()?);
+        let letter = char::from(b'a' + (self.record.all(Purpose::Update).count() % 26) as u8);
+        text.contains(marker)
+            .then(|| text.replace(marker, &format!("{marker}{letter}")).into())
+    }
+}
+
+/// Whether the create has returned the key together with the marker.
+fn is_returned(subject: &Subject, key: &Key) -> bool {
+    key.origin == Origin::Returned && subject.family.names_id(&fold(&key.name))
+}
+
+/// Whether a request has a value in its body that the object lacks.
+fn has_news(subject: &Subject, request: &Json, object: &Json) -> bool {
+    let known = [tree::leaves(object), tree::leaves(subject.sent())].concat();
+    let is_new = |(steps, value): &(Steps, &Json)| {
+        !known.iter().any(|(own, other)| {
+            other == value
+                && (value.is_string() || fold(tree::name(own)) == fold(tree::name(steps)))
+        })
+    };
+    tree::leaves(&request[BODY]).iter().any(is_new)
+}
+
+/// A choice or a number that differs from `current`. No flag is turned off, because that may hide the object.
+fn other_value(input: &Input, current: &Json) -> Option<Json> {
+    match &input.kind {
+        Kind::Choice(all) => all
+            .iter()
+            .rfind(|one| *one != current && **one != false)
+            .cloned(),
+        Kind::Integer(least) => Some(least.saturating_add(i64::from(*current == *least)).into()),
+        _ => None,
+    }
+}
