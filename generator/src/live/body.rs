@@ -169,6 +169,7 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
             !pairs.is_empty() && pairs.into_iter().all(|(other, one)| covers(other, one))
         }
         (Json::Object(expanded), _) => expanded.values().any(|one| covers(one, sent)),
+        (Json::Number(stored), Json::Bool(true)) => stored.as_u64() == Some(1),
         (Json::Number(stored), Json::Number(sent)) => stored.as_f64() == sent.as_f64(),
         (Json::String(stored), Json::String(sent)) if sent.ends_with("T00:00:00Z") => {
             stored.starts_with(sent.trim_end_matches('Z'))

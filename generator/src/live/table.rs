@@ -125,6 +125,8 @@ pub struct Argument {
     /// A create with the tracer. Its `before` is the object with only what is required.
     pub create: Option<Write>,
     pub removals: BTreeMap<Removal, Write>,
+    /// The one of its few values for which responses lack the property.
+    pub omitted: Option<Json>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

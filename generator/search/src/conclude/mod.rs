@@ -1,13 +1,15 @@
 //! From the log of a search to the structure that it proves.
 
 mod absence;
+mod guess;
 mod step;
 
 pub use absence::Absence;
+pub use guess::guess;
 pub use step::Step;
 
 use crate::call::{Key, Origin};
-use crate::document::Family;
+use crate::document::{Family, Input};
 use crate::log::{Log, Purpose, Record};
 use crate::observe::{Effect, Reading, Subject};
 use crate::tree::{self, Steps};
@@ -33,6 +35,8 @@ pub struct Structure {
     pub listed_key: Option<Steps>,
     /// The place of a name in the create request, and that in an element of a list.
     pub listed_name: Option<(Steps, Steps)>,
+    /// The place of an id that the create requires, and the server does not use.
+    pub ignored_id: Option<Steps>,
 }
 
 /// Why a search has found no structure.
@@ -126,6 +130,7 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
         absence: Absence::of(&Vec::from_iter(subjects)),
         listed_key: listed(&key.value),
         listed_name,
+        ignored_id: ignored_id(&subject, read),
         key: key.clone(),
     })
 }
@@ -183,16 +188,23 @@ fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<S
     (Some(Step::of_write(subject, main.write, read)), setters)
 }
 
-impl Structure {
-    /// Whether the create request had a value under the name of the key, which the server has not used.
-    pub fn ignored_id(&self) -> Option<Steps> {
-        let sent = tree::leaves(&self.create.call.request[crate::BODY]);
-        let is_assigned = !matches!(self.key.origin, Origin::Sent(_));
-        let (steps, _) = sent.into_iter().find(|(steps, value)| {
-            let is_own =
-                steps[..] == [&self.create.wrap[..], std::slice::from_ref(&self.key.name)].concat();
-            is_assigned && is_own && !tree::is_same(value, &self.key.value)
-        })?;
-        Some(steps)
-    }
+/// The create's argument that is named like an id, and in whose place the object has another value.
+fn ignored_id(subject: &Subject, read: &Reading) -> Option<Steps> {
+    let (family, object) = (subject.family, read.sighting.object);
+    let home = family.create.home();
+    let mut ids = family
+        .create
+        .body()
+        .filter(|one| family.names_id(&one.name()) && one.parent() == home);
+    let is_ignored = |input: &&Input| {
+        let (sent, shown) = (
+            tree::get(subject.sent(), &input.steps),
+            &object[tree::name(&input.steps)],
+        );
+        input.is_required
+            && tree::text(shown).is_some()
+            && !tree::is_same(sent, shown)
+            && !subject.is_tracer(shown)
+    };
+    ids.find(is_ignored).map(|one| one.steps.clone())
 }

@@ -1,7 +1,7 @@
 //! One operation of a structure, as a mapping states it.
 
 use crate::call::{Call, Key};
-use crate::document::{BODY, PATH, QUERY};
+use crate::document::{BODY, Family, PATH, QUERY};
 use crate::log::Observation;
 use crate::observe::{Reading, Sighting, Subject};
 use crate::tree::{self, FIRST, Steps};
@@ -30,6 +30,18 @@ pub struct Step {
 }
 
 impl Step {
+    pub(super) fn of_guess(family: &Family, call: Call) -> Self {
+        Self {
+            copies: copies(family, &call, None),
+            call,
+            response: Json::Null,
+            wrap: Steps::new(),
+            unwrap: None,
+            object: Json::Null,
+            has_object: false,
+        }
+    }
+
     pub(super) fn of_read(subject: &Subject, reading: &Reading) -> Self {
         let body = &reading.response.body;
         let place = reading.list().unwrap_or(&reading.sighting.envelope);
@@ -39,7 +51,7 @@ impl Step {
             wrap: Steps::new(),
             unwrap: Some(general(subject, body, place)),
             object: reading.sighting.object.clone(),
-            copies: copies(subject, reading.call, None),
+            copies: copies(subject.family, reading.call, None),
             has_object: false,
         }
     }
@@ -77,7 +89,7 @@ impl Step {
                 .as_ref()
                 .map(|one| general(subject, body, &one.envelope)),
             object: found.map(|one| one.object.clone()).unwrap_or_default(),
-            copies: copies(subject, call, Some(&wrap[..]).filter(|_| has_object)),
+            copies: copies(subject.family, call, Some(&wrap[..]).filter(|_| has_object)),
             wrap,
             has_object,
         }
@@ -183,8 +195,8 @@ fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
 }
 
 /// The inputs outside the object at `wrap` that have an argument of the create.
-fn copies(subject: &Subject, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
-    let (family, operation) = (subject.family, &call.operation);
+fn copies(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
+    let operation = &call.operation;
     let is_create = operation.index == family.create.index;
     let mut all = Vec::<(Steps, Steps)>::new();
     for input in &operation.inputs {
@@ -210,10 +222,11 @@ fn copies(subject: &Subject, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps
             }
             Some(_) if is_create && input.is_in(PATH) => {
                 let value = tree::get(&call.request, &input.steps);
-                let mut in_body = subject
-                    .tracers(&call.request)
+                let mut in_body = tree::leaves(&call.request)
                     .into_iter()
-                    .filter(|(steps, one)| steps[0] == BODY && *one == value);
+                    .filter(|(steps, one)| {
+                        steps[0] == BODY && *one == value && !family.is_scope(input)
+                    });
                 Some((
                     input.steps.clone(),
                     in_body

@@ -32,6 +32,7 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
         path: one.path.clone(),
         media_type: one.body().map(|body| body.name.clone()),
         inputs: input::all(api, one),
+        returned: input::returned(api, one),
         wording: Wording::of(api, one),
     }));
     let mut by_topic = BTreeMap::<Topic, Vec<&Operation>>::new();
@@ -42,7 +43,13 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
             .push(operation);
     }
     let creates = creates(&by_topic);
-    let taken: BTreeSet<_> = creates.iter().map(|(topic, _)| topic).collect();
+    // A write alone below an object sets one of its arguments.
+    let is_lone = |topic: &&Topic| by_topic[*topic].len() == 1;
+    let taken: BTreeSet<_> = creates
+        .iter()
+        .map(|(topic, _)| topic)
+        .filter(|one| !is_lone(one))
+        .collect();
     let family = |(own, create): &(Topic, &Operation)| {
         let near = by_topic.iter().filter(|(other, _)| {
             *other == own
@@ -82,27 +89,44 @@ fn creates<'a>(
     let create = |(own, all): (&Topic<'a>, &Vec<&'a Operation>)| {
         let plain = all.iter().copied().filter(|one| create_rank(one).is_some());
         let plain = plain.min_by_key(|one| (create_rank(one), one.path.len()));
-        // A create needs no word that we know if it is all that could make what is read and deleted here.
-        let unknown = || {
-            let near = by_topic
-                .iter()
-                .filter(|(other, _)| other.len() == own.len() + 1 && other.is_superset(own));
-            let mut unknown = near
-                .flat_map(|(_, all)| all)
-                .filter(|one| takes_new_object(one, own));
-            let is_complete = has(all, &[Verb::Read]) && has(all, &[Verb::Delete, Verb::End]);
-            let largest = unknown.clone().max_by_key(|one| one.body().count());
-            let size = largest.filter(|_| is_complete)?.body().count();
-            let first = unknown.find(|one| one.body().count() == size);
-            first
-                .filter(|_| unknown.all(|one| one.body().count() < size))
-                .copied()
-        };
+        let unknown =
+            || unknown_create(by_topic, own).filter(|_| has(all, &[Verb::Delete, Verb::End]));
         let is_sure = plain.is_some_and(|one| create_rank(one) < Some(LAST_RESORT));
         let create = if is_sure { plain } else { unknown().or(plain) };
         Some((own.clone(), create?))
     };
     by_topic.iter().filter_map(create).collect()
+}
+
+/// The only operation with an unknown word that takes what the reads of the topic return, or its updates take.
+fn unknown_create<'a>(
+    by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
+    own: &Topic<'a>,
+) -> Option<&'a Operation> {
+    let near = by_topic
+        .iter()
+        .filter(|(other, _)| other.len() <= own.len() + 1 && other.is_superset(own));
+    let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
+    let size = |candidate: &Operation| {
+        let is_known = |input: &&Input| {
+            near.iter().any(|other| match other.wording.verb {
+                Some(Verb::Read) => other.returns(&input.name()).is_some(),
+                _ => {
+                    other.index != candidate.index
+                        && other.body().any(|one| one.name() == input.name())
+                }
+            })
+        };
+        let count = candidate.body().filter(is_known).count();
+        Some(count).filter(|count| *count > 2 && 2 * count > candidate.body().count())
+    };
+    let candidates = near
+        .iter()
+        .filter(|one| topic(one) != *own && takes_new_object(one, own));
+    let mut sized = Vec::from_iter(candidates.filter_map(|one| Some((size(one)?, *one))));
+    sized.sort_by_key(|(size, _)| *size);
+    let (most, best) = sized.pop()?;
+    sized.iter().all(|(size, _)| *size < most).then_some(best)
 }
 
 /// The rank of a write that creates only if nothing else does.
@@ -137,7 +161,6 @@ fn takes_new_object(operation: &Operation, topic: &Topic) -> bool {
         .is_some_and(|(_, rest)| noun.is_some_and(|noun| !fold(rest).contains(noun.as_str())));
     operation.method == Method::Post
         && operation.wording.verb.is_none()
-        && operation.body().count() > 1
         && !names_object
         && !operation.inputs.iter().any(is_key)
 }

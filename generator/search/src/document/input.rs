@@ -1,7 +1,7 @@
 //! The values that a request can have.
 
 use crate::tree::{self, FIRST, Steps};
-use gen_input::openapi::{self, Api, Location, Schema, Shape};
+use gen_input::openapi::{self, Additional, Api, Location, Object, Schema, Shape};
 use gen_model::source::Tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::fold;
@@ -13,6 +13,7 @@ pub const QUERY: &str = "query";
 /// The member of a request that is its body.
 pub const BODY: &str = "body";
 
+const RESPONSE: &str = "response";
 const DEEPEST: usize = 6;
 const MOST_INPUTS: usize = 400;
 
@@ -97,6 +98,21 @@ pub fn all(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     inputs
 }
 
+/// The values in its response that a request may have too. The step `*` stands for a member of a map.
+pub fn returned(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
+    let mut values = Vec::new();
+    if let Some(schema) = operation.success() {
+        add(
+            api,
+            &api.schema(schema),
+            tree::steps(&[RESPONSE]),
+            true,
+            &mut values,
+        );
+    }
+    values
+}
+
 fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Vec<Input>) {
     let below = |step: &str| [&steps[..], &[step.to_owned()]].concat();
     let has_room = steps.len() < DEEPEST && all.len() < MOST_INPUTS;
@@ -113,6 +129,12 @@ fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Ve
                 let is_required = is_required && property.required;
                 add(api, &schema, below(&property.name), is_required, all);
             }
+        }
+        Shape::Object(Object {
+            additional: Additional::Schema(member),
+            ..
+        }) if has_room && steps[0] == RESPONSE => {
+            add(api, &api.schema(member), below("*"), is_required, all);
         }
         Shape::Object(_) | Shape::Any if steps.len() == 1 => {}
         _ => all.push(leaf(schema, steps, is_required)),

@@ -24,6 +24,8 @@ pub struct Operation {
     /// That of its request body, if it has one.
     pub media_type: Option<String>,
     pub(crate) inputs: Vec<Input>,
+    /// The values in its response.
+    returned: Vec<Input>,
     wording: Wording,
 }
 
@@ -31,6 +33,22 @@ impl Operation {
     /// `POST /pets`
     pub fn call(&self) -> String {
         format!("{} {}", self.method.as_str(), self.path)
+    }
+
+    /// The value of this folded name in its response that has most others beside it.
+    pub(crate) fn returns(&self, name: &str) -> Option<&Input> {
+        let beside = |one: &&Input| {
+            let all = self
+                .returned
+                .iter()
+                .filter(|other| other.steps.starts_with(one.parent()));
+            all.filter(|other| other.steps.len() <= one.steps.len() + 1)
+                .count()
+        };
+        self.returned
+            .iter()
+            .filter(|one| one.name() == name)
+            .max_by_key(beside)
     }
 
     pub(crate) fn body(&self) -> impl Iterator<Item = &Input> + Clone {

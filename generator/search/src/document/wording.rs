@@ -13,6 +13,8 @@ pub enum Verb {
     Delete,
     /// Deletes in an API that has no plainer word for it.
     End,
+    /// Its words contradict each other, as in "get or create" and "delete all".
+    Other,
 }
 
 /// No response tells a `POST` that reads or deletes from an action before it has run, so only words can allow one.
@@ -67,17 +69,17 @@ impl Verb {
         }
     }
 
-    /// That of a phrase. Words that contradict each other, as in "get or create", make none.
+    /// That of a phrase.
     fn among<'a>(words: impl IntoIterator<Item = &'a String>) -> Option<Self> {
         let mut verbs = words.into_iter().filter_map(|word| Self::of(word));
         let first = verbs.next()?;
-        verbs.try_fold(first, |one, other| match (one, other) {
-            _ if one == other => Some(one),
+        Some(verbs.fold(first, |one, other| match (one, other) {
+            _ if one == other => one,
             (Self::Create, Self::Update | Self::Upsert) | (Self::Update, Self::Create) => {
-                Some(Self::Upsert)
+                Self::Upsert
             }
-            _ => None,
-        })
+            _ => Self::Other,
+        }))
     }
 }
 
@@ -130,8 +132,10 @@ impl Wording {
         let verb = match (Verb::among(&verbs), operation.method) {
             (_, Method::Get) => stated.or(Some(Verb::Read)).filter(|one| *one == Verb::Read),
             (_, Method::Delete) => Some(Verb::Delete),
-            (Some(Verb::Read), _) if stated.is_some_and(|one| one != Verb::Read) => None,
-            (None, method) if verbs.is_empty() => stated.filter(|one| one.suits(method)),
+            (Some(Verb::Read), _) if stated.is_some_and(|one| one != Verb::Read) => {
+                Some(Verb::Other)
+            }
+            (None, method) => stated.filter(|one| one.suits(method)),
             (verb, _) => verb,
         };
         Self {

@@ -60,9 +60,28 @@ impl<S: Server> Prober<'_, S> {
     fn proven_keys(&self, operation: &Operation) -> Option<Vec<((Steps, Key), Proof)>> {
         let subject = self.subject()?;
         let readings = subject.readings();
-        let input = *self.family.key_inputs(operation).first()?;
         let has_led =
             |one: &Reading, key: &Key| one.call.key().is_some_and(|own| own.value == key.value);
+        // A server may ignore an id that its document requires.
+        let is_used = |key: &Key| {
+            let mut all = readings.iter();
+            all.any(|one| {
+                has_led(one, key) || subject.place_of(&key.value, one.sighting.object).is_some()
+            })
+        };
+        let is_ignored = |input: &&Input| {
+            let sent = tree::get(subject.sent(), &input.steps);
+            operation.index == self.family.create.index
+                && !subject
+                    .keys()
+                    .iter()
+                    .any(|key| key.value == *sent && is_used(key))
+        };
+        let input = self
+            .family
+            .key_inputs(operation)
+            .into_iter()
+            .min_by_key(is_ignored)?;
         let mut keys = subject.keys_for(input);
         let is_read = |key: &Key| readings.iter().any(|one| has_led(one, key));
         let is_upsert = operation.index == self.family.create.index;

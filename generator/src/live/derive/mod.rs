@@ -34,7 +34,7 @@ use tfsdk_rest::observe::{Codec, Reading};
 type Rule = fn(&Facts) -> Vec<Need>;
 
 /// Each group decides what the next one sees.
-const STAGES: [&[Rule]; 4] = [
+const STAGES: [&[Rule]; 5] = [
     &[
         address::envelopes,
         address::wraps,
@@ -55,6 +55,7 @@ const STAGES: [&[Rule]; 4] = [
         location::stamps,
     ],
     &[location::locations],
+    &[spelling::omissions],
     &[
         spelling::types,
         spelling::spellings,
@@ -159,8 +160,14 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
             rules,
             drafts,
         };
-        let needs = stage.needs(&derived.analysis);
-        stage.meet(&needs, &mut derived);
+        let (first, count) = (stage.needs(&derived.analysis), derived.fixes.len());
+        stage.meet(&first, &mut derived);
+        // An entry for one attribute may end a convention that has served the others.
+        if derived.fixes.len() > count {
+            let mut second = stage.needs(&derived.analysis);
+            second.retain(|need| !first.iter().any(|one| one.is_about_the_same(need)));
+            stage.meet(&second, &mut derived);
+        }
     }
     derived
 }

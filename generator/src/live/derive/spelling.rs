@@ -1,10 +1,10 @@
 //! The types and spellings in which values come back.
 
-use super::location::{Sighting, sightings};
+use super::location::{Sighting, sighting, sightings};
 use super::{Facts, Fix, Need, is_stated};
 use crate::live::body::{self, covers};
 use crate::live::plan::is_argument;
-use crate::live::table::Write;
+use crate::live::table::{Argument, Write};
 use crate::live::trace::select;
 use crate::model::{Attribute, Equality, Kind, Presence};
 use serde_json::Value as Json;
@@ -53,6 +53,26 @@ pub fn types(facts: &Facts) -> Vec<Need> {
         }
     }
     fixes.into_values().map(Need::from).collect()
+}
+
+/// Values for which responses have no property.
+pub fn omissions(facts: &Facts) -> Vec<Need> {
+    let need = |(path, argument): (&String, &Argument)| {
+        let omitted = argument.omitted.as_ref()?;
+        let keys = sighting(facts, path)?.trace.keys()?.to_vec();
+        let mut reads = facts
+            .table
+            .reads()
+            .filter(|read| select(read, &keys).is_null());
+        let is_unread = body::get(&facts.decoded(reads.next()?), path) != omitted;
+        let name = omitted
+            .as_str()
+            .map_or_else(|| omitted.to_string(), str::to_owned);
+        let evidence = format!("responses omit it while it is {omitted}");
+        let keys = ["attributes", path, "from", "as"];
+        is_unread.then(|| Fix::new(&keys, serde_json::json!({name: null}), &evidence).into())
+    };
+    facts.table.arguments.iter().filter_map(need).collect()
 }
 
 /// Values that come back in another order or spelling, masked, or replaced.

@@ -3,9 +3,9 @@
 use super::Experiment;
 use super::requests::Variant;
 use crate::live::body;
-use crate::live::plan::{candidates, renamed};
+use crate::live::plan::{candidates, choices, renamed};
 use crate::live::table::{Argument, Removal, Style, Write};
-use crate::live::trace::{holds, select};
+use crate::live::trace::{Trace, holds, select};
 use crate::model::{Attribute, Fact, Kind, Operation, Presence};
 use serde_json::Value as Json;
 
@@ -121,7 +121,7 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
-        if let Some((write, operation)) = self.set(path, &argument.value).await {
+        if let Some((write, operation)) = self.set_shown(path, &mut argument).await {
             let is_stored = self.is_stored(path, &argument.value, &write);
             let is_new = |other: &&Operation| {
                 self.recipe
@@ -159,6 +159,47 @@ impl Experiment<'_> {
         Some(())
     }
 
+    /// Sets the tracer, or another of the argument's few values if responses omit that one.
+    async fn set_shown(
+        &mut self,
+        path: &str,
+        argument: &mut Argument,
+    ) -> Option<(Write, Option<Operation>)> {
+        let first = self.set(path, &argument.value).await?;
+        let trace = self.tracer(path, &argument.value).in_update(&first.0);
+        let is_lacking = |write: &Write, keys: &[String]| {
+            write
+                .reads()
+                .is_some_and(|(_, after)| select(after, keys).is_null())
+        };
+        if let Some(Trace::At(keys)) = &trace {
+            argument.omitted = Some(argument.value.clone())
+                .filter(|one| one.is_boolean() && is_lacking(&first.0, keys));
+        }
+        let attribute = self.recipe.attribute(path)?;
+        let mut others = choices(attribute)
+            .unwrap_or_default()
+            .iter()
+            .filter(|one| !one.is_empty() && argument.value != **one);
+        let other = others.next().filter(|_| {
+            trace == Some(Trace::Absent)
+                && attribute.kind == Kind::String
+                && !self.recipe.is_overridden(path)
+        });
+        let Some(other) = other.map(|one| Json::from(one.as_str())) else {
+            return Some(first);
+        };
+        let second = self.set(path, &other).await?;
+        let Some(Trace::At(keys)) = self.tracer(path, &other).in_update(&second.0) else {
+            return Some(first);
+        };
+        let (again, _) = self.set(path, &argument.value).await?;
+        let value = std::mem::replace(&mut argument.value, other);
+        body::set(&mut self.subject.instance.config, path, value.clone());
+        argument.omitted = Some(value).filter(|_| is_lacking(&again, &keys));
+        self.set(path, &argument.value).await
+    }
+
     /// Tries the provider's own way first, and the others only if that leaves something.
     async fn measure_removals(
         &mut self,
@@ -189,12 +230,17 @@ impl Experiment<'_> {
         );
         let usual = Removal::usual(self.recipe, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
-        for removal in removals(attribute, usual, initial.as_ref(), self.style()) {
+        let omitted = argument
+            .omitted
+            .clone()
+            .filter(|_| initial == Some(Json::Null));
+        let default = omitted.or(initial.clone());
+        for removal in removals(attribute, usual, default.as_ref(), self.style()) {
             let variant = Variant {
                 removal: Some(removal),
                 ..variant.clone()
             };
-            let value = initial
+            let value = default
                 .clone()
                 .filter(|_| removal == Removal::Initial)
                 .unwrap_or_default();

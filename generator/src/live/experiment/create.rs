@@ -7,7 +7,7 @@ use crate::live::bench::{self, Bench, Instance, Lesson};
 use crate::live::body;
 use crate::live::server::{Exchange, Lookup, Parameters, Stage};
 use crate::live::table::{Created, Response, Write};
-use crate::model::Sent;
+use crate::model::{Sent, Told};
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_conventions::{envelope, id};
@@ -234,6 +234,12 @@ impl Experiment<'_> {
                 .into_iter()
                 .find_map(|all| body::text(body::get(all, name)));
             modelled.extend(value.map(|value| ((*name).to_owned(), value)));
+        }
+        if let (Some(Told::Answer(pointer)), Some(name)) =
+            (&self.recipe.resource.operations.create.told, own.last())
+        {
+            let told = write.body.pointer(pointer).and_then(body::text);
+            modelled.extend(told.map(|id| ((*name).to_owned(), id)));
         }
         let in_headers = write
             .headers

@@ -6,14 +6,15 @@ use crate::report::Analysis;
 
 /// An entry for one operation may change what is inferred for the others.
 const MOST_ROUNDS: usize = 3;
+const STEPS: [&str; 4] = ["create", "read", "update", "delete"];
 
 impl Rebuild<'_> {
-    /// As many of the additions as are valid together, and the analysis with them.
-    pub fn valid_part(&self, additions: Vec<Addition>) -> (Vec<Addition>, Option<Analysis>) {
+    /// As many of the resources' additions as are valid together, and the analysis with them.
+    pub fn valid_part(&self, additions: Vec<Vec<Addition>>) -> (Vec<Addition>, Option<Analysis>) {
         let (mut valid, mut analysis) = (Vec::new(), None);
         let mut groups = vec![&additions[..]];
         while let Some(group) = groups.pop().filter(|group| !group.is_empty()) {
-            let all = [&valid[..], group].concat();
+            let all = [valid.clone(), group.concat()].concat();
             let mapping = edit::apply(&self.mapping, &all);
             let drafted = mapping.and_then(|mapping| {
                 (self.analyse)(&Draft {
@@ -73,7 +74,8 @@ impl Fixer<'_> {
         let Some((additions, analysis)) = found else {
             return false;
         };
-        (self.additions, self.analysis) = (additions, analysis.into());
+        let (additions, analysis) = self.shortened(type_name, additions, analysis);
+        (self.additions, self.analysis) = (self.joined(additions), analysis.into());
         self.save();
         true
     }
@@ -99,6 +101,75 @@ impl Fixer<'_> {
             fixes.extend(more);
         }
         None
+    }
+
+    /// Without the new additions that the resource is the same without.
+    fn shortened(
+        &self,
+        type_name: &str,
+        mut additions: Vec<Addition>,
+        mut analysis: Analysis,
+    ) -> (Vec<Addition>, Analysis) {
+        let essence = |analysis: &Analysis| {
+            let resource = analysis.model.resources.get(type_name)?;
+            let kinds = Vec::from_iter(
+                resource
+                    .attributes
+                    .iter()
+                    .map(|(name, one)| (name.clone(), one.presence, one.replaces)),
+            );
+            Some((
+                resource.operations.clone(),
+                resource.find.clone(),
+                resource.soft_delete.clone(),
+                kinds,
+            ))
+        };
+        for at in (self.additions.len()..additions.len()).rev() {
+            let fewer = [&additions[..at], &additions[at + 1..]].concat();
+            if let Some(same) = self
+                .draft(&fewer, None)
+                .ok()
+                .filter(|one| essence(one) == essence(&analysis))
+            {
+                (additions, analysis) = (fewer, same);
+            }
+        }
+        (additions, analysis)
+    }
+
+    /// With one addition for each operation that the mapping does not have yet.
+    fn joined(&self, additions: Vec<Addition>) -> Vec<Addition> {
+        let (old, new) = additions.split_at(self.additions.len());
+        let mut all = old.to_vec();
+        let is_of_operation =
+            |one: &Addition| one.keys.len() == 4 && STEPS.contains(&one.keys[2].as_str());
+        for parts in
+            new.chunk_by(|one, other| is_of_operation(one) && one.keys[..3] == other.keys[..3])
+        {
+            let whole = Addition {
+                keys: parts[0].keys[..3].to_vec(),
+                value: parts
+                    .iter()
+                    .filter_map(|one| Some((one.keys.get(3)?.clone(), one.value.clone())))
+                    .collect(),
+                evidence: parts[0].evidence.clone(),
+            };
+            let rest = new
+                .iter()
+                .filter(|one| !parts.contains(one) && !all.contains(one));
+            let tried = Vec::from_iter(all.iter().chain([&whole]).chain(rest).cloned());
+            match parts.len() > 1
+                && self
+                    .rebuild
+                    .as_ref()
+                    .is_some_and(|one| one.files(&tried).is_some())
+            {
+                true => all.push(whole),
+                false => all.extend_from_slice(parts),
+            }
+        }
+        all
     }
 
     /// Whether the user's mapping has left these keys to the test.

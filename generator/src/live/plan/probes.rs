@@ -300,7 +300,9 @@ impl Sampler<'_> {
 fn is_risky(path: &str) -> bool {
     let (name, last) = (normalised(path), path.rsplit(['.', '_']).next());
     let ends = ["id", "ids", "kind", "type", "version", "status", "state"];
-    RISKY.iter().any(|word| name.contains(word)) || ends.iter().any(|end| last == Some(end))
+    // A public test object shows nothing but made-up values, unlike a public address or key.
+    let is_risky = |word: &&str| name.contains(word) && (*word, last) != ("public", Some("public"));
+    RISKY.iter().any(is_risky) || ends.iter().any(|end| last == Some(end))
 }
 
 /// Whether any made-up value may be sent for an attribute of which only this name is known.

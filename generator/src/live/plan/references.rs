@@ -48,7 +48,14 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
                 .iter()
                 .any(|stem| other == format!("{}_{stem}", model.name))
         };
-        let is_bare = is_opaque(attribute) && model.resources.keys().any(|other| is_whole(other));
+        // A server may create what an unknown name refers to, but not what an id does.
+        let has_assigned_id = |other: &Resource| {
+            let id = own_parameter(other).and_then(|name| other.attributes.get(name));
+            id.is_some_and(|one| one.presence == Presence::Computed) && !last.ends_with("_name")
+        };
+        let is_bare = (model.resources.iter()).any(|(name, other)| {
+            is_whole(name) && (is_opaque(attribute) || has_assigned_id(other))
+        });
         let named = by_name(model, type_name, last, is_needed || is_bare).filter(|(other, _)| {
             // Outside the path, a bare `type` or `token_name` must match a whole type name.
             let is_whole = is_whole(other);

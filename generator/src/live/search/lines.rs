@@ -82,6 +82,7 @@ impl<'a> Lines<'a> {
         fixes.extend(self.id_source(resource));
         fixes.extend(self.assigned_id(resource));
         fixes.extend(self.setters(analysis, resource));
+        fixes.extend(self.fixed_key(resource));
         fixes.extend(self.absence(resource));
         if !fixes.is_empty() && operations.is_none_or(|all| all.list.is_none()) {
             fixes.extend(self.list());
@@ -112,7 +113,7 @@ impl<'a> Lines<'a> {
     }
 
     fn named(&self, property: &str) -> String {
-        naming::root_property(property, self.noun).map_or_else(|_| "id".to_owned(), |one| one.name)
+        named(property, self.noun)
     }
 
     fn key(&self, key: &Key) -> String {
@@ -311,10 +312,8 @@ impl<'a> Lines<'a> {
         entry
     }
 
-    /// The provider checks a 403 against the list.
     fn list(&self) -> Option<Fix> {
-        let is_needed = matches!(self.structure.absence, Some(Absence::Response(403, _)));
-        let list = self.structure.list.as_ref().filter(|_| is_needed)?;
+        let list = self.structure.list.as_ref()?;
         Some(Fix::new(
             &["list"],
             self.listing(list),
@@ -323,7 +322,7 @@ impl<'a> Lines<'a> {
     }
 
     fn assigned_id(&self, resource: Option<&Resource>) -> Option<Fix> {
-        let name = self.named(tree::name(&self.structure.ignored_id()?));
+        let name = self.named(tree::name(self.structure.ignored_id.as_ref()?));
         let is_computed = |resource: &Resource| {
             (resource.attributes.get(&name)).is_some_and(|one| one.presence == Presence::Computed)
         };
@@ -356,6 +355,20 @@ impl<'a> Lines<'a> {
             .filter(|(step, _)| !is_used(step))
             .map(fix)
             .collect()
+    }
+
+    /// A setter finds the object by the key in its body, so it cannot change that.
+    fn fixed_key(&self, resource: Option<&Resource>) -> Option<Fix> {
+        let mut keys = self
+            .structure
+            .setters
+            .iter()
+            .filter_map(|(step, _)| step.call.key.as_ref());
+        let (_, key) =
+            keys.find(|(place, key)| place[0] == BODY && matches!(key.origin, Origin::Sent(_)))?;
+        let name = self.key(key);
+        let is_updated = !resource?.attributes.get(&name)?.replaces;
+        is_updated.then(|| Fix::attribute(&name, "replace", true, "updates find the object by it"))
     }
 
     fn absence(&self, resource: Option<&Resource>) -> Option<Fix> {
@@ -391,6 +404,11 @@ impl<'a> Lines<'a> {
             _ => None,
         }
     }
+}
+
+/// The attribute for a top-level property.
+pub fn named(property: &str, noun: &str) -> String {
+    naming::root_property(property, noun).map_or_else(|_| "id".to_owned(), |one| one.name)
 }
 
 /// The attribute that the model's operation sends where the step had its key.

@@ -27,7 +27,10 @@ pub async fn run(
 ) -> Result<Option<String>, String> {
     let searches = &context.options.searches;
     let Some(family) = searches.family(type_name) else {
-        return Ok(None);
+        return match fixer.borrow().is_assumed(type_name) {
+            true => Err("its create could not be searched".to_owned()),
+            false => Ok(None),
+        };
     };
     let found = find(context, fixer, type_name, &family).await;
     searches.finish(type_name);

@@ -42,16 +42,15 @@ impl Searches {
                 }
             }
         }
-        let assumed = names.iter().map(|(name, family)| Addition {
-            keys: ["resources", name, "create", "call"]
-                .map(str::to_owned)
-                .into(),
-            value: family.create.call().into(),
-            evidence: String::new(),
-        });
+        let assumed = names
+            .iter()
+            .filter_map(|(name, family)| assumption(name, family));
         let (assumed, drafted) = rebuild.valid_part(assumed.collect());
         for (_, family) in &names {
-            if assumed.iter().all(|one| one.value != family.create.call()) {
+            if assumed
+                .iter()
+                .all(|one| one.value["call"] != family.create.call())
+            {
                 searches.report(family, "the mapping cannot state it");
             }
         }
@@ -61,7 +60,8 @@ impl Searches {
         let analysis = drafted.unwrap_or(analysis);
         searches.assumed = assumed;
         let paired = families.into_iter().filter(Family::is_complete);
-        searches.pending = RefCell::new(paired.filter_map(|one| pair(&analysis, one)).collect());
+        let paired = paired.filter_map(|one| pair(&analysis, one, &searches.assumed));
+        searches.pending = RefCell::new(paired.collect());
         (searches, analysis)
     }
 
@@ -84,6 +84,20 @@ impl Searches {
     pub fn unresolved(&self) -> BTreeMap<String, String> {
         self.unresolved.borrow().clone()
     }
+}
+
+/// The entries that make a resource of the family.
+fn assumption(name: &str, family: &Family) -> Option<Vec<Addition>> {
+    let noun = name.rsplit('_').next()?;
+    let attribute =
+        |steps: &[String]| super::lines::named(gen_search::tree::name(&steps[1..]), noun);
+    let entry = gen_search::guess(family, &attribute)?;
+    let addition = |(key, value): (&String, &serde_json::Value)| Addition {
+        keys: ["resources", name, key].map(str::to_owned).into(),
+        value: value.clone(),
+        evidence: String::new(),
+    };
+    Some(entry.as_object()?.iter().map(addition).collect())
 }
 
 fn created_by<'a>(
@@ -158,10 +172,16 @@ fn name(
 }
 
 /// The family with the only resource that has its create, unless that needs more than single requests.
-fn pair(analysis: &Analysis, mut family: Family) -> Option<(String, Family)> {
+fn pair(analysis: &Analysis, mut family: Family, assumed: &[Addition]) -> Option<(String, Family)> {
     let [(name, resource)] = Vec::from_iter(created_by(analysis, &family))[..] else {
         return None;
     };
+    if assumed
+        .iter()
+        .any(|one| one.keys[1] == analysis.short(name))
+    {
+        return Some((name.clone(), family));
+    }
     let (operations, entry) = (
         &resource.operations,
         analysis.mapping.resources.get(analysis.short(name)),

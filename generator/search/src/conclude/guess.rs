@@ -1,0 +1,71 @@
+//! The read and the delete that the document alone suggests.
+
+use super::Step;
+use crate::call::{Call, Key, Origin};
+use crate::document::{Family, Operation};
+use crate::tree::{self, Steps};
+use serde_json::{Value as Json, json};
+
+/// A resource's entry that is good enough to plan a search with. `attribute` names the
+/// attribute for a place in the create request.
+pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option<Json> {
+    let input = |operation: &Operation| {
+        family
+            .key_inputs(operation)
+            .first()
+            .map(|one| (*one).clone())
+    };
+    let delete = family.deletes.first()?;
+    let source = family
+        .source_of(delete, &input(delete)?)
+        .filter(|one| !family.names_id(&one.name()));
+    let own = family
+        .own_parameter()
+        .map(|name| tree::steps(&[crate::PATH, name]));
+    let source = own.or(source.map(|one| one.steps.clone()));
+    let name = source.as_deref().map_or_else(|| "id".to_owned(), attribute);
+    let key = Key {
+        value: Json::Null,
+        name: name.clone(),
+        origin: Origin::Shown,
+    };
+    let entry = |operation: &Operation, place: Option<Steps>| {
+        let call = Call::new(
+            family,
+            operation,
+            &Json::Null,
+            place.map(|steps| (steps, key.clone())),
+        );
+        Step::of_guess(family, call).request(attribute, &|key| key.name.clone(), None)
+    };
+    let direct = family
+        .reads
+        .iter()
+        .filter(|one| !family.may_list(one))
+        .find_map(|one| Some((one, input(one)?)));
+    let list = || family.reads.iter().find(|one| family.may_list(one));
+    let operation = direct.as_ref().map(|(read, _)| *read).or_else(list)?;
+    let mut read = entry(
+        operation,
+        direct.as_ref().map(|(_, input)| input.steps.clone()),
+    );
+    let names = [name.as_str(), "name", "id"].map(tfsdk_conventions::fold);
+    let shown = names.iter().find_map(|one| operation.returns(one));
+    let mut envelope = shown.map_or(&[][..], |one| &one.parent()[1..]);
+    if direct.is_none() {
+        envelope = envelope.split_last().map_or(envelope, |(_, list)| list);
+        read["list"] = read.as_object_mut()?.remove("call")?;
+        read["where"] = json!({shown.map_or(&*name, |one| tree::name(&one.steps)): &name});
+    }
+    if !envelope.is_empty() {
+        read["unwrap"] = tree::spelled(envelope).into();
+    }
+    let delete = entry(delete, Some(input(delete)?.steps));
+    let mut resource =
+        json!({"create": {"call": family.create.call()}, "read": read, "delete": delete});
+    if source.is_none() {
+        // This gives it an id, whatever the document says of the responses.
+        resource["id"] = "header:location".into();
+    }
+    Some(resource)
+}
