@@ -1,7 +1,7 @@
 //! The ways of removing an argument: which one the provider tries first, and whether one has worked.
 
 use super::body;
-use super::plan::Recipe;
+use super::plan::{Recipe, fits};
 use super::table::{Removal, Style, Write};
 use super::trace::select;
 use crate::model::{Clear, Kind, Presence};
@@ -21,7 +21,9 @@ impl Removal {
         let may_be_merged = style == Some(Style::Changed) && !is_merge_patch;
         let prefers_empty = match attribute.kind {
             Kind::Map(_) => !is_merge_patch,
-            Kind::String => may_be_merged && attribute.presence == Presence::Optional,
+            Kind::String => {
+                may_be_merged && attribute.presence == Presence::Optional && fits(attribute, "")
+            }
             Kind::List(_) | Kind::Set(_) => may_be_merged,
             _ => false,
         };

@@ -55,8 +55,9 @@ impl<S: Server> Prober<'_, S> {
     }
 
     /// The requests to try, each with whether it has only what it must.
-    fn variants(&self, sample: &Json) -> [(Json, bool); 3] {
-        let plain = self.with_one_name(self.with_tracers(sample, Self::is_needed));
+    fn variants(&self, sample: &Json) -> [(Json, bool); 4] {
+        let plain = self.with_one_name(self.with_tracers(sample, Self::is_needed), false);
+        let named = self.with_one_name(plain.clone(), true);
         let is_free =
             |prober: &Self, input: &Input| prober.server.may_set(tree::name(&input.steps));
         let rich = self.with_tracers(&plain, is_free);
@@ -69,7 +70,12 @@ impl<S: Server> Prober<'_, S> {
         {
             tree::remove(&mut without_id, &input.steps);
         }
-        [(rich, false), (plain, true), (without_id, false)]
+        [
+            (rich, false),
+            (plain, true),
+            (self.with_tracers(&named, is_free), false),
+            (without_id, false),
+        ]
     }
 
     /// Whether it is required, or is the object's name.
@@ -99,7 +105,7 @@ impl<S: Server> Prober<'_, S> {
     }
 
     /// Gives the body's name the value of the path's, which many servers compare.
-    fn with_one_name(&self, mut request: Json) -> Json {
+    fn with_one_name(&self, mut request: Json, even_if_unset: bool) -> Json {
         let Some(parameter) = self.family.own_parameter() else {
             return request;
         };
@@ -107,7 +113,7 @@ impl<S: Server> Prober<'_, S> {
         let is_copy = |one: &&Input| {
             let own = self.family.stem(&one.name());
             let is_alike = own == stem || stem.is_empty() && id::is_name(&own);
-            is_alike && !tree::get(&request, &one.steps).is_null()
+            is_alike && (even_if_unset || !tree::get(&request, &one.steps).is_null())
         };
         if let Some(copy) = self.family.create.body().find(is_copy) {
             let both = [tree::get(&request, &copy.steps), &request[PATH][parameter]];

@@ -3,7 +3,7 @@
 use super::{Bench, Instance};
 use crate::live::body;
 use crate::live::outcome::{Cause, Checked, Failure};
-use crate::live::plan::{Recipe, Reference};
+use crate::live::plan::{DEEPEST, Recipe, Reference, arguments, import_id};
 use crate::live::server::{Intent, Lookup, Object, Stage};
 use crate::model::Kind;
 use serde_json::{Value as Json, json};
@@ -138,10 +138,33 @@ impl Bench<'_> {
         for (path, value) in self.context.adjustments(&recipe.type_name).values {
             body::set(&mut instance.config, &path, value);
         }
+        if recipe.is_singleton() && body::is_blank(&instance.config) {
+            self.keep_settings(recipe, instance).await;
+        }
         self.context.server.learn_secrets(&instance.config);
         self.terraform
             .validate(&instance.address, &instance.config)
             .await
+    }
+
+    /// Configures the values that a singleton has, because an empty body may reset them all.
+    async fn keep_settings(&mut self, recipe: &Recipe, instance: &mut Instance) {
+        let address = format!("{}.current", recipe.type_name);
+        if self
+            .terraform
+            .import(&address, &import_id(&recipe.resource, &instance.config))
+            .await
+            .is_ok()
+        {
+            let state = self.terraform.attributes(&address);
+            for (path, attribute) in arguments(&recipe.resource.attributes, DEEPEST) {
+                let value = body::get(&state, &path);
+                if attribute.kind.object().is_none() && !attribute.sensitive && !value.is_null() {
+                    body::set(&mut instance.config, &path, value.clone());
+                }
+            }
+        }
+        self.terraform.forget(&address);
     }
 
     /// Applies with the permission to create one object.
@@ -246,6 +269,9 @@ pub fn intent(recipe: &Recipe, instance: &Instance) -> Intent {
         .as_ref()
         .and_then(body::text)
         .filter(|_| has_unique_name);
+    for key in &mut object.possible_keys {
+        key.note_given(&recipe.overrides["create"]);
+    }
     object.name = recipe.name.clone().zip(unique);
     Intent {
         object,

@@ -2,7 +2,7 @@
 
 use super::{Bench, Instance};
 use crate::live::body::{self, normalised};
-use crate::live::plan::{Recipe, STYLES, UNUSED_IDS};
+use crate::live::plan::{Recipe, STYLES};
 use crate::live::table::Response;
 use crate::model::{Attribute, Kind, Presence, Sent};
 use serde_json::Value as Json;
@@ -58,23 +58,12 @@ impl Bench<'_> {
                 && !adjustments.values.contains_key(*path);
             Some((*path, allowed_value(&rejected.body).filter(|_| is_made_up)?))
         });
-        // A made-up id refers to nothing, and 0 often says the same.
-        let mut configured = instance.config.as_object().into_iter().flatten();
-        let unknown_id = configured.find(|(path, value)| {
-            value.as_u64().is_some_and(|id| id >= UNUSED_IDS)
-                && body::mentions(&rejected.body, &value.to_string())
-                && !recipe.is_overridden(path)
-        });
         let has_own_name = recipe
             .name
             .as_ref()
             .is_some_and(|name| !recipe.is_overridden(name));
         let may_unmark = !has_own_name && !adjustments.is_unmarked;
         let lesson = match (missing, invalid) {
-            _ if let Some((path, _)) = unknown_id => {
-                adjustments.values.insert(path.clone(), 0.into());
-                Lesson::Guess
-            }
             (Some((path, _)), _) => {
                 adjustments.added.push((*path).clone());
                 Lesson::Missing((*path).clone())

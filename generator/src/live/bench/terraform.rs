@@ -62,7 +62,11 @@ impl Terraform {
             Some(binary) => within(self.limit, binary.plan(address, config)).await?,
             None => {
                 let plan = within(self.limit, self.core.plan(address, config.clone())).await?;
-                (Summary::of(&plan), plan.warnings)
+                let refreshed = self.core.state(address).map(|_| self.core.read_warnings());
+                (
+                    Summary::of(&plan),
+                    [&plan.warnings, refreshed.unwrap_or_default()].concat(),
+                )
             }
         };
         Ok((summary, without(&warnings)))
@@ -107,7 +111,10 @@ impl Terraform {
     pub async fn destroy(&mut self, address: &str) -> Checked {
         match &mut self.binary {
             Some(binary) => without(&within(self.limit, binary.destroy(address)).await?),
-            None => within(self.limit, self.core.destroy(address)).await,
+            None => {
+                within(self.limit, self.core.destroy(address)).await?;
+                without(self.core.delete_warnings())
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 //! The end of a run, and `--cleanup`.
 
-use super::read::import_id;
 use crate::live::bench::Terraform;
+use crate::live::plan::import_id;
 use crate::live::report::Leftover;
 use crate::live::server::Stage;
 use crate::live::{Context, body};

@@ -3,7 +3,8 @@
 use super::Lifecycle;
 use crate::live::body::{self, Stored};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::model::{DataSource, Equality, Lookup, Operation, Presence, Resource};
+use crate::live::plan::import_id;
+use crate::model::{DataSource, Equality, Kind, Lookup, Operation, Presence};
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_testing::Action;
@@ -11,19 +12,6 @@ use tfsdk_testing::changes::Change;
 
 /// Lists often lag behind a create.
 const LIST_DELAY: Duration = Duration::from_secs(1);
-
-pub(super) fn import_id(resource: &Resource, state: &Json) -> String {
-    let import = resource
-        .import_formats()
-        .into_iter()
-        .next()
-        .unwrap_or_else(|| "singleton".to_owned());
-    tfsdk_acceptance::Case {
-        import,
-        ..Default::default()
-    }
-    .import_id(state)
-}
 
 impl Lifecycle<'_> {
     pub(super) async fn import(&mut self) {
@@ -194,8 +182,16 @@ impl Lifecycle<'_> {
             .chain(in_query)
         {
             let value = body::get(&state, own);
-            if !value.is_null() {
-                body::set(&mut config, name, value.clone());
+            let takes_many = source
+                .arguments
+                .get(name)
+                .is_some_and(|one| matches!(one.kind, Kind::List(_) | Kind::Set(_)));
+            match value {
+                Json::Null => {}
+                _ if takes_many && !value.is_array() => {
+                    body::set(&mut config, name, serde_json::json!([value]))
+                }
+                _ => body::set(&mut config, name, value.clone()),
             }
         }
         let mut required = source
@@ -345,7 +341,12 @@ impl Lifecycle<'_> {
                 id.is_none_or(|id| {
                     // An open object has its undocumented members as JSON text.
                     let encoded = id.to_string();
-                    let is_id = |value: &Json| value == id || *value == encoded;
+                    let is_link = |text: &str| {
+                        text.trim_end_matches('/').rsplit('/').next() == body::text(id).as_deref()
+                    };
+                    let is_id = |value: &Json| {
+                        value == id || *value == encoded || value.as_str().is_some_and(is_link)
+                    };
                     one == id || body::members(one).iter().any(|member| is_id(member.value))
                 })
             };

@@ -1,8 +1,8 @@
 //! Restoring a singleton that existed before the test.
 
-use super::read::import_id;
 use super::{Instance, Lifecycle};
 use crate::live::body;
+use crate::live::plan::import_id;
 use crate::live::server::Object;
 use crate::model::Presence;
 

@@ -8,7 +8,7 @@ mod values;
 pub use names::{STYLES, name_attribute, random_letters, renamed};
 pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless};
 pub use references::Reference;
-pub use values::{Adjustments, Sampler, UNUSED_IDS, choices};
+pub use values::{Adjustments, Sampler, choices, fits};
 
 use crate::model::{Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent};
 use serde_json::Value as Json;
@@ -29,6 +29,8 @@ pub struct Recipe {
     pub provided: BTreeSet<String>,
     /// Whether the command line names it.
     pub is_named: bool,
+    /// The words of the API's paths in the singular, and whether an id follows them.
+    nouns: BTreeMap<String, bool>,
 }
 
 /// Makes the recipes of one model.
@@ -66,6 +68,7 @@ impl Planner<'_> {
             overrides,
             provided,
             is_named: self.named.contains(type_name),
+            nouns: references::nouns(self.model),
         })
     }
 
@@ -324,4 +327,18 @@ pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attri
         }
     }
     all
+}
+
+/// The import ID of the object with this state.
+pub fn import_id(resource: &Resource, state: &Json) -> String {
+    let import = resource
+        .import_formats()
+        .into_iter()
+        .next()
+        .unwrap_or_else(|| "singleton".to_owned());
+    tfsdk_acceptance::Case {
+        import,
+        ..Default::default()
+    }
+    .import_id(state)
 }

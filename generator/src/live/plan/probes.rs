@@ -3,7 +3,7 @@
 use super::values::{choices, has_form, in_days, is_deadline};
 use super::{Recipe, Sampler, arguments};
 use crate::live::body::{self, normalised};
-use crate::model::{Attribute, Form, Kind, Presence, Returned, Sent, Validator};
+use crate::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -266,7 +266,16 @@ impl Sampler<'_> {
     /// `None` if the overrides have no value for the argument, and none can safely be made up.
     pub fn probe(&self, path: &str) -> Option<Probe> {
         let attribute = self.recipe.attribute(path)?;
-        let class = Class::of(path, attribute);
+        let class = match Class::of(path, attribute) {
+            Class::Other
+                if attribute.kind == Kind::String
+                    && self.is_plain_name(path)
+                    && !attribute.sensitive =>
+            {
+                Class::Word
+            }
+            class => class,
+        };
         let given = ["update", "create"].map(|step| self.recipe.overrides[step].get(path));
         let mut values: Vec<_> = given
             .into_iter()
@@ -293,6 +302,16 @@ impl Sampler<'_> {
             class,
             is_given,
             in_create: attribute.sent != Sent::OnUpdate,
+        })
+    }
+
+    /// Whether it is the name of something that is no object of the API, as `dns_name` is.
+    fn is_plain_name(&self, path: &str) -> bool {
+        let owner = path
+            .strip_suffix("_name")
+            .and_then(|start| start.rsplit(['_', '.']).next());
+        owner.is_some_and(|word| {
+            !self.recipe.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
         })
     }
 }
@@ -334,6 +353,9 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
     let selects_others = recipe.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
         matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
     });
+    let is_optional_type = ["type", "kind"].contains(&path)
+        && attribute.presence != Presence::Required
+        && choices(attribute).is_some_and(|all| all.len() > 1);
     is_in_simple_object
         && !is_given
         && !selects_others
@@ -342,7 +364,7 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
         && attribute.deprecated.is_empty()
         && attribute.sent != Sent::Never
         && !attribute.validators.iter().any(Validator::is_relation)
-        && !is_risky(path)
+        && (!is_risky(path) || is_optional_type)
         && !path.starts_with("timeouts")
         && path != recipe.resource.protected_by
 }
@@ -363,7 +385,16 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             .map(|one| json!(one))
             .collect(),
         (Class::Number, _) => {
-            let first = sample().filter(|one| !body::is_empty(one));
+            // Zero cannot be told from no value.
+            let one = Literal::Number("1".to_owned());
+            let takes_one = attribute
+                .validators
+                .iter()
+                .all(|check| check.refuses(&one).is_none());
+            let first = sample().and_then(|first| match body::is_empty(&first) {
+                true => takes_one.then(|| json!(1)),
+                false => Some(first),
+            });
             let next = first
                 .as_ref()
                 .and_then(Json::as_i64)

@@ -76,6 +76,34 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
     found
 }
 
+/// The last word of each fixed segment of the API's paths, in the singular, and whether an id follows it.
+pub fn nouns(model: &Provider) -> BTreeMap<String, bool> {
+    let operations = model.resources.values().map(|one| &one.operations);
+    let creates = operations
+        .flat_map(|all| all.read.iter().chain([&all.create]))
+        .map(|one| &one.path);
+    let reads = model.data_sources.values().map(|one| &one.read.path);
+    let paths = creates
+        .chain(reads)
+        .chain(model.skipped.iter().map(|one| &one.subject));
+    let mut nouns = BTreeMap::new();
+    for segments in paths.map(|path| Vec::from_iter(path.split('/').skip(1))) {
+        for (at, segment) in segments
+            .iter()
+            .enumerate()
+            .filter(|(_, one)| !one.contains('{'))
+        {
+            let has_id = segments
+                .get(at + 1)
+                .is_some_and(|next| next.starts_with('{'));
+            if let Some(word) = crate::naming::words(segment).and_then(|mut all| all.pop()) {
+                *nouns.entry(crate::naming::singular(&word)).or_default() |= has_id;
+            }
+        }
+    }
+    nouns
+}
+
 /// Whether its values can only be ids, so that an optional `project` is as clear as `project_id`.
 fn is_opaque(attribute: &Attribute) -> bool {
     let is_uuid =

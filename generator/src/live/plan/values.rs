@@ -4,8 +4,6 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use samples::UNUSED_IDS;
-
 use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};

@@ -1,7 +1,7 @@
 //! The mapping entries that give a model the structure that a search has found.
 
 use crate::live::derive::{Fix, as_pointer};
-use crate::live::server::{Parameters, Route};
+use crate::live::server::{Parameters, Route, is_opaque};
 use crate::model::{Body, Operation, Presence, Resource};
 use crate::report::Analysis;
 use crate::{declared, naming};
@@ -78,6 +78,9 @@ impl<'a> Lines<'a> {
                 fixes.push(self.request(name, step));
             }
             fixes.extend(self.envelope(name, step, modelled));
+        }
+        if let Some(shared) = self.shared_envelope(&fixes) {
+            fixes = vec![shared];
         }
         fixes.extend(self.id_source(resource));
         fixes.extend(self.assigned_id(resource));
@@ -233,6 +236,30 @@ impl<'a> Lines<'a> {
         };
         let is_needed = !is_known && (modelled.is_some() || !place.is_empty());
         is_needed.then(|| Fix::new(&[name, "unwrap"], spelled, &evidence))
+    }
+
+    /// One entry for the resource in place of `fixes`, if they give all its responses the same envelope.
+    fn shared_envelope(&self, fixes: &[Fix]) -> Option<Fix> {
+        let structure = self.structure;
+        let steps = [&structure.create, &structure.read]
+            .into_iter()
+            .chain(&structure.update);
+        let places = Vec::from_iter(steps.filter_map(|step| step.unwrap.as_ref()));
+        let is_envelope = |fix: &Fix| fix.entries.iter().all(|(keys, _)| keys[1] == "unwrap");
+        let is_shared = fixes.len() > 1
+            && fixes.len() == places.len()
+            && fixes.iter().all(is_envelope)
+            && places.iter().all(|place| *place == places[0])
+            && structure.read.call.key().is_some()
+            && !is_opaque(&tree::pointer(places[0]));
+        let read = fixes
+            .iter()
+            .find(|fix| is_shared && fix.entries[0].0[0] == "read")?;
+        Some(Fix::new(
+            &["unwrap"],
+            read.entries[0].1.clone(),
+            &read.evidence,
+        ))
     }
 
     /// Whether the arguments get all that the response shows of the request, if the object is taken from `envelope`.

@@ -137,6 +137,9 @@ impl Server {
             }
             // A mark such as `archived` may be an ordinary state, so the delete is still tried.
             Lookup::Found(found) => drop(self.delete(index, &found, patience).await),
+            Lookup::Missing if self.has_moved(&object).await => {
+                return Err("an update has moved it, so that it remains in the list but cannot be addressed".to_owned());
+            }
             Lookup::Missing if !was_never_found => {}
             Lookup::Unknown if object.history.deletion.is_some() => {}
             Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
@@ -148,6 +151,26 @@ impl Server {
         }
         self.mark_gone(index).await;
         Ok(())
+    }
+
+    /// Whether the list still has an object that is missing at its id, although nothing has deleted it.
+    async fn has_moved(&self, object: &Object) -> bool {
+        let history = &object.history;
+        let Some(update) = history
+            .accepted
+            .as_ref()
+            .filter(|_| history.deletion.is_none())
+        else {
+            return false;
+        };
+        let (listed, _) = self.list(object).await.unwrap_or_default();
+        let is_it = |one: &Json| {
+            let is_alike = body::is_marked(one, &object.marker)
+                || history.traits.identify(one)
+                || *one == update.body;
+            is_alike && !object.existed(one) && !object.is_soft_deleted(one)
+        };
+        listed.iter().any(is_it)
     }
 
     /// Also finds an object that appears late, or that an unconfirmed rename has moved.

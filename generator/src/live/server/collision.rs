@@ -19,6 +19,8 @@ pub struct PossibleKey {
     is_identifier: bool,
     /// Whether it has so few values that objects often share one.
     is_common: bool,
+    /// Whether the overrides have chosen its value.
+    is_given: bool,
 }
 
 impl PossibleKey {
@@ -46,10 +48,16 @@ impl PossibleKey {
                 is_required: one.presence == Presence::Required,
                 is_identifier: identifiers.any(|own| own == name) && !is_choice
                     || identity == [name.clone()],
+                is_given: false,
                 is_common: is_choice || matches!(one.kind, Kind::Integer | Kind::Number),
             }
         });
         keys.collect()
+    }
+
+    /// Notes the values that the overrides give for a create.
+    pub fn note_given(&mut self, given: &Json) {
+        self.is_given = !given[&self.attribute].is_null();
     }
 
     pub fn is_in(&self, element: &Json) -> bool {
@@ -87,7 +95,12 @@ impl Create<'_> {
         let values = BTreeSet::from_iter(listed.iter().map(|(_, own)| own.to_string()));
         let is_theirs =
             |(one, own): &(&Json, &Json)| covers(own, value) && !body::mentions(one, self.token);
-        !self.has_unique_name && values.len() == listed.len() && listed.iter().any(is_theirs)
+        // One object is no sign that a value is unique, against the word of the user.
+        let is_telling = listed.len() > 1 || !key.is_given;
+        !self.has_unique_name
+            && is_telling
+            && values.len() == listed.len()
+            && listed.iter().any(is_theirs)
     }
 
     /// # Errors

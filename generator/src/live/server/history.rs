@@ -156,7 +156,7 @@ impl Traits {
         self.marked.extend(marked.map(Member::pointer));
     }
 
-    fn identify(&self, found: &Json) -> bool {
+    pub fn identify(&self, found: &Json) -> bool {
         let is_blank = |pointer: &String| at(found, pointer).is_none_or(body::is_empty);
         agreement(&self.unique_ids, found).unwrap_or_else(|| {
             agreement(&self.creation_times, found) == Some(true) && self.marked.iter().all(is_blank)

@@ -239,6 +239,11 @@ impl Object {
                 is_marked(body, &self.marker) && !self.is_singleton()
             }
             () if is_marked(body, &self.marker) => true,
+            () if has_mark(body, &self.marker)
+                && key.is_some_and(|(_, id)| self.was_returned(id)) =>
+            {
+                true
+            }
             () if is_placed && (self.owner.is_some() || self.stage == Stage::Borrowed) => true,
             () if self.ids.contains(id) && self.history.proves(body) => true,
             // What follows holds only for the first sight after the create.
@@ -290,6 +295,12 @@ impl Object {
                 .filter_map(body::text)
                 .any(|text| refers(&key, &text))
         })
+    }
+
+    /// Whether the create has returned an object with the marker and this id.
+    fn was_returned(&self, id: &str) -> bool {
+        let mut responses = self.creation.iter().map(|one| &one.body);
+        responses.any(|body| is_marked(body, &self.marker) && census::has_id(body, "id", id))
     }
 
     /// Whether a create without the marker, such as the first of two steps, returned `id` as its `Location`.

@@ -99,6 +99,7 @@ impl Core {
     pub async fn destroy(&mut self, address: &str) -> Result<(), Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;
+        self.delete_warnings.clear();
         self.refresh(address).await?;
         let Some(instance) = self.instances.get(&target.address).cloned() else {
             return Ok(());
@@ -112,6 +113,11 @@ impl Core {
                 .private;
         }
         self.delete(&target, &prior, &private).await
+    }
+
+    /// The warnings of the last [`Self::destroy`].
+    pub fn delete_warnings(&self) -> &[super::Message] {
+        &self.delete_warnings
     }
 
     async fn delete(
@@ -130,7 +136,7 @@ impl Core {
             identity,
         })
         .await
-        .map(|_| ())
+        .map(|warnings| self.delete_warnings = warnings)
     }
 
     async fn change(&mut self, change: Change<'_>) -> Result<Vec<Message>, Failure> {

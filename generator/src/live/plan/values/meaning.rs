@@ -50,11 +50,13 @@ pub fn is_numeric_key(name: &str) -> bool {
     is_among(name, NUMERIC_KEYS) && !name.ends_with("numbers")
 }
 
+pub fn is_amount(name: &str) -> bool {
+    let mut words = name.split('_');
+    words.any(|word| ["max", "min", "num", "count", "limit", "per", "total"].contains(&word))
+}
+
 pub fn number_may_refer(name: &str, attribute: &Attribute) -> bool {
-    let is_amount = name
-        .split('_')
-        .any(|word| ["max", "min", "num", "count", "limit", "per", "total"].contains(&word));
-    is_id(name, attribute) || is_among(name, OBJECTS) && !is_amount
+    is_id(name, attribute) || is_among(name, OBJECTS) && !is_amount(name)
 }
 
 /// A server may take an empty object for a filter that matches any object.

@@ -11,7 +11,7 @@ use std::net::IpAddr;
 use tfsdk_conventions::id;
 
 /// Ids from here on fit 32 bits, and no server has assigned them.
-pub const UNUSED_IDS: u64 = 2_000_000_000;
+const UNUSED_IDS: u64 = 2_000_000_000;
 
 impl Sampler<'_> {
     /// `given` is merged into `config` afterwards.
@@ -116,6 +116,12 @@ impl Sampler<'_> {
         }
     }
 
+    /// Whether an argument is called like one of the API's collections.
+    fn names_objects(&self, name: &str) -> bool {
+        let last = name.rsplit(['_', '.']).next().unwrap_or(name);
+        self.recipe.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
+    }
+
     /// An id that nothing has, or a random key.
     fn number(&self, name: &str, attribute: &Attribute) -> Option<u64> {
         let is_own = self.recipe.resource.import.iter().any(|one| one == name);
@@ -123,7 +129,12 @@ impl Sampler<'_> {
             () if attribute.default.is_some() => return None,
             () if meaning::is_numeric_key(name) && name.contains("port") => (20_000, 10_000),
             () if meaning::is_numeric_key(name) => (2_000, 2_000),
-            () if is_own || meaning::number_may_refer(name, attribute) => (UNUSED_IDS, 100_000_000),
+            () if is_own
+                || meaning::number_may_refer(name, attribute)
+                || self.names_objects(name) =>
+            {
+                (UNUSED_IDS, 100_000_000)
+            }
             () => return None,
         };
         let highest = attribute.validators.iter().find_map(|check| match check {
