@@ -11,7 +11,7 @@ style.RESPONSES.update({
     "three_deep": {"reply": {"hits": [{"rank": 1, "source": OBJECT}]}, "ok": True},
     "name_below_noun": {"nouns": {NAME: OBJECT}, "count": 1},
 })
-style.LISTS.update({"two_deep": {"page": {"rows": [OBJECT], "size": 50}, "facets": []}})
+style.LISTS.update({"two_deep": {"page": {"rows": [OBJECT], "size": 50}}})
 style.PATHS.update({
     "key_then_verb": {"create": "POST /nouns/verb", "read": "GET /nouns/{key}/verb path", "update": "POST /nouns/{key}/verb path",
                       "delete": "POST /nouns/{key}/verb path", "list": "GET /nouns/verb"},

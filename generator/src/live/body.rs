@@ -1,5 +1,6 @@
 //! Reading raw JSON bodies without the provider's idea of their shape.
 
+use gen_search::tree;
 use serde_json::Value as Json;
 pub use tfsdk_conventions::fold as normalised;
 
@@ -216,6 +217,25 @@ pub fn set(object: &mut Json, path: &str, value: Json) {
 /// Sets the value at such a path, and keeps the objects around a null.
 pub fn put(object: &mut Json, path: &str, value: Json) {
     *path.split('.').fold(object, |inner, name| &mut inner[name]) = value;
+}
+
+/// The runtime also takes a bare property name.
+pub fn as_pointer(unwraps: &str) -> String {
+    match unwraps.is_empty() || unwraps.starts_with('/') {
+        true => unwraps.to_owned(),
+        false => tree::pointer(&[unwraps]),
+    }
+}
+
+/// Whether an envelope leads through a list or the object's own name, where the test does not look for values.
+pub fn is_opaque(envelope: &str) -> bool {
+    let mut steps = envelope.split('/').skip(1).enumerate();
+    steps.any(|(at, step)| is_name_step(step) || at > 0 && step == tree::FIRST)
+}
+
+/// Whether a step of an envelope stands for the object's own name.
+pub fn is_name_step(step: &str) -> bool {
+    step == "*" || step.starts_with('{')
 }
 
 /// What a raw response shows of one argument.

@@ -20,6 +20,7 @@ mod search;
 mod server;
 mod table;
 mod trace;
+mod wire_form;
 
 pub use fix::{Draft, Files, OVERLAY, Rebuild};
 pub use report::Report;

@@ -125,8 +125,8 @@ pub struct Argument {
     /// A create with the tracer. Its `before` is the object with only what is required.
     pub create: Option<Write>,
     pub removals: BTreeMap<Removal, Write>,
-    /// The one of its few values for which responses lack the property.
-    pub omitted: Option<Json>,
+    /// Each of its few values with the read after it, if responses do not show the tracer as it was sent.
+    pub series: Vec<(Json, Json)>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -1,20 +1,11 @@
 //! How the object is reached: the envelopes of its bodies, its id and its list.
 
 use super::{Facts, Fix, Need, overlay};
-use crate::live::body::{self, members, normalised};
-use crate::live::server::is_opaque;
+use crate::live::body::{self, as_pointer, is_opaque, members, normalised};
 use crate::live::table::Created;
 use crate::live::trace;
 use crate::model::{Kind, Operation, Presence, Told};
 use serde_json::{Value as Json, json};
-
-/// The runtime also takes a bare property name.
-pub fn as_pointer(unwraps: &str) -> String {
-    match unwraps.is_empty() || unwraps.starts_with('/') {
-        true => unwraps.to_owned(),
-        false => trace::pointer(&[unwraps]),
-    }
-}
 
 fn unwrap_value(pointer: &str) -> &str {
     let key = pointer.strip_prefix('/');

@@ -4,7 +4,7 @@ use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
 use crate::live::body::{self, covers};
 use crate::live::plan::{DEEPEST, arguments};
-use crate::live::table::Write;
+use crate::live::table::{Argument, Write};
 use crate::live::trace::{self, EACH, Trace, property_path, select};
 use crate::model::{Attribute, Kind, Presence, Sent};
 use serde_json::Value as Json;
@@ -114,10 +114,21 @@ pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
     all.filter_map(|(path, _)| sighting(facts, &path)).collect()
 }
 
+/// Whether responses spell some of the argument's values otherwise.
+pub fn has_wire_form(facts: &Facts, path: &str) -> bool {
+    let form = facts
+        .table
+        .arguments
+        .get(path)
+        .and_then(Argument::wire_form);
+    form.is_some_and(|form| form.table.iter().any(|(value, shown)| value != shown))
+}
+
 pub fn locations(facts: &Facts) -> Vec<Need> {
     let mut all = sightings(facts);
     all.retain(|one| !is_stated(one.attribute, &["read"]) || one.attribute.is_readable());
     let found = all.iter().filter_map(|one| match &one.trace {
+        _ if has_wire_form(facts, &one.path) => None,
         Trace::At(keys) if !one.is_read(facts) => relocation(facts, one, keys),
         Trace::Altered(keys) if !one.is_read(facts) => {
             expansion(one, keys).and_then(|keys| relocation(facts, one, &keys))
@@ -309,7 +320,7 @@ pub fn stamps(facts: &Facts) -> Vec<Need> {
         names.map(move |name| [around.clone(), vec![name.clone()]].concat())
     });
     let need = |keys: Vec<String>| {
-        let pointer = facts.envelope() + &trace::pointer(&keys);
+        let pointer = facts.recipe.envelope() + &trace::pointer(&keys);
         let member = body::members(read)
             .into_iter()
             .find(|one| one.pointer() == pointer)?;

@@ -16,25 +16,22 @@ mod update;
 mod values;
 mod waits;
 
-pub use address::as_pointer;
 pub use refresh::{add_refresh, note_on_refresh};
 pub use standing::{Standing, standings, unread};
 
 use super::plan::Recipe;
-use super::server::is_opaque;
 use super::table::Table;
 use super::trace::{self, Tracer};
-use crate::declared;
 use crate::model::{Attribute, Fact, Reason, Resource};
 use crate::report::Analysis;
 use serde_json::Value as Json;
 use std::rc::Rc;
-use tfsdk_rest::observe::{Codec, Reading};
+use tfsdk_rest::observe::Reading;
 
 type Rule = fn(&Facts) -> Vec<Need>;
 
 /// Each group decides what the next one sees.
-const STAGES: [&[Rule]; 5] = [
+const STAGES: [&[Rule]; 4] = [
     &[
         address::envelopes,
         address::wraps,
@@ -54,8 +51,7 @@ const STAGES: [&[Rule]; 5] = [
         absence::flag,
         location::stamps,
     ],
-    &[location::locations],
-    &[spelling::omissions],
+    &[location::locations, spelling::wire_forms],
     &[
         spelling::types,
         spelling::spellings,
@@ -250,7 +246,6 @@ struct Facts<'a> {
     analysis: &'a Analysis,
     recipe: &'a Recipe,
     resource: &'a Resource,
-    codec: Codec,
 }
 
 impl<'a> Facts<'a> {
@@ -260,7 +255,6 @@ impl<'a> Facts<'a> {
             analysis,
             recipe,
             resource: &recipe.resource,
-            codec: Codec::new(declared::resource(&recipe.type_name, &recipe.resource)),
         }
     }
 
@@ -276,25 +270,13 @@ impl<'a> Facts<'a> {
         Tracer::new(self.recipe, path, value, &self.table.token)
     }
 
-    /// The JSON pointer of the envelope that the model removes from a read. An element of a list has none.
-    fn envelope(&self) -> String {
-        let read = self
-            .resource
-            .operations
-            .read
-            .as_ref()
-            .filter(|read| read.among.is_empty() && !is_opaque(&read.unwraps));
-        read.map(|read| address::as_pointer(&read.unwraps))
-            .unwrap_or_default()
-    }
-
     fn object<'b>(&self, read: &'b Json) -> &'b Json {
-        read.pointer(&self.envelope()).unwrap_or(&Json::Null)
+        read.pointer(&self.recipe.envelope()).unwrap_or(&Json::Null)
     }
 
     /// `keys` of a read without those of the envelope.
     fn inside(&self, keys: &[String]) -> Option<Vec<String>> {
-        let envelope = self.envelope();
+        let envelope = self.recipe.envelope();
         let envelope = envelope.strip_prefix("/0").unwrap_or(&envelope);
         let depth = envelope.matches('/').count();
         (trace::pointer(keys.get(..depth)?) == envelope && keys.len() > depth)
@@ -302,12 +284,12 @@ impl<'a> Facts<'a> {
     }
 
     fn reading(&self, object: &Json) -> Reading {
-        self.codec.read(&object.to_string())
+        self.recipe.codec().read(&object.to_string())
     }
 
     /// What the provider finds in a read, by attribute name.
     fn decoded(&self, read: &Json) -> Json {
-        serde_json::from_str(&self.reading(self.object(read)).values).unwrap_or_default()
+        self.recipe.decoded(self.object(read))
     }
 }
 

@@ -1,13 +1,13 @@
 //! The types and spellings in which values come back.
 
-use super::location::{Sighting, sighting, sightings};
+use super::location::{Sighting, has_wire_form, sightings};
 use super::{Facts, Fix, Need, is_stated};
 use crate::live::body::{self, covers};
 use crate::live::plan::is_argument;
 use crate::live::table::{Argument, Write};
-use crate::live::trace::select;
+use crate::live::trace::{property_path, select};
 use crate::model::{Attribute, Equality, Kind, Presence};
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 
 /// Properties that have another type than the document says.
 pub fn types(facts: &Facts) -> Vec<Need> {
@@ -55,22 +55,40 @@ pub fn types(facts: &Facts) -> Vec<Need> {
     fixes.into_values().map(Need::from).collect()
 }
 
-/// Values for which responses have no property.
-pub fn omissions(facts: &Facts) -> Vec<Need> {
+/// Arguments of few values that responses spell otherwise, or omit.
+pub fn wire_forms(facts: &Facts) -> Vec<Need> {
     let need = |(path, argument): (&String, &Argument)| {
-        let omitted = argument.omitted.as_ref()?;
-        let keys = sighting(facts, path)?.trace.keys()?.to_vec();
-        let mut reads = facts
-            .table
-            .reads()
-            .filter(|read| select(read, &keys).is_null());
-        let is_unread = body::get(&facts.decoded(reads.next()?), path) != omitted;
-        let name = omitted
-            .as_str()
-            .map_or_else(|| omitted.to_string(), str::to_owned);
-        let evidence = format!("responses omit it while it is {omitted}");
-        let keys = ["attributes", path, "from", "as"];
-        is_unread.then(|| Fix::new(&keys, serde_json::json!({name: null}), &evidence).into())
+        let form = argument.wire_form()?;
+        let is_read = |(value, read): &(Json, Json)| body::get(&facts.decoded(read), path) == value;
+        argument.series.iter().find(|one| !is_read(one))?;
+        let text = |value: &Json| {
+            value
+                .as_str()
+                .map_or_else(|| value.to_string(), str::to_owned)
+        };
+        let differing = form.table.iter().filter(|(value, shown)| value != shown);
+        let table: Json = differing
+            .map(|(value, shown)| (text(value), shown.clone()))
+            .collect();
+        let (value, shown) = form.table.iter().find(|(value, shown)| value != shown)?;
+        let evidence = match shown {
+            Json::Null => format!("responses omit it while it is {value}"),
+            _ => format!("responses have {shown} for {value}"),
+        };
+        let (inside, own) = (facts.inside(&form.keys)?, facts.recipe.wire_keys(path));
+        let outer = path
+            .rsplit_once('.')
+            .map(|(parent, _)| facts.recipe.wire_keys(parent));
+        let at = property_path(inside.strip_prefix(&outer.unwrap_or_default()[..])?);
+        let from = match inside == own && facts.recipe.attribute(path)?.request_path() == own {
+            true => json!({"as": table}),
+            false => json!({"at": at, "as": table}),
+        };
+        let fix = Fix::attribute(path, "from", from, &evidence);
+        Some(Need(vec![
+            fix.clone(),
+            fix.and(&["attributes", path, "read"], "always"),
+        ]))
     };
     facts.table.arguments.iter().filter_map(need).collect()
 }
@@ -79,7 +97,11 @@ pub fn omissions(facts: &Facts) -> Vec<Need> {
 pub fn spellings(facts: &Facts) -> Vec<Need> {
     let fix = |one: Sighting| {
         let (attribute, stored) = (one.attribute, one.stored());
-        if stored == *one.value || stored.is_null() || !attribute.is_readable() {
+        if stored == *one.value
+            || stored.is_null()
+            || has_wire_form(facts, &one.path)
+            || !attribute.is_readable()
+        {
             return None;
         }
         let is_exact =

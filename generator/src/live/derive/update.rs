@@ -122,9 +122,7 @@ pub fn updates_anything(facts: &Facts) -> bool {
 }
 
 pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
-    facts
-        .tracer(path, &argument.value)
-        .in_update(argument.update.as_ref()?)
+    argument.trace(&facts.tracer(path, &argument.value))
 }
 
 pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {

@@ -302,6 +302,12 @@ impl Optional<'_> {
         let changes = |one: &Attribute| one.plan == PlanRule::ChangesOnUpdate;
         let is_kept = self.attribute.presence == Presence::OptionalComputed
             && self.attribute.plan == PlanRule::KeepsPriorValue;
+        // The provider cannot tell what its removal has left from what the server has filled in.
+        let is_partly_emptied = self.attribute.effective_reset().is_some()
+            && self.is_constant
+            && members
+                .values()
+                .any(|one| one.presence == Presence::Optional);
         // A create would send `{}`, which a server may resolve to any object if this is a reference.
         let is_own = self.has_writable_member
             && members
@@ -312,7 +318,8 @@ impl Optional<'_> {
                 .values()
                 .all(|one| one.presence != Presence::Required)
             && (self.attribute.presence == Presence::Optional
-                || is_kept && members.values().any(changes));
+                || is_kept && members.values().any(changes)
+                || is_kept && is_partly_emptied);
         let evidence = "the server fills in some of its members";
         applies.then(|| self.entry("default", json!({}), evidence))
     }

@@ -13,6 +13,7 @@ use serde_json::Value as Json;
 const MOST_ARGUMENTS: usize = 80;
 /// Each needs an object of its own.
 const MOST_REFERENCES: usize = 4;
+const MOST_CHOICES: usize = 8;
 
 impl Experiment<'_> {
     pub(super) async fn update_arguments(&mut self) {
@@ -122,7 +123,8 @@ impl Experiment<'_> {
             ..Argument::default()
         };
         if let Some((write, operation)) = self.set_shown(path, &mut argument).await {
-            let is_stored = self.is_stored(path, &argument.value, &write);
+            let is_stored =
+                self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             let is_new = |other: &&Operation| {
                 self.recipe
                     .resource
@@ -159,45 +161,88 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Sets the tracer, or another of the argument's few values if responses omit that one.
+    /// Sets the tracer. If responses do not show it and the argument has few values, it tries each of them.
     async fn set_shown(
         &mut self,
         path: &str,
         argument: &mut Argument,
     ) -> Option<(Write, Option<Operation>)> {
-        let first = self.set(path, &argument.value).await?;
-        let trace = self.tracer(path, &argument.value).in_update(&first.0);
-        let is_lacking = |write: &Write, keys: &[String]| {
-            write
+        let (first, operation) = self.set(path, &argument.value).await?;
+        let (values, trace) = (
+            self.few_values(path),
+            self.tracer(path, &argument.value).in_update(&first),
+        );
+        let is_shown = |after: &Json| match &trace {
+            Some(Trace::At(keys)) => {
+                let shown = select(after, keys);
+                !shown.is_null()
+                    && (!shown.is_string()
+                        || shown == argument.value
+                        || argument.value.is_boolean())
+            }
+            _ => false,
+        };
+        let Some((before, _)) = first.reads().filter(|(_, after)| !is_shown(after)) else {
+            return Some((first, operation));
+        };
+        let variant = Variant {
+            operation: operation.clone(),
+            ..self.variant()
+        };
+        let config = self.subject.instance.config.clone();
+        body::set(
+            &mut self.subject.instance.config,
+            path,
+            argument.value.clone(),
+        );
+        let others = values.iter().filter(|one| **one != argument.value);
+        let mut series = Vec::from_iter(
+            first
                 .reads()
-                .is_some_and(|(_, after)| select(after, keys).is_null())
-        };
-        if let Some(Trace::At(keys)) = &trace {
-            argument.omitted = Some(argument.value.clone())
-                .filter(|one| one.is_boolean() && is_lacking(&first.0, keys));
+                .map(|(_, after)| (argument.value.clone(), after.clone())),
+        );
+        for value in others.chain([&argument.value]).filter(|_| values.len() > 1) {
+            let write = self.update(&variant, path, value).await;
+            series.extend(
+                write
+                    .reads()
+                    .map(|(_, after)| (value.clone(), after.clone())),
+            );
+            if series.iter().all(|(_, read)| read == before) {
+                break;
+            }
         }
-        let attribute = self.recipe.attribute(path)?;
-        let mut others = choices(attribute)
-            .unwrap_or_default()
+        argument.series = series;
+        let Some(form) = argument.wire_form() else {
+            self.subject.instance.config = config;
+            return Some((first, operation));
+        };
+        // The tracer must not be what a new object has.
+        let (value, _) = form
+            .table
             .iter()
-            .filter(|one| !one.is_empty() && argument.value != **one);
-        let other = others.next().filter(|_| {
-            trace == Some(Trace::Absent)
-                && attribute.kind == Kind::String
-                && !self.recipe.is_overridden(path)
+            .find(|(_, shown)| *shown != select(before, &form.keys))?;
+        if *value != argument.value {
+            argument.value = value.clone();
+            self.update(&variant, path, value).await;
+        }
+        let (before, after) = (before.clone(), self.subject.read.clone());
+        Some((Write::Accepted { before, after }, operation))
+    }
+
+    /// All values of a boolean or a short enumeration that may be tried.
+    fn few_values(&self, path: &str) -> Vec<Json> {
+        let attribute = self.recipe.attribute(path);
+        let attribute = attribute.filter(|one| {
+            !self.recipe.is_overridden(path) && !self.table.is_borrowed && !one.sensitive
         });
-        let Some(other) = other.map(|one| Json::from(one.as_str())) else {
-            return Some(first);
-        };
-        let second = self.set(path, &other).await?;
-        let Some(Trace::At(keys)) = self.tracer(path, &other).in_update(&second.0) else {
-            return Some(first);
-        };
-        let (again, _) = self.set(path, &argument.value).await?;
-        let value = std::mem::replace(&mut argument.value, other);
-        body::set(&mut self.subject.instance.config, path, value.clone());
-        argument.omitted = Some(value).filter(|_| is_lacking(&again, &keys));
-        self.set(path, &argument.value).await
+        match attribute.map(|one| (&one.kind, choices(one))) {
+            Some((Kind::Boolean, _)) => vec![true.into(), false.into()],
+            Some((Kind::String, Some(all))) if all.len() <= MOST_CHOICES => {
+                all.iter().map(|one| one.as_str().into()).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Tries the provider's own way first, and the others only if that leaves something.
@@ -208,10 +253,7 @@ impl Experiment<'_> {
         argument: &mut Argument,
         variant: &Variant,
     ) {
-        let trace = argument
-            .update
-            .as_ref()
-            .and_then(|write| self.tracer(path, &argument.value).in_update(write));
+        let trace = argument.trace(&self.tracer(path, &argument.value));
         let (Some(keys), Some(attribute)) = (
             trace.as_ref().and_then(|one| one.keys()),
             self.recipe.attribute(path),
@@ -230,11 +272,8 @@ impl Experiment<'_> {
         );
         let usual = Removal::usual(self.recipe, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
-        let omitted = argument
-            .omitted
-            .clone()
-            .filter(|_| initial == Some(Json::Null));
-        let default = omitted.or(initial.clone());
+        let natural = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
+        let default = initial.as_ref().and_then(natural).or(initial.clone());
         for removal in removals(attribute, usual, default.as_ref(), self.style()) {
             let variant = Variant {
                 removal: Some(removal),
@@ -275,7 +314,8 @@ impl Experiment<'_> {
                 break;
             }
         }
-        let remains = holds(&select(&self.subject.read, keys), &argument.value);
+        let now = select(&self.subject.read, keys);
+        let remains = holds(&now, &argument.value) || now == stored && !now.is_null();
         let value = if remains {
             argument.value.clone()
         } else {

@@ -306,10 +306,8 @@ impl Experiment<'_> {
                 .attribute(path)
                 .is_some_and(|own| own.sent != Sent::OnUpdate);
             in_create
-                && !one
-                    .update
-                    .as_ref()
-                    .is_some_and(|write| self.is_stored(path, &one.value, write))
+                && !(one.trace(&self.tracer(path, &one.value)))
+                    .is_some_and(|trace| trace.is_stored())
         });
         let pending: Vec<_> = pending
             .map(|(path, one)| (path.clone(), one.value.clone()))

@@ -63,7 +63,7 @@ impl<'a> Requests<'a> {
         let mut prior = planned(
             &self.recipe.resource.attributes,
             change.config,
-            &self.values(&object),
+            &self.recipe.decoded(&object),
         );
         self.recipe.provide(self.model, &mut prior);
         for (name, value) in change.id {
@@ -107,17 +107,12 @@ impl<'a> Requests<'a> {
 
     /// The object in a response, by attribute name.
     pub fn decoded(&self, config: &Json, read: &Json, token: &str) -> Json {
-        self.values(&self.unwrapped(config, read, token))
+        self.recipe.decoded(&self.unwrapped(config, read, token))
     }
 
     fn unwrapped(&self, config: &Json, read: &Json, token: &str) -> Json {
         let keys = trace::envelope(self.recipe, config, read, token).unwrap_or_default();
         read.pointer(&trace::pointer(&keys)).unwrap_or(read).clone()
-    }
-
-    fn values(&self, object: &Json) -> Json {
-        let reading = self.codec(&Variant::default()).read(&object.to_string());
-        serde_json::from_str(&reading.values).unwrap_or_default()
     }
 
     fn codec(&self, variant: &Variant) -> Codec {

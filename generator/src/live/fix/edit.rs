@@ -47,7 +47,6 @@ fn shorthand(keys: &[String]) -> Option<&'static str> {
         [_, _, key] if ["create", "read", "update", "delete", "list"].contains(&key.as_str()) => {
             Some("call")
         }
-        [_, _, section, _, key] if section == "attributes" && key == "from" => Some("at"),
         _ => None,
     }
 }

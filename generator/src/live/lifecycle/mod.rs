@@ -12,7 +12,7 @@ mod wait;
 
 use super::Context;
 use super::bench::{Bench, Instance};
-use super::body::Stored;
+use super::body::{self, Stored};
 use super::derive::Standing;
 use super::outcome::{Cause, Checked, Failure, Outcome, Step};
 use super::plan::Recipe;
@@ -179,6 +179,15 @@ impl Lifecycle<'_> {
     /// What `object`, a raw response, shows of the argument at `path`.
     fn stored(&self, object: &Json, path: &str, value: &Json) -> Stored {
         let keys = self.recipe.wire_keys(path);
+        let attribute = self.recipe.attribute(path);
+        if attribute.is_some_and(|one| one.wire_forms().iter().any(Option::is_some))
+            && !object.is_null()
+        {
+            let decoded = self
+                .recipe
+                .decoded(object.pointer(&self.recipe.envelope()).unwrap_or(object));
+            return Stored::Named(body::get(&decoded, path).clone());
+        }
         match keys.iter().all(String::is_empty) {
             true if object.is_null() => Stored::Absent,
             true => Stored::Named(object.clone()),

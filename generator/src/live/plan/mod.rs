@@ -10,9 +10,11 @@ pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler, choices, fits};
 
+use super::body::{as_pointer, is_opaque};
 use crate::model::{Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_rest::observe::Codec;
 
 /// How to test one resource.
 #[derive(Clone, Debug)]
@@ -31,6 +33,8 @@ pub struct Recipe {
     pub is_named: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
     nouns: BTreeMap<String, bool>,
+    /// A declaration is never freed, so it is made only if it is needed.
+    codec: std::cell::OnceCell<Codec>,
 }
 
 /// Makes the recipes of one model.
@@ -69,6 +73,7 @@ impl Planner<'_> {
             provided,
             is_named: self.named.contains(type_name),
             nouns: references::nouns(self.model),
+            codec: Default::default(),
         })
     }
 
@@ -137,6 +142,24 @@ impl Recipe {
                 super::body::set(config, name, value.into());
             }
         }
+    }
+
+    /// The JSON pointer of the envelope around the object that a raw read finds.
+    pub fn envelope(&self) -> String {
+        let read = self.resource.operations.read.as_ref();
+        let read = read.filter(|read| read.among.is_empty() && !is_opaque(&read.unwraps));
+        read.map(|read| as_pointer(&read.unwraps))
+            .unwrap_or_default()
+    }
+
+    pub fn codec(&self) -> Codec {
+        let codec = || Codec::new(crate::declared::resource(&self.type_name, &self.resource));
+        *self.codec.get_or_init(codec)
+    }
+
+    /// What the provider finds in an object without its envelope, by attribute name.
+    pub fn decoded(&self, object: &Json) -> Json {
+        serde_json::from_str(&self.codec().read(&object.to_string()).values).unwrap_or_default()
     }
 
     /// The properties that lead to the attribute in responses.

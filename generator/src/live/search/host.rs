@@ -1,6 +1,5 @@
 //! The server of one search: its values come from the bench, and its requests pass the guard.
 
-use crate::declared;
 use crate::live::bench::{self, Bench, Instance};
 use crate::live::plan::{Adjustments, is_harmless};
 use crate::live::server::{Exchange, Object, Parameters, Route, decoded};
@@ -8,12 +7,11 @@ use crate::live::{body, table};
 use gen_search::{BODY, Call, Creation, Family, PATH, Proof, QUERY, Response, Sample, tree};
 use serde_json::{Value as Json, json};
 use std::time::Duration;
-use tfsdk_rest::observe::{Codec, HttpRequest};
+use tfsdk_rest::observe::HttpRequest;
 
 pub struct Host<'a> {
     bench: Bench<'a>,
     family: &'a Family,
-    codec: Codec,
     /// The model's create, which has the server and the constant headers.
     base: Route,
     /// The headers of the sample.
@@ -32,7 +30,6 @@ impl<'a> Host<'a> {
         let recipe = bench.recipe;
         Self {
             family,
-            codec: Codec::new(declared::resource(&recipe.type_name, &recipe.resource)),
             base: Route::to_create(&recipe.resource),
             headers: Vec::new(),
             instances: Vec::new(),
@@ -62,7 +59,7 @@ impl<'a> Host<'a> {
         self.instances.push(instance.clone());
         configured.map_err(|failure| failure.message)?;
         recipe.provide(&self.bench.analysis.model, &mut instance.config);
-        let request = self.codec.create(&instance.config.to_string())?;
+        let request = recipe.codec().create(&instance.config.to_string())?;
         let mut sample =
             json!({BODY: serde_json::from_slice::<Json>(&request.body).unwrap_or_default()});
         for (name, value) in self

@@ -1,7 +1,8 @@
 //! The mapping entries that give a model the structure that a search has found.
 
-use crate::live::derive::{Fix, as_pointer};
-use crate::live::server::{Parameters, Route, is_opaque};
+use crate::live::body::{as_pointer, is_opaque};
+use crate::live::derive::Fix;
+use crate::live::server::{Parameters, Route};
 use crate::model::{Body, Operation, Presence, Resource};
 use crate::report::Analysis;
 use crate::{declared, naming};

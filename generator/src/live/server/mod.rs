@@ -27,7 +27,7 @@ pub use exchange::Exchange;
 pub use journal::{Journal, Store};
 pub use locate::Lookup;
 pub use object::{Object, Stage};
-pub use route::{Parameters, Route, decoded, is_opaque, split_link};
+pub use route::{Parameters, Route, decoded, split_link};
 pub use secrets::MASK;
 
 use crate::model::{Provider, Resource};

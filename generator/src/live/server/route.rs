@@ -2,6 +2,7 @@
 
 use super::form;
 use super::keys::{self, BodyKey};
+use crate::live::body::{is_name_step, is_opaque};
 use crate::model::{self, Argument, Operation, Presence, Resource};
 use gen_search::{BODY, Call, PATH, QUERY, tree};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -350,16 +351,6 @@ impl Route {
             body => body.to_string().into(),
         }
     }
-}
-
-/// Whether an envelope leads through a list or the object's own name, where the test does not look for values.
-pub fn is_opaque(envelope: &str) -> bool {
-    let mut steps = envelope.split('/').skip(1).enumerate();
-    steps.any(|(at, step)| is_name_step(step) || at > 0 && step == tree::FIRST)
-}
-
-fn is_name_step(step: &str) -> bool {
-    step == "*" || step.starts_with('{')
 }
 
 /// The identity without the object's own id.
