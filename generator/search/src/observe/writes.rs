@@ -106,7 +106,9 @@ impl<'a> Subject<'a> {
                     .is_some_and(|text| text.contains(|c: char| c.is_ascii_digit()));
             let is_flip =
                 [0, 1].map(Json::from).contains(value) && [0, 1].map(Json::from).contains(before);
-            before != *value && !value.is_null() && (!is_stamp || before.is_null() || is_flip)
+            before != *value
+                && !value.is_null()
+                && (!is_stamp || before.is_null() || before == "" || is_flip)
         });
         let is_busy = |(_, value): &(Steps, &Json)| {
             let word = fold(value.as_str().unwrap_or_default());

@@ -172,15 +172,9 @@ impl Experiment<'_> {
             self.few_values(path),
             self.tracer(path, &argument.value).in_update(&first),
         );
-        let is_shown = |after: &Json| match &trace {
-            Some(Trace::At(keys)) => {
-                let shown = select(after, keys);
-                !shown.is_null()
-                    && (!shown.is_string()
-                        || shown == argument.value
-                        || argument.value.is_boolean())
-            }
-            _ => false,
+        let is_shown = |after: &Json| {
+            values.len() < 2
+                || matches!(&trace, Some(Trace::At(keys)) if select(after, keys) == argument.value)
         };
         let Some((before, _)) = first.reads().filter(|(_, after)| !is_shown(after)) else {
             return Some((first, operation));
@@ -201,7 +195,7 @@ impl Experiment<'_> {
                 .reads()
                 .map(|(_, after)| (argument.value.clone(), after.clone())),
         );
-        for value in others.chain([&argument.value]).filter(|_| values.len() > 1) {
+        for value in others.chain([&argument.value]) {
             let write = self.update(&variant, path, value).await;
             series.extend(
                 write

@@ -2,7 +2,7 @@
 
 use crate::declared;
 use crate::live::body;
-use crate::live::plan::{DEEPEST, Recipe};
+use crate::live::plan::{DEEPEST, Recipe, choices};
 use crate::live::server::Parameters;
 use crate::live::table::{Dialect, Removal, Style};
 use crate::live::trace;
@@ -190,7 +190,9 @@ fn planned(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
         let (own, stored) = (&config[name], &stored[name]);
         let is_kept = attribute.presence == Presence::OptionalComputed
             && attribute.plan == PlanRule::KeepsPriorValue
-            && (!body::is_blank(stored) || attribute.is_enforced());
+            && (!body::is_blank(stored) || attribute.is_enforced())
+            // The server may not take its own spelling of a choice.
+            && choices(attribute).zip(stored.as_str()).is_none_or(|(all, own)| all.iter().any(|one| one == own));
         let value = match &attribute.kind {
             Kind::Object(members) if !own.is_null() => planned(members, own, stored),
             _ if own.is_null() && (is_kept || attribute.presence == Presence::Computed) => {
