@@ -22,7 +22,18 @@ pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option
     let own = family
         .own_parameter()
         .map(|name| tree::steps(&[crate::PATH, name]));
-    let source = own.or(source.map(|one| one.steps.clone()));
+    let operations = || family.reads.iter().chain([&family.create]);
+    let lacks_id = operations().any(Operation::has_response)
+        && !operations().any(|one| {
+            tfsdk_conventions::id::OPAQUE
+                .iter()
+                .any(|id| one.returns(id).is_some())
+        });
+    let mut named = family
+        .create
+        .body()
+        .filter(|one| lacks_id && one.steps.len() == 2 && family.may_name_key(&one.name()));
+    let source = own.or(source.or(named.next()).map(|one| one.steps.clone()));
     let name = source.as_deref().map_or_else(|| "id".to_owned(), attribute);
     let key = Key {
         value: Json::Null,
@@ -41,7 +52,7 @@ pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option
     let direct = family
         .reads
         .iter()
-        .filter(|one| !family.may_list(one))
+        .filter(|one| !family.may_list(one) || one.body().count() == 1)
         .find_map(|one| Some((one, input(one)?)));
     let list = || family.reads.iter().find(|one| family.may_list(one));
     let operation = direct.as_ref().map(|(read, _)| *read).or_else(list)?;

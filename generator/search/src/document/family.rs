@@ -190,7 +190,10 @@ impl Family {
             preferred: Vec::new(),
         };
         family.reads = family.ranked(near, Self::read_rank);
-        family.updates = family.ranked(near, Self::update_rank);
+        // The second time, it finds the setters below the updates.
+        for _ in 0..2 {
+            family.updates = family.ranked(near, Self::update_rank);
+        }
         family.deletes = family.ranked(near, Self::delete_rank);
         // Beside a plain update or delete, one with an unusual word does something else.
         if family.updates.iter().any(|one| family.is_plain_update(one)) {
@@ -262,6 +265,12 @@ impl Family {
             () if is_create => return self.own_parameter().map(|_| 2),
             () if self.is_plain_update(operation) => 0,
             () if self.is_setter(operation) && Self::says_update(operation) => 1,
+            () if is_unknown
+                && self.further_words(operation).len() > 1
+                && self.ends_with_field(operation) =>
+            {
+                4
+            }
             () if is_unknown && self.further_words(operation).len() == 1 && takes_most() => 3,
             () => return None,
         };
@@ -285,7 +294,17 @@ impl Family {
 
     /// Whether its further words are the name of one of the create's arguments.
     fn is_setter(&self, operation: &Operation) -> bool {
-        let words = self.further_words(operation);
+        self.names_field(&self.further_words(operation))
+    }
+
+    /// Whether its path is that of an update with an unknown verb, and the name of an argument.
+    fn ends_with_field(&self, operation: &Operation) -> bool {
+        let is_below =
+            |update: &Operation| operation.path.starts_with(&format!("{}/", update.path));
+        self.updates.iter().any(is_below) && self.names_field(&self.further_words(operation)[1..])
+    }
+
+    fn names_field(&self, words: &[&String]) -> bool {
         let has_words = |field: &Input| {
             let own = naming::words(crate::tree::name(&field.steps)).unwrap_or_default();
             let own = Vec::from_iter(own.iter().map(|word| naming::singular(word)));

@@ -136,7 +136,8 @@ fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Ve
         }) if has_room && steps[0] == RESPONSE => {
             add(api, &api.schema(member), below("*"), is_required, all);
         }
-        Shape::Object(_) | Shape::Any if steps.len() == 1 => {}
+        // A body that is one value, or one of several variants, has no inputs of its own.
+        _ if steps.len() == 1 => {}
         _ => all.push(leaf(schema, steps, is_required)),
     }
 }

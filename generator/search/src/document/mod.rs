@@ -51,6 +51,10 @@ impl Operation {
             .max_by_key(beside)
     }
 
+    pub(crate) fn has_response(&self) -> bool {
+        !self.returned.is_empty()
+    }
+
     pub(crate) fn body(&self) -> impl Iterator<Item = &Input> + Clone {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }

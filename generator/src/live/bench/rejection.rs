@@ -2,7 +2,7 @@
 
 use super::{Bench, Instance};
 use crate::live::body::{self, normalised};
-use crate::live::plan::{Recipe, STYLES};
+use crate::live::plan::{Recipe, STYLES, arguments};
 use crate::live::table::Response;
 use crate::model::{Attribute, Kind, Presence, Sent};
 use serde_json::Value as Json;
@@ -43,12 +43,17 @@ impl Bench<'_> {
                 .iter()
                 .any(|(path, _)| Some(*path) == recipe.name.as_ref());
         named.retain(|(path, one)| one.sent != Sent::OnUpdate && !recipe.is_overridden(path));
-        let missing = named.iter().find(|(path, one)| {
-            one.presence != Presence::Required
-                && instance.config[path.as_str()].is_null()
-                && !adjustments.added.contains(path)
-                && (!blames_marker || says_required(&rejected.body))
-        });
+        let nested = nested_arguments(recipe, &rejected.body);
+        let missing = named
+            .iter()
+            .copied()
+            .chain(nested.iter().map(|(path, one)| (path, *one)))
+            .find(|(path, one)| {
+                one.presence != Presence::Required
+                    && body::get(&instance.config, path).is_null()
+                    && !adjustments.added.contains(path)
+                    && (!blames_marker || says_required(&rejected.body))
+            });
         let invalid = named.iter().find_map(|(path, one)| {
             let is_made_up = instance.config[path.as_str()].is_string()
                 && one.kind == Kind::String
@@ -65,8 +70,8 @@ impl Bench<'_> {
         let may_unmark = !has_own_name && !adjustments.is_unmarked;
         let lesson = match (missing, invalid) {
             (Some((path, _)), _) => {
-                adjustments.added.push((*path).clone());
-                Lesson::Missing((*path).clone())
+                adjustments.added.push(path.clone());
+                Lesson::Missing(path.clone())
             }
             (_, Some((path, value))) => {
                 adjustments.values.insert(path.clone(), value.into());
@@ -109,6 +114,20 @@ pub fn named_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(&'r String,
         !matches!(one.presence, Presence::Computed | Presence::Constant) && is_named(one)
     })
     .collect()
+}
+
+/// The members of object arguments that an error names as missing.
+fn nested_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(String, &'r Attribute)> {
+    let words = body::words(&body::texts(error).into());
+    let mut all = arguments(&recipe.resource.attributes, 1);
+    all.retain(|(path, one)| {
+        let name = normalised(&one.request_path().pop().unwrap_or_default());
+        path.contains('.')
+            && says_required(error)
+            && words.contains(&name)
+            && !recipe.is_overridden(path)
+    });
+    all
 }
 
 /// Keys such as `message`, `type` and `url`, which belong to the error itself. A key with a list of texts names a property.

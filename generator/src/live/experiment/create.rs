@@ -120,7 +120,9 @@ impl Experiment<'_> {
             }
         }
         match self.bench.adjust(self.recipe, instance, rejected) {
-            Some(Lesson::Missing(path)) if bench::is_demanded(&rejected.body) => {
+            Some(Lesson::Missing(path))
+                if bench::is_demanded(&rejected.body) && !path.contains('.') =>
+            {
                 self.table.demanded.push(path)
             }
             Some(_) => {}

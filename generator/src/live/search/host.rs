@@ -21,12 +21,14 @@ pub struct Host<'a> {
     /// The latest object with the model's routes.
     modelled: Option<(usize, Object)>,
     initial: Adjustments,
+    /// Whether nothing but the search takes the create for that of a resource.
+    is_assumed: bool,
     /// Why there is no sample, or the guard has refused it.
     obstacle: Option<String>,
 }
 
 impl<'a> Host<'a> {
-    pub fn new(bench: Bench<'a>, family: &'a Family) -> Self {
+    pub fn new(bench: Bench<'a>, family: &'a Family, is_assumed: bool) -> Self {
         let recipe = bench.recipe;
         Self {
             family,
@@ -36,6 +38,7 @@ impl<'a> Host<'a> {
             modelled: None,
             initial: bench.context.adjustments(&recipe.type_name),
             obstacle: None,
+            is_assumed,
             bench,
         }
     }
@@ -58,6 +61,16 @@ impl<'a> Host<'a> {
         let configured = self.bench.configure(recipe, &mut instance, false).await;
         self.instances.push(instance.clone());
         configured.map_err(|failure| failure.message)?;
+        // It may join a peer or a backend to the server, which need not survive that.
+        let has_address = [self.bench.context.sink.as_str(), ".invalid"]
+            .iter()
+            .any(|one| body::mentions(&instance.config, one));
+        if has_address && self.is_assumed && !recipe.is_named {
+            let name = self.bench.analysis.short(&recipe.type_name);
+            return Err(format!(
+                "it needs an address that the server may call, so it is tried only when you name `{name}` on the command line"
+            ));
+        }
         recipe.provide(&self.bench.analysis.model, &mut instance.config);
         let request = recipe.codec().create(&instance.config.to_string())?;
         let mut sample =

@@ -67,7 +67,7 @@ async fn find(
     let recipes = context.recipes(&analysis, type_name)?;
     let bench = Bench::start(context, &analysis, &recipes).await?;
     bench.report("searching");
-    let mut host = Host::new(bench, family);
+    let mut host = Host::new(bench, family, fixer.borrow().is_assumed(type_name));
     let log = Box::pin(gen_search::probe(family, &mut host)).await;
     let obstacle = host.finish().await;
     obstacle.map_or_else(|| Ok(gen_search::conclude(family, &log)), Err)
