@@ -2,10 +2,11 @@
 
 use crate::document::{BODY, Family, Operation};
 use crate::tree::{self, Steps};
+use serde::{Deserialize, Serialize};
 use serde_json::{Value as Json, json};
 
 /// A value that may lead to an object.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Key {
     pub value: Json,
@@ -15,7 +16,8 @@ pub struct Key {
 }
 
 /// Where a key was first seen.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Origin {
     /// At this place of the create request.

@@ -15,5 +15,5 @@ pub mod tree;
 pub use call::{Call, Key, Origin};
 pub use conclude::{Absence, Miss, Step, Structure, conclude, guess};
 pub use document::{BODY, Family, Operation, PATH, QUERY, families};
-pub use log::{Log, Response};
+pub use log::{Entry, Log, Response};
 pub use probe::{Creation, Proof, Sample, Server, probe};

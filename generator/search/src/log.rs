@@ -1,15 +1,18 @@
 //! What was sent and received, without any conclusion.
 
-use crate::call::Call;
+use crate::call::{Call, Key};
+use crate::document::Family;
+use crate::tree::Steps;
+use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Response {
     /// 0 if there was none; the body then says why.
     pub status: u16,
-    /// With names in lower case.
+    /// Those that may have an id, with names in lower case.
     pub headers: BTreeMap<String, String>,
     pub body: Json,
 }
@@ -29,7 +32,8 @@ impl Response {
 }
 
 /// Why a request was sent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Purpose {
     Create,
     /// To learn whether an operation shows the new object.
@@ -75,5 +79,73 @@ impl Record {
     pub fn creation(&self) -> Option<&Observation> {
         self.all(Purpose::Create)
             .find(|one| one.response.is_success())
+    }
+}
+
+/// An observation as a file has it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Entry {
+    /// The marker of the object.
+    object: String,
+    purpose: Purpose,
+    operation: String,
+    request: Json,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    address: Option<(Steps, Key)>,
+    response: Response,
+}
+
+impl Log {
+    /// Its observations in order.
+    pub fn entries(&self) -> Vec<Entry> {
+        let all = self.records.iter().flat_map(|record| {
+            record.observations.iter().map(|one| Entry {
+                object: record.marker.clone(),
+                purpose: one.purpose,
+                operation: one.call.operation.call(),
+                request: one.call.request.clone(),
+                address: one.call.key.clone(),
+                response: one.response.clone(),
+            })
+        });
+        all.collect()
+    }
+
+    /// The log with these entries.
+    ///
+    /// # Errors
+    /// An operation that the family lacks.
+    pub fn of(family: &Family, entries: &[Entry]) -> Result<Self, String> {
+        let observation = |entry: &Entry| {
+            let operation = family
+                .operations()
+                .find(|one| one.call() == entry.operation);
+            let call = Call {
+                operation: operation.ok_or_else(|| entry.operation.clone())?.clone(),
+                request: entry.request.clone(),
+                key: entry.address.clone().filter(|(steps, _)| !steps.is_empty()),
+            };
+            Ok(Observation {
+                purpose: entry.purpose,
+                call,
+                response: entry.response.clone(),
+            })
+        };
+        let record = |entries: &[Entry]| {
+            Ok(Record {
+                marker: entries[0].object.clone(),
+                observations: entries
+                    .iter()
+                    .map(observation)
+                    .collect::<Result<_, String>>()?,
+            })
+        };
+        let records = entries
+            .chunk_by(|one, other| one.object == other.object)
+            .map(record);
+        records
+            .collect::<Result<_, _>>()
+            .map(|records| Self { records })
     }
 }

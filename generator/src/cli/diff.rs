@@ -113,7 +113,7 @@ fn read<T>(
     content
 }
 
-fn text(changes: &[Change]) -> String {
+pub(super) fn text(changes: &[Change]) -> String {
     let lines = changes.iter().map(|change| match change.breaking {
         true => {
             let hint = match change.hint.is_empty() {

@@ -81,7 +81,8 @@ pub fn run(arguments: &Arguments) -> u8 {
         return WRONG;
     };
     let complete = report::is_complete(&sink, &analysis.model);
-    if let Some(url) = &arguments.live.url {
+    let nowhere = arguments.live.replay.as_ref().map(|_| live::NO_SERVER);
+    if let Some(url) = arguments.live.url.as_deref().or(nowhere) {
         return live::run(arguments, url, analysis, complete)
             .unwrap_or_else(|problem| report::problem(&problem, input.format));
     }

@@ -1,6 +1,7 @@
 //! What all tests of a run share, and the provider that each of them starts.
 
 use super::Options;
+use super::log::{Event, Observed};
 use super::plan::{Adjustments, Recipe};
 use super::server::{Journal, Server, Store};
 use crate::declared;
@@ -36,6 +37,8 @@ pub struct Context<'a> {
     confirmed: Rc<BTreeSet<String>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
     pub pending: Rc<RefCell<BTreeSet<String>>>,
+    /// Kept only if the log is to be saved.
+    events: Rc<RefCell<Vec<Event>>>,
     markers: Rc<Cell<usize>>,
     abandoned: Rc<RefCell<BTreeSet<usize>>>,
     adjustments: Rc<RefCell<BTreeMap<String, Adjustments>>>,
@@ -69,6 +72,7 @@ impl<'a> Context<'a> {
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            events: Rc::default(),
             markers: Rc::default(),
             abandoned: Rc::default(),
             adjustments: Rc::default(),
@@ -100,6 +104,20 @@ impl<'a> Context<'a> {
             )),
             None => Ok(recipes),
         }
+    }
+
+    pub fn note(&self, type_name: &str, observed: impl FnOnce() -> Observed) {
+        let event = || Event {
+            resource: type_name.to_owned(),
+            observed: observed(),
+        };
+        self.events
+            .borrow_mut()
+            .extend(self.options.keeps_log.then(event));
+    }
+
+    pub fn events(&self) -> Vec<Event> {
+        self.events.borrow().clone()
     }
 
     /// The run's token and three letters that count its objects.

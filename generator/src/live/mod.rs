@@ -11,6 +11,7 @@ mod derive;
 mod experiment;
 mod fix;
 mod lifecycle;
+mod log;
 mod outcome;
 mod plan;
 mod removal;
@@ -23,6 +24,7 @@ mod trace;
 mod wire_form;
 
 pub use fix::{Draft, Files, OVERLAY, Rebuild};
+pub use log::Log;
 pub use report::Report;
 pub use search::Searches;
 pub use server::{Journal, Store};
@@ -52,6 +54,7 @@ pub struct Options {
     pub overrides: Json,
     /// The type names on the command line; empty for all.
     pub named: BTreeSet<String>,
+    pub keeps_log: bool,
     /// None without `--fix`.
     pub searches: Searches,
 }
@@ -154,6 +157,35 @@ pub async fn run(
     Ok(Report::new(
         &context, &selection, &fixer, &results, leftovers,
     ))
+}
+
+/// Derives the entries that the run of `log` has called for, without a request.
+///
+/// # Errors
+/// The log belongs to other inputs.
+pub async fn replay(
+    options: &Options,
+    analysis: Analysis,
+    log: &Log,
+    environment: Environment<'_>,
+) -> Result<Report, String> {
+    let journal = Journal {
+        url: options.url.clone(),
+        token: log.token.clone(),
+        objects: Vec::new(),
+    };
+    let context = Context::start(
+        options,
+        journal,
+        environment.journal,
+        environment.progress,
+        BTreeSet::new(),
+    )
+    .await?;
+    let mut fixer = Fixer::new(&context, analysis, environment.rebuild);
+    log.replay(&context, &mut fixer)?;
+    fixer.generalise();
+    Ok(Report::of_replay(&context, &fixer))
 }
 
 /// Deletes what the run that wrote `journal` has left.

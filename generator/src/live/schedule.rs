@@ -1,6 +1,7 @@
 //! The order of the tests, and the test of one resource: measure, derive, verify.
 
 use super::fix::{Fixer, Suggestion};
+use super::log::Observed;
 use super::outcome::{Cause, Failure, Outcome, Step};
 use super::table::Table;
 use super::{Context, Selection, derive, experiment, lifecycle, search};
@@ -111,7 +112,10 @@ async fn test(
     let table = experiment::run(context, &analysis, &recipes, may_fix).await?;
     // What fails after the run has stopped says nothing about the server.
     let suggestions = match context.server.stopped() {
-        None => fixer.borrow_mut().fix(type_name, &table),
+        None => {
+            context.note(type_name, || Observed::Experiment(table.clone().into()));
+            fixer.borrow_mut().fix(type_name, &table)
+        }
         Some(_) => Vec::new(),
     };
     let mut outcome = verify(context, fixer, type_name, &table).await?;
@@ -120,9 +124,20 @@ async fn test(
     };
     let is_worse = table.created.is_some() && outcome.failures().any(is_rejected);
     if is_worse && fixer.borrow_mut().withdraw(type_name) {
+        context.note(type_name, || Observed::Rejection);
         outcome = verify(context, fixer, type_name, &table).await?;
         let note = "the entries for its attributes were taken back, because the server rejected a create with them";
         outcome.notes.push(note.to_owned());
+    }
+    if outcome.failures().any(loses_objects)
+        && let Some(lines) = fixer.borrow_mut().take_back(type_name)
+    {
+        context.note(type_name, || Observed::Failure);
+        let lines = Vec::from_iter(lines.iter().map(|one| one.suggestion().line()));
+        outcome.notes.push(format!(
+            "these entries were tried and taken back: {}",
+            lines.join("; ")
+        ));
     }
     // The lifecycle changes one argument at a time, so it may miss an update that erases the others.
     if let Some(evidence) = suggestions.iter().find_map(Suggestion::about_update)
@@ -153,6 +168,14 @@ async fn test(
         suggestions,
         requests: context.server.requests_in_lane(),
     })
+}
+
+/// Whether the provider cannot find or delete what it creates.
+fn loses_objects((step, _, failure): (Step, &str, &Failure)) -> bool {
+    matches!(
+        (step, failure.cause),
+        (Step::Create, Cause::WrongId) | (Step::Destroy, Cause::NotDestroyed | Cause::Rejected)
+    )
 }
 
 /// One lifecycle with the mapping as it is now.

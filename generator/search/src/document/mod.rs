@@ -2,11 +2,15 @@
 //!
 //! This decides what is safe to try, and in which order. The server decides what is right.
 
+mod binding;
+mod candidates;
 mod family;
+mod grouping;
 mod input;
 mod wording;
 
-pub use family::{Family, families};
+pub use family::Family;
+pub use grouping::families;
 pub use input::{BODY, Input, Kind, PATH, QUERY};
 
 use crate::tree::Steps;

@@ -121,7 +121,6 @@ impl Subject<'_> {
 
     fn header_keys(&self) -> impl Iterator<Item = Key> {
         let headers = self.creation.response.headers.iter();
-        let headers = headers.filter(|(name, _)| *name == "location" || name.ends_with("-id"));
         headers.filter_map(|(name, value)| {
             Some(Key {
                 value: value.trim_end_matches('/').rsplit('/').next()?.into(),

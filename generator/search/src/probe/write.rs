@@ -219,6 +219,8 @@ impl<S: Server> Prober<'_, S> {
         }
         // An update that can change nothing but the name is at least shown to be accepted.
         let is_idle = change == Change::Others
+            && (self.family.is_plain_update(operation)
+                || operation.index == self.family.create.index)
             && !self
                 .record
                 .all(Purpose::Update)

@@ -1,22 +1,24 @@
-//! `gen test --live`: the confirmation, the journal's file, the mapping's file and the output.
+//! `gen test --live`: its arguments, the confirmation and the output.
+
+mod files;
 
 use super::Arguments;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
+use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
 use crate::live::{
-    self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Searches, Selection, Store,
+    self, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches, Selection,
 };
 use crate::report::Analysis;
 use crate::source;
+use files::{mapping_path, read_journal, read_mapping, save_mapping, store, write};
 use indicatif::{ProgressBar, ProgressStyle};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use tfsdk_conventions::text::Encoding;
 
 /// The default time limit for one Terraform command, in seconds.
 const TIMEOUT: u32 = 120;
@@ -28,14 +30,23 @@ pub struct LiveArguments {
     #[arg(
         long = "live",
         id = "live",
+        group = "observed",
         value_name = "URL",
         conflicts_with = "record"
     )]
     pub url: Option<String>,
 
-    /// Add the mapping entries that the server's behaviour calls for
-    #[arg(long, requires = "live")]
+    /// Search the server for each resource's operations, and add the mapping entries that its behaviour calls for
+    #[arg(long, requires = "observed")]
     pub fix: bool,
+
+    /// Also write the requests and responses from which the entries follow, without secrets
+    #[arg(long, value_name = "FILE", requires_all = ["live", "fix"])]
+    log: Option<PathBuf>,
+
+    /// Instead of --live: add the entries that follow from the file of --log, without a server
+    #[arg(long, value_name = "FILE", group = "observed", requires = "fix", conflicts_with_all = ["record", "resources"])]
+    pub replay: Option<PathBuf>,
 
     /// Run the commands with the `terraform` or `tofu` on the PATH, or that of TERRAFORM_BINARY
     #[arg(long, requires = "live", conflicts_with_all = ["fix", "cleanup"])]
@@ -87,6 +98,9 @@ fn problem(sentence: impl Into<String>, help: &str) -> Problem {
     }
 }
 
+/// No request of a replay goes anywhere.
+pub const NO_SERVER: &str = "https://replay.invalid";
+
 pub fn run(
     arguments: &Arguments,
     url: &str,
@@ -96,62 +110,99 @@ pub fn run(
     let (own, input) = (&arguments.live, &arguments.input);
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
-    let mut environment = Environment {
+    let mapping = mapping_path(input);
+    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
+    let save = |files: &Files| save_mapping(&mapping, files);
+    let text = match read_mapping(input, &mapping) {
+        Err(problem) if own.fix => return Err(problem),
+        text => text.ok(),
+    };
+    let environment = Environment {
         journal: store(own.journal.clone()),
         progress: &show,
-        rebuild: None,
+        rebuild: text.map(|text| Rebuild {
+            mapping: text,
+            overlay: source::read_text(&mapping.with_file_name(live::OVERLAY)).ok(),
+            analyse: &analyse,
+            save: own.fix.then_some(&save),
+        }),
     };
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
     let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
-    let mapping = mapping_path(input);
-    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
-    let save = |files: &Files| save_mapping(&mapping, files);
-    let result = if own.cleanup {
-        let options = options(arguments, url, &analysis, Searches::default())?;
-        let journal = read_journal(&own.journal, url)?;
-        runtime.block_on(live::clean_up(&options, &analysis, journal, environment))
-    } else {
-        if own.journal.exists() {
-            let sentence = format!(
-                "`{}` lists objects of an earlier run",
-                own.journal.display()
-            );
-            return Err(problem(
-                sentence,
-                "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
-            ));
-        }
-        let text = match read_mapping(input, &mapping) {
-            Err(problem) if own.fix => return Err(problem),
-            text => text.ok(),
-        };
-        environment.rebuild = text.map(|text| Rebuild {
-            mapping: text,
-            overlay: source::read_text(&mapping.with_file_name(live::OVERLAY)).ok(),
-            analyse: &analyse,
-            save: own.fix.then_some(&save),
-        });
-        let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| own.fix) {
-            Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
-            None => (Searches::default(), analysis),
-        };
-        let options = options(arguments, url, &analysis, searches)?;
-        let selection = options.select(&analysis, own.fix);
-        confirm(arguments, &options, &selection)?;
-        runtime.block_on(live::run(&options, analysis, selection, environment))
-    };
+    let result = runtime.block_on(execute(arguments, url, analysis, environment));
     progress.bar.finish_and_clear();
-    let help = "check the URL, and the provider's environment variables, which `gen model` lists";
-    let result = result.map_err(|why| problem(why, help))?;
+    let mut result = result?;
+    if !result.fixes.is_empty() {
+        result.changes = changes(input).unwrap_or_default();
+    }
     publish(arguments, &result)?;
     let code = if result.is_success() { DONE } else { WRONG };
-    Ok(report::strictly(
-        input,
-        complete && result.skipped == 0 && result.unresolved.is_empty(),
-        code,
-    ))
+    let is_whole = complete && result.skipped == 0 && result.unresolved.is_empty();
+    Ok(report::strictly(input, is_whole, code))
+}
+
+/// Cleans up, replays or tests.
+async fn execute(
+    arguments: &Arguments,
+    url: &str,
+    analysis: Analysis,
+    environment: Environment<'_>,
+) -> Result<Report, Problem> {
+    let own = &arguments.live;
+    let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| own.fix) {
+        Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
+        None => (Searches::default(), analysis),
+    };
+    let options = options(arguments, url, &analysis, searches)?;
+    if let Some(path) = &own.replay {
+        let help = "pass the file of `--log`, with the document and the mapping as they were before that run";
+        let unusable = |why| {
+            problem(
+                format!("`{}` cannot be replayed: {why}", path.display()),
+                help,
+            )
+        };
+        let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
+        let log = text.and_then(|text| Log::parse(&text)).map_err(unusable)?;
+        return live::replay(&options, analysis, &log, environment)
+            .await
+            .map_err(unusable);
+    }
+    let result = if own.cleanup {
+        live::clean_up(
+            &options,
+            &analysis,
+            read_journal(&own.journal, url)?,
+            environment,
+        )
+        .await
+    } else if own.journal.exists() {
+        return Err(problem(
+            format!(
+                "`{}` lists objects of an earlier run",
+                own.journal.display()
+            ),
+            "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
+        ));
+    } else {
+        let selection = options.select(&analysis, own.fix);
+        confirm(arguments, &options, &selection)?;
+        live::run(&options, analysis, selection, environment).await
+    };
+    let help = "check the URL, and the provider's environment variables, which `gen model` lists";
+    result.map_err(|why| problem(why, help))
+}
+
+/// What the mapping as it is now changes in the generated crate, if there is one.
+fn changes(input: &InputArguments) -> Option<Vec<Change>> {
+    let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
+    inputs.lock = Lock::preview(inputs.lock.previous()?.clone());
+    let model = crate::understand(sources, &inputs, &mut Sink::default())
+        .1
+        .ok()?;
+    Some(evolve::diff(inputs.lock.previous()?, &model))
 }
 
 fn options(
@@ -185,6 +236,7 @@ fn options(
     let text = text.transpose()?;
     Ok(Options {
         searches,
+        keeps_log: arguments.live.log.is_some(),
         url: url.to_owned(),
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         most_requests: arguments.live.max_requests,
@@ -240,11 +292,19 @@ fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
     let (own, input) = (&arguments.live, &arguments.input);
     match input.format {
         Format::Json => report::json(result),
-        _ => report::out(&result.text(input.verbose)),
+        _ if result.changes.is_empty() => report::out(&result.text(input.verbose)),
+        _ => report::out(&format!(
+            "{}\nchanges to the generated crate:\n{}",
+            result.text(input.verbose),
+            crate::cli::diff::text(&result.changes)
+        )),
     }
     let save = |path: &Path, text: &str| {
         write(path, text).map_err(|why| problem(why, "check the folder and its permissions"))
     };
+    if let Some((path, log)) = own.log.as_ref().zip(result.log.as_ref()) {
+        save(path, log)?;
+    }
     if let Some(path) = &own.junit {
         save(path, &result.junit())?;
     }
@@ -258,110 +318,6 @@ fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
         save(path, &crate::render::coverage_page(&coverage)?)?;
     }
     Ok(())
-}
-
-fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> {
-    if let Some(overlay) = overlay {
-        rewrite(&path.with_file_name(live::OVERLAY), overlay)?;
-    }
-    rewrite(path, text)
-}
-
-/// Replaces a user's file, in the encoding that it has.
-fn rewrite(path: &Path, text: &str) -> Result<(), String> {
-    let encoding = Encoding::of(&std::fs::read(path).unwrap_or_default());
-    write(path, encoding.encode(text))
-}
-
-/// Replaces the file in one step, so that a kill leaves the old text or the new one.
-fn write(path: &Path, text: impl AsRef<[u8]>) -> Result<(), String> {
-    let text = text.as_ref();
-    let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let replace = || {
-        let existing = std::fs::metadata(&target).ok();
-        if existing.as_ref().is_some_and(|one| !one.is_file()) {
-            return std::fs::write(&target, text);
-        }
-        let folder = target
-            .parent()
-            .filter(|folder| !folder.as_os_str().is_empty());
-        let usual = std::os::unix::fs::PermissionsExt::from_mode(0o644);
-        let mut builder = tempfile::Builder::new();
-        let mut file = builder
-            .permissions(existing.map_or(usual, |one| one.permissions()))
-            .tempfile_in(folder.unwrap_or(Path::new(".")))?;
-        file.write_all(text)?;
-        file.as_file().sync_data()?;
-        file.persist(&target).map(drop).map_err(|error| error.error)
-    };
-    replace().map_err(|error| format!("`{}` cannot be written: {error}", path.display()))
-}
-
-fn store(path: PathBuf) -> Store {
-    Box::new(move |text| match text {
-        Some(text) => write(&path, text),
-        None if path.is_file() => std::fs::remove_file(&path)
-            .map_err(|error| format!("`{}` cannot be removed: {error}", path.display())),
-        None => Ok(()),
-    })
-}
-
-/// A missing journal is an empty one, so that CI can always clean up.
-fn read_journal(path: &Path, url: &str) -> Result<Journal, Problem> {
-    if !path.exists() {
-        return Ok(Journal {
-            url: url.to_owned(),
-            token: String::new(),
-            objects: Vec::new(),
-        });
-    }
-    let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
-    let journal = text.and_then(|text| Journal::parse(&text));
-    let journal = journal.map_err(|why| {
-        problem(
-            format!("`{}` is not a journal: {why}", path.display()),
-            "name the right file with `--journal`",
-        )
-    })?;
-    match journal.url.trim_end_matches('/') == url.trim_end_matches('/') {
-        true => Ok(journal),
-        false => Err(problem(
-            format!("`{}` belongs to {}", path.display(), journal.url),
-            "pass that URL to `--live`",
-        )),
-    }
-}
-
-/// The mapping in use, or the one that `gen` would find beside the document.
-fn mapping_path(input: &InputArguments) -> PathBuf {
-    let beside = || {
-        input.spec.first().map_or("mapping.yaml".into(), |spec| {
-            spec.with_file_name("mapping.yaml")
-        })
-    };
-    input::mapping_path(input).unwrap_or_else(beside)
-}
-
-fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> {
-    let is_file = |path: &Path| path.is_file() && source::stream_name(path).is_none();
-    let is_remote = |path: &Path| input.mapping.is_some() && path.to_string_lossy().contains("://");
-    if !input
-        .spec
-        .iter()
-        .chain(&input.overlay)
-        .chain(&input.mapping)
-        .all(|path| is_file(path) || is_remote(path))
-    {
-        return Err(problem(
-            "`--fix` reads its inputs several times, and one is not a file",
-            "save it to a file first",
-        ));
-    }
-    match path.exists() {
-        true => source::read_text(path)
-            .map_err(|fault| problem(fault.message, &fault.help.unwrap_or_default())),
-        false => Ok(String::new()),
-    }
 }
 
 /// The input with `text` as its mapping; `None` if that has errors.

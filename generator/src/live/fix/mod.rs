@@ -102,6 +102,8 @@ pub struct Fixer<'a> {
     pub additions: Vec<Addition>,
     /// Those of [`super::Searches::assumed`] whose search has not ended.
     assumed: Vec<Addition>,
+    /// The types whose operations a search has changed.
+    restructured: Vec<String>,
     /// How many actions of this run an analysis already finds in the overlay's file.
     saved_actions: usize,
     /// The mapping's names of the resources whose object was read.
@@ -116,6 +118,7 @@ impl<'a> Fixer<'a> {
             analysis: Rc::new(analysis),
             additions: Vec::new(),
             assumed: context.options.searches.assumed.clone(),
+            restructured: Vec::new(),
             saved_actions: 0,
             measured: Vec::new(),
         }

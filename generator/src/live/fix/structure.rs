@@ -53,15 +53,17 @@ impl Fixer<'_> {
     }
 
     /// Writes what `needed` asks of a model until it asks for nothing: first the least, and else all operations.
-    /// Returns whether that has worked.
+    ///
+    /// # Errors
+    /// The entries for all operations, which give no valid model.
     pub fn restructure(
         &mut self,
         type_name: &str,
         needed: impl Fn(&Analysis, bool) -> Vec<Fix>,
-    ) -> bool {
+    ) -> Result<(), Vec<Addition>> {
         let is_assumed = self.is_assumed(type_name);
         if !is_assumed && needed(&self.analysis, false).is_empty() {
-            return true;
+            return Ok(());
         }
         let short = self.analysis.short(type_name).to_owned();
         self.assumed.retain(|one| one.keys[1] != short);
@@ -72,12 +74,29 @@ impl Fixer<'_> {
             self.converge(type_name, needed(&self.analysis, is_whole), &needed)
         });
         let Some((additions, analysis)) = found else {
-            return false;
+            let whole = needed(&self.analysis, true);
+            return Err(whole
+                .iter()
+                .flat_map(|fix| self.located(type_name, fix))
+                .collect());
         };
+        self.restructured.push(type_name.to_owned());
         let (additions, analysis) = self.shortened(type_name, additions, analysis);
         (self.additions, self.analysis) = (self.joined(additions), analysis.into());
         self.save();
-        true
+        Ok(())
+    }
+
+    /// Removes all entries of a resource whose operations the search has changed, and returns them.
+    pub fn take_back(&mut self, type_name: &str) -> Option<Vec<Addition>> {
+        let short = self.analysis.short(type_name);
+        let is_own = |one: &Addition| one.keys[0] == "resources" && one.keys[1] == short;
+        let (own, kept): (Vec<_>, Vec<_>) = self.additions.iter().cloned().partition(is_own);
+        self.restructured.iter().find(|one| *one == type_name)?;
+        self.analysis = self.draft(&kept, None).ok()?.into();
+        self.additions = kept;
+        self.save();
+        Some(own)
     }
 
     fn converge(

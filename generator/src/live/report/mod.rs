@@ -38,6 +38,15 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub journaled: Option<usize>,
     pub leftovers: Vec<Leftover>,
+    /// Whether the fixes come from a log, so that nothing was tested.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub replayed: bool,
+    /// What the fixes change for the users of the generated crate.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<crate::evolve::Change>,
+    /// The text of the log, if it was kept.
+    #[serde(skip)]
+    pub log: Option<String>,
 }
 
 #[derive(Debug, Default, Serialize)]
@@ -144,6 +153,16 @@ impl Report {
         }
     }
 
+    pub(super) fn of_replay(context: &Context, fixer: &Fixer) -> Self {
+        let mut report = Self {
+            replayed: true,
+            fixes: fixer.additions.iter().map(Entry::from).collect(),
+            ..Self::empty(context, Vec::new())
+        };
+        report.set_unresolved(context, fixer);
+        report
+    }
+
     fn empty(context: &Context, leftovers: Vec<Leftover>) -> Self {
         let server = &context.server;
         let stopped = server.stopped().map(|why| server.mask(&why));
@@ -209,6 +228,7 @@ impl Report {
             .filter(|one| one.skipped.is_some())
             .count();
         report.passed = report.resources.len() - report.failed - report.skipped;
+        report.log = context.options.keeps_log.then(|| super::Log::text(context));
         report.fixes = fixer.additions.iter().map(Entry::from).collect();
         report
     }
@@ -236,7 +256,7 @@ impl Report {
 
     /// A run in which everything was skipped has proved nothing.
     pub fn is_success(&self) -> bool {
-        let has_worked = self.passed > 0 || self.journaled.is_some();
+        let has_worked = self.passed > 0 || self.journaled.is_some() || self.replayed;
         has_worked && self.failed == 0 && self.stopped.is_none() && self.leftovers.is_empty()
     }
 }

@@ -58,6 +58,10 @@ impl Report {
                 "{} of {count} journaled objects are gone\n",
                 count - self.leftovers.len()
             ),
+            None if self.replayed => format!(
+                "\n{} entries follow from the log; nothing was tested\n",
+                self.fixes.len()
+            ),
             None => format!(
                 "\n{} passed, {} failed, {} skipped; {} requests\n",
                 self.passed, self.failed, self.skipped, self.requests

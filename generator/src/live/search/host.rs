@@ -248,6 +248,7 @@ impl gen_search::Server for Host<'_> {
 
 fn response(exchange: &Exchange) -> Response {
     let headers = exchange.headers.iter();
+    let headers = headers.filter(|(name, _)| *name == "location" || name.as_str().ends_with("-id"));
     let headers = headers
         .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
     Response::new(exchange.status, headers.collect(), exchange.body.clone())

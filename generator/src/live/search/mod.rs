@@ -12,14 +12,15 @@ pub use plan::Searches;
 use super::Context;
 use super::bench::Bench;
 use super::fix::Fixer;
-use gen_search::{Family, Miss};
+use super::log::Observed;
+use gen_search::{Entry, Family, Log, Miss};
 use host::Host;
 use std::cell::RefCell;
 
 /// Searches the resource, if that is planned. Returns why the search has found nothing.
 ///
 /// # Errors
-/// The provider cannot be configured.
+/// It is no resource without a search, and has none.
 pub async fn run(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
@@ -32,45 +33,83 @@ pub async fn run(
             false => Ok(None),
         };
     };
-    let found = find(context, fixer, type_name, &family).await;
-    searches.finish(type_name);
-    let mut fixer = fixer.borrow_mut();
-    let analysis = fixer.analysis.clone();
-    let is_assumed = fixer.is_assumed(type_name);
-    let why = match &found {
-        Ok(Ok(structure)) => {
-            let lines = lines::Lines::new(structure, &analysis, type_name, is_assumed);
-            let is_stated = fixer.restructure(type_name, |analysis, is_whole| {
-                lines.needed(analysis, is_whole)
-            });
-            (!is_stated).then(|| {
-                "the mapping cannot state the operations that worked; write them by hand".to_owned()
-            })
-        }
-        Ok(Err(miss)) => Some(describe(miss)),
-        Err(why) => Some(why.clone()),
-    };
-    if let Some(why) = why.as_ref().filter(|_| is_assumed) {
-        fixer.retract(type_name);
-        searches.report(&family, why);
-    }
-    Ok(why)
+    let (log, obstacle) = probe(context, fixer, type_name, &family)
+        .await
+        .unwrap_or_else(|why| (Log::default(), Some(why)));
+    context.note(type_name, || Observed::Search(log.entries()));
+    Ok(conclude(
+        context,
+        &mut fixer.borrow_mut(),
+        type_name,
+        (&family, &log),
+        obstacle,
+    ))
 }
 
-async fn find(
+/// Concludes from a saved search.
+///
+/// # Errors
+/// It is not that of this resource.
+pub fn replay(
+    context: &Context,
+    fixer: &mut Fixer,
+    type_name: &str,
+    entries: &[Entry],
+) -> Result<(), String> {
+    let family = context.options.searches.family(type_name);
+    let family = family
+        .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
+    let log = Log::of(&family, entries)
+        .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
+    conclude(context, fixer, type_name, (&family, &log), None);
+    Ok(())
+}
+
+/// Also returns why no object could be created.
+async fn probe(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
     family: &Family,
-) -> Result<Result<gen_search::Structure, Miss>, String> {
+) -> Result<(Log, Option<String>), String> {
     let analysis = fixer.borrow().analysis.clone();
     let recipes = context.recipes(&analysis, type_name)?;
     let bench = Bench::start(context, &analysis, &recipes).await?;
     bench.report("searching");
     let mut host = Host::new(bench, family, fixer.borrow().is_assumed(type_name));
     let log = Box::pin(gen_search::probe(family, &mut host)).await;
-    let obstacle = host.finish().await;
-    obstacle.map_or_else(|| Ok(gen_search::conclude(family, &log)), Err)
+    Ok((log, host.finish().await))
+}
+
+/// Writes the entries for the structure that the log proves, or returns why there is none.
+fn conclude(
+    context: &Context,
+    fixer: &mut Fixer,
+    type_name: &str,
+    (family, log): (&Family, &Log),
+    obstacle: Option<String>,
+) -> Option<String> {
+    let (searches, analysis) = (&context.options.searches, fixer.analysis.clone());
+    searches.finish(type_name);
+    let is_assumed = fixer.is_assumed(type_name);
+    let why = match gen_search::conclude(family, log) {
+        Ok(structure) => {
+            let lines = lines::Lines::new(&structure, &analysis, type_name, is_assumed);
+            let needed = |analysis: &_, is_whole| lines.needed(analysis, is_whole);
+            let unstated = fixer.restructure(type_name, needed).err()?;
+            let lines = Vec::from_iter(unstated.iter().map(|one| one.suggestion().line()));
+            format!(
+                "these operations have worked, but the mapping does not take them: {}",
+                lines.join("; ")
+            )
+        }
+        Err(miss) => obstacle.unwrap_or_else(|| describe(&miss)),
+    };
+    if is_assumed {
+        fixer.retract(type_name);
+        searches.report(family, &why);
+    }
+    Some(why)
 }
 
 fn describe(miss: &Miss) -> String {

@@ -270,6 +270,12 @@ impl Server {
         self.state().secrets.mask(text)
     }
 
+    /// The value with a pseudonym for each secret.
+    pub fn disguise(&self, mut value: Json) -> Json {
+        (self.state().secrets).disguise(&mut value, false, &self.token, &mut Vec::new());
+        value
+    }
+
     /// A body as text for the report.
     pub fn show(&self, body: &Json) -> String {
         let redacted = self.state().secrets.redact(body, &self.token);

@@ -196,6 +196,45 @@ impl Secrets {
             })
     }
 
+    /// Gives each secret string a pseudonym, so that equal values stay equal. `known` has the secrets so far.
+    pub fn disguise(
+        &self,
+        value: &mut Json,
+        is_secret: bool,
+        token: &str,
+        known: &mut Vec<String>,
+    ) {
+        let paired: Vec<_> = self.paired(value).cloned().collect();
+        match value {
+            Json::String(text) if text.to_lowercase().contains(token) => *text = self.mask(text),
+            Json::String(text)
+                if !text.is_empty()
+                    && (is_secret || self.redact(&text.as_str().into(), token) != **text) =>
+            {
+                if !known.contains(text) {
+                    known.push(text.clone());
+                }
+                let number = known.iter().position(|one| one == text).unwrap_or_default();
+                *text = format!("sensitive-{number:04}");
+            }
+            Json::Array(all) => {
+                for one in all {
+                    self.disguise(one, is_secret || paired.contains(one), token, known);
+                }
+            }
+            Json::Object(all) => {
+                for (name, one) in all {
+                    let is_hidden = self.is_hidden(name, one) || paired.contains(one);
+                    if is_hidden && one.is_number() {
+                        *one = 0.into();
+                    }
+                    self.disguise(one, is_secret || is_hidden, token, known);
+                }
+            }
+            _ => {}
+        }
+    }
+
     /// A body without the values of secret properties, and without anything that looks like a token.
     pub fn redact(&self, value: &Json, token: &str) -> Json {
         let paired: Vec<_> = self.paired(value).collect();

@@ -1,0 +1,106 @@
+//! Which inputs of an operation repeat a value of the create, and which may take the key.
+
+use super::wording::Verb;
+use super::{BODY, Family, Input, Operation, PATH};
+
+impl Family {
+    /// The input of the create that has the same parent or other value as `input`.
+    pub(crate) fn source_of(&self, operation: &Operation, input: &Input) -> Option<&Input> {
+        let before = |operation: &Operation, one: &Input| {
+            let (start, _) = operation
+                .path
+                .split_once(&format!("{{{}}}", one.steps[1]))?;
+            let fixed: String = start.split(['{', '}']).step_by(2).collect();
+            Some(fixed).filter(|_| one.is_in(PATH))
+        };
+        let all = self.create.inputs.iter();
+        let place = before(operation, input);
+        let aligned = all
+            .clone()
+            .find(|one| place.is_some() && before(&self.create, one) == place);
+        let named = all.filter(|one| one.name() == input.name());
+        aligned.or(named.min_by_key(|one| !one.is_required))
+    }
+
+    /// Whether it is a parameter of the create that says where the object is.
+    pub(crate) fn is_scope(&self, input: &Input) -> bool {
+        input.is_in(PATH) && Some(input.steps[1].as_str()) != self.own_parameter()
+    }
+
+    /// The required inputs that neither a constant nor the create supplies.
+    pub(crate) fn open_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
+        let is_open =
+            |one: &&Input| one.constant.is_none() && self.source_of(operation, one).is_none();
+        let required = operation.inputs.iter().filter(|one| one.is_required);
+        required.filter(is_open).collect()
+    }
+
+    /// The inputs that may take the object's key, the likeliest first.
+    pub(crate) fn key_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
+        let open = self.open_inputs(operation);
+        let is_open = |one: &Input| open.iter().any(|other| other.steps == one.steps);
+        let mut all = Vec::from_iter(&operation.inputs);
+        all.retain(|one| self.may_take_key(operation, one, is_open(one)));
+        // An update may take further required values from the object.
+        let needed = open
+            .iter()
+            .filter(|one| !one.is_in(BODY) || !Self::has_fields(operation));
+        all.retain(|one| needed.clone().all(|other| other.steps == one.steps));
+        all.sort_by_key(|one| {
+            let is_named = self.may_name_key(&one.name());
+            (
+                !one.is_in(PATH),
+                !is_named,
+                !is_open(one),
+                !one.is_required,
+                one.steps.len(),
+            )
+        });
+        all
+    }
+
+    /// A write must not be able to run without the key. So an optional input counts only in the body of a document
+    /// that marks nothing as required, and an unusual name only in an operation that plainly is about one object.
+    fn may_take_key(&self, operation: &Operation, input: &Input, is_open: bool) -> bool {
+        let source = self.source_of(operation, input);
+        let is_named = self.may_name_key(&input.name());
+        let is_plain =
+            operation.wording.verb != Some(Verb::End) && self.further_words(operation).is_empty();
+        let marks_nothing =
+            (self.create.body().chain(operation.body())).all(|one| !one.is_required);
+        match input.is_required {
+            _ if !input.may_be_key() || source.is_some_and(|own| self.is_scope(own)) => false,
+            _ if operation.wording.verb == Some(Verb::Read) => input.is_required || is_named,
+            true if input.is_in(PATH) || is_named => true,
+            true => is_plain && (is_open || !input.is_in(BODY) || !Self::has_fields(operation)),
+            false => is_named && marks_nothing && input.is_in(BODY),
+        }
+    }
+
+    /// Whether its body has the object's values, beside any key.
+    fn has_fields(operation: &Operation) -> bool {
+        !matches!(
+            operation.wording.verb,
+            Some(Verb::Read | Verb::Delete | Verb::End)
+        )
+    }
+
+    /// Whether a read needs no key, so that it may list the objects.
+    pub(crate) fn may_list(&self, operation: &Operation) -> bool {
+        let is_own = |one: &Input| {
+            let source = self.source_of(operation, one);
+            source.is_some_and(|own| {
+                !self.is_scope(own) && (one.is_in(PATH) || self.may_name_key(&one.name()))
+            })
+        };
+        self.open_inputs(operation).is_empty()
+            && !operation
+                .inputs
+                .iter()
+                .any(|one| one.is_required && is_own(one))
+    }
+
+    pub(super) fn takes_key(&self, operation: &Operation) -> bool {
+        !self.key_inputs(operation).is_empty()
+    }
+}

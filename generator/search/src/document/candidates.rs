@@ -1,0 +1,163 @@
+//! Which operations near a create are safe to try as its read, update and delete. None may be an action.
+
+use super::grouping::Topic;
+use super::wording::Verb;
+use super::{Family, Input, Operation};
+use crate::tree;
+use gen_input::openapi::Method;
+use gen_model::naming;
+
+/// An operation with an unknown verb must take so many of the create's arguments, beside a key, to be an update.
+const FEWEST_SHARED: usize = 3;
+
+impl Family {
+    pub(super) fn of(create: &Operation, own: &Topic, near: &[&Operation]) -> Self {
+        let mut topic = create.wording.topic.clone();
+        topic.retain(|word| own.contains(word.as_str()));
+        let family = Self {
+            create: create.clone(),
+            reads: Vec::new(),
+            updates: Vec::new(),
+            deletes: Vec::new(),
+            topic,
+            preferred: Vec::new(),
+        };
+        let mut near = near.to_vec();
+        near.sort_by_key(|one| one.path.len());
+        Self {
+            reads: family.reads_among(&near),
+            updates: family.updates_among(&near),
+            deletes: best(&near, |one| family.delete_rank(one)),
+            ..family
+        }
+    }
+
+    /// The plainest lists and the plainest reads of one object.
+    fn reads_among(&self, near: &[&Operation]) -> Vec<Operation> {
+        let rank = |one: &Operation| {
+            let further = self.further_words(one).len();
+            let is_near = further == 0 || further == 1 && !self.is_below_object(one);
+            (one.wording.verb == Some(Verb::Read) && is_near)
+                .then_some((one.method != Method::Get, further))
+        };
+        let lists = best(near, |one| rank(one).filter(|_| self.may_list(one)));
+        let mut reads = best(near, |one| {
+            rank(one).filter(|_| !self.may_list(one) && self.takes_key(one))
+        });
+        reads.splice(..0, lists);
+        // Where a `GET` reads, a `POST` without a documented response does something else, whatever it is called.
+        let has_get = reads.iter().any(|one| one.method == Method::Get);
+        reads.retain(|one| one.method == Method::Get || !has_get || one.has_response());
+        reads
+    }
+
+    /// The updates of the whole object, and then those of single arguments.
+    fn updates_among(&self, near: &[&Operation]) -> Vec<Operation> {
+        let mut all = best(near, |one| {
+            self.update_rank(one).filter(|_| self.takes_key(one))
+        });
+        let is_setter = |one: &&&Operation| {
+            let mut words = self.further_words(one);
+            let above = all
+                .iter()
+                .find(|update| one.path.starts_with(&format!("{}/", update.path)));
+            let above =
+                above.filter(|update| update.wording.verb.is_none() && update.method == one.method);
+            words.retain(|word| above.is_none_or(|update| !update.wording.topic.contains(word)));
+            let mut own = one
+                .body()
+                .filter(|input| self.source_of(one, input).is_some());
+            (above.is_some() || says_update(one))
+                && self.takes_key(one)
+                && own.any(|input| self.is_called(input, &words))
+        };
+        let setters = Vec::from_iter(near.iter().filter(is_setter).map(|one| (*one).clone()));
+        all.extend(setters);
+        all
+    }
+
+    fn update_rank(&self, operation: &Operation) -> Option<u8> {
+        let is_shared = |one: &&Input| {
+            !self.may_name_key(&one.name())
+                && self.create.body().any(|own| own.name() == one.name())
+        };
+        let shared = operation.body().filter(is_shared).count();
+        let is_unknown =
+            operation.wording.verb.is_none() && self.further_words(operation).len() == 1;
+        let takes_most = shared >= FEWEST_SHARED && 2 * (shared + 1) > self.create.body().count();
+        match () {
+            () if operation.index == self.create.index => {
+                (operation.wording.verb == Some(Verb::Upsert) || self.own_parameter().is_some())
+                    .then_some(1)
+            }
+            () if self.is_plain_update(operation) => Some(0),
+            () => (is_unknown && takes_most && operation.method != Method::Get).then_some(2),
+        }
+    }
+
+    fn delete_rank(&self, operation: &Operation) -> Option<(bool, usize)> {
+        let verb = operation
+            .wording
+            .verb
+            .filter(|verb| matches!(verb, Verb::Delete | Verb::End))?;
+        let words = self.further_words(operation);
+        let clears_argument = self
+            .create
+            .body()
+            .any(|input| self.is_called(input, &words));
+        let is_near = words.is_empty()
+            || words.len() == 1 && !self.is_below_object(operation) && !clears_argument;
+        (is_near && self.takes_key(operation)).then_some((verb == Verb::End, words.len()))
+    }
+
+    /// Whether nothing in its words suggests anything but an update of the whole object.
+    pub(crate) fn is_plain_update(&self, operation: &Operation) -> bool {
+        let is_at_object = operation.method == Method::Post
+            && operation.wording.verb.is_none()
+            && operation.wording.last_parameter.is_some();
+        (says_update(operation) || is_at_object) && self.further_words(operation).is_empty()
+    }
+
+    /// The words of its path that the create's lacks.
+    pub(super) fn further_words<'a>(&self, operation: &'a Operation) -> Vec<&'a String> {
+        let words = operation.wording.topic.iter();
+        words.filter(|word| !self.topic.contains(word)).collect()
+    }
+
+    /// Whether a further word names something below an object, as in `/pets/{id}/photos`.
+    fn is_below_object(&self, operation: &Operation) -> bool {
+        let count = |one: &Operation| one.path.matches('{').count();
+        let scope = count(&self.create) - usize::from(self.own_parameter().is_some());
+        let rest = operation.path.splitn(scope + 2, '}').nth(scope + 1);
+        rest.is_some_and(|rest| {
+            self.further_words(operation)
+                .iter()
+                .any(|word| rest.to_lowercase().contains(word.as_str()))
+        })
+    }
+
+    /// Whether the words are in the name of an argument that is no key.
+    fn is_called(&self, input: &Input, words: &[&String]) -> bool {
+        let own = naming::words(tree::name(&input.steps)).unwrap_or_default();
+        let own = Vec::from_iter(own.iter().map(|word| naming::singular(word)));
+        !words.is_empty()
+            && words.iter().all(|word| own.contains(word))
+            && !self.may_name_key(&input.name())
+    }
+}
+
+fn says_update(operation: &Operation) -> bool {
+    match operation.wording.verb {
+        Some(verb) => matches!(verb, Verb::Update | Verb::Upsert),
+        None => matches!(operation.method, Method::Put | Method::Patch),
+    }
+}
+
+/// The operations of the lowest rank. Beside a plain operation, one with an unusual word does something else.
+fn best<R: Ord>(all: &[&Operation], rank: impl Fn(&Operation) -> Option<R>) -> Vec<Operation> {
+    let lowest = all.iter().filter_map(|one| rank(one)).min();
+    let best = all
+        .iter()
+        .filter(|one| lowest.is_some() && rank(one) == lowest);
+    best.map(|one| (*one).clone()).collect()
+}

@@ -1,0 +1,151 @@
+//! Finds the creates of a document, and the operations that are about the same thing.
+
+use super::family::{Family, is_id, stem};
+use super::wording::{Verb, Wording};
+use super::{Input, Operation, PATH, input};
+use gen_input::openapi::{self, Api, Method};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::fold;
+
+/// The families of the operations that `is_allowed` admits by their index.
+pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
+    let indexed = api.operations.iter().enumerate();
+    let usable = indexed.filter(|(index, one)| is_plain(one) && is_allowed(*index));
+    let all = Vec::from_iter(usable.map(|(index, one)| Operation {
+        index,
+        method: one.method,
+        path: one.path.clone(),
+        media_type: one.body().map(|body| body.name.clone()),
+        inputs: input::all(api, one),
+        returned: input::returned(api, one),
+        wording: Wording::of(api, one),
+    }));
+    let mut by_topic = BTreeMap::<Topic, Vec<&Operation>>::new();
+    for operation in &all {
+        by_topic
+            .entry(topic(operation))
+            .or_default()
+            .push(operation);
+    }
+    let creates = creates(&by_topic);
+    // A write alone below an object sets one of its arguments.
+    let is_lone = |topic: &&Topic| by_topic[*topic].len() == 1;
+    let taken: BTreeSet<_> = creates
+        .iter()
+        .map(|(topic, _)| topic)
+        .filter(|one| !is_lone(one))
+        .collect();
+    let family = |(own, create): &(Topic, &Operation)| {
+        let near = by_topic.iter().filter(|(other, _)| {
+            *other == own
+                || other.is_superset(own) && !taken.iter().any(|one| is_between(own, one, other))
+        });
+        let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
+        Family::of(create, own, &near)
+    };
+    creates.iter().map(family).collect()
+}
+
+pub(super) type Topic<'a> = BTreeSet<&'a str>;
+
+fn topic(operation: &Operation) -> Topic<'_> {
+    operation.wording.topic.iter().map(String::as_str).collect()
+}
+
+fn is_between(own: &Topic, middle: &Topic, other: &Topic) -> bool {
+    middle != own && middle.is_superset(own) && other.is_superset(middle)
+}
+
+/// Whether its path and a JSON body say all that a request needs.
+fn is_plain(operation: &openapi::Operation) -> bool {
+    let is_json = |body: &openapi::MediaType| body.name.contains("json");
+    !operation.path.contains(['?', '#', '*', '+'])
+        && (operation.request.is_none() || operation.body().is_some_and(is_json))
+}
+
+/// Each create with the topic of its objects.
+fn creates<'a>(
+    by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
+) -> Vec<(Topic<'a>, &'a Operation)> {
+    let has = |all: &[&Operation], verbs: &[Verb]| {
+        let mut own = all.iter().filter_map(|one| one.wording.verb);
+        own.any(|verb| verbs.contains(&verb))
+    };
+    let create = |(own, all): (&Topic<'a>, &Vec<&'a Operation>)| {
+        let plain = all.iter().copied().filter(|one| create_rank(one).is_some());
+        let plain = plain.min_by_key(|one| (create_rank(one), one.path.len()));
+        let unknown =
+            || unknown_create(by_topic, own).filter(|_| has(all, &[Verb::Delete, Verb::End]));
+        let is_sure = plain.is_some_and(|one| create_rank(one) < Some(LAST_RESORT));
+        let create = if is_sure { plain } else { unknown().or(plain) };
+        Some((own.clone(), create?))
+    };
+    by_topic.iter().filter_map(create).collect()
+}
+
+/// The only operation with an unknown word that takes what the reads of the topic return, or its updates take.
+fn unknown_create<'a>(
+    by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
+    own: &Topic<'a>,
+) -> Option<&'a Operation> {
+    let near = by_topic
+        .iter()
+        .filter(|(other, _)| other.len() <= own.len() + 1 && other.is_superset(own));
+    let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
+    let size = |candidate: &Operation| {
+        let is_known = |input: &&Input| {
+            near.iter().any(|other| match other.wording.verb {
+                Some(Verb::Read) => other.returns(&input.name()).is_some(),
+                _ => {
+                    other.index != candidate.index
+                        && other.body().any(|one| one.name() == input.name())
+                }
+            })
+        };
+        let count = candidate.body().filter(is_known).count();
+        Some(count).filter(|count| *count > 2 && 2 * count > candidate.body().count())
+    };
+    let candidates = near
+        .iter()
+        .filter(|one| topic(one) != *own && takes_new_object(one, own));
+    let mut sized = Vec::from_iter(candidates.filter_map(|one| Some((size(one)?, *one))));
+    sized.sort_by_key(|(size, _)| *size);
+    let (most, best) = sized.pop()?;
+    sized.iter().all(|(size, _)| *size < most).then_some(best)
+}
+
+/// The rank of a write that creates only if nothing else does.
+const LAST_RESORT: u8 = 3;
+
+fn create_rank(operation: &Operation) -> Option<u8> {
+    let is_keyed = operation.wording.last_parameter.is_some();
+    let rank = match (operation.wording.verb, operation.method) {
+        (_, Method::Get | Method::Delete | Method::Patch) => return None,
+        (Some(Verb::Create), _) => u8::from(is_keyed),
+        (None, Method::Post) if !is_keyed => 1,
+        (Some(Verb::Upsert), _) => 2,
+        (None, _) => LAST_RESORT,
+        _ => return None,
+    };
+    (is_keyed || operation.body().next().is_some()).then_some(rank)
+}
+
+/// Whether a `POST` without a known verb has a body, and needs no object that exists.
+fn takes_new_object(operation: &Operation, topic: &Topic) -> bool {
+    let noun = operation
+        .wording
+        .topic
+        .iter()
+        .rfind(|word| topic.contains(word.as_str()));
+    let is_key = |one: &Input| {
+        one.is_required && !one.is_in(PATH) && is_id(&stem(&one.name(), noun.map_or("", |one| one)))
+    };
+    let names_object = operation
+        .path
+        .rsplit_once('}')
+        .is_some_and(|(_, rest)| noun.is_some_and(|noun| !fold(rest).contains(noun.as_str())));
+    operation.method == Method::Post
+        && operation.wording.verb.is_none()
+        && !names_object
+        && !operation.inputs.iter().any(is_key)
+}

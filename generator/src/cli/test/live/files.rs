@@ -1,0 +1,115 @@
+//! The files of a live test: the mapping, its overlay and the journal.
+
+use super::problem;
+use crate::cli::arguments::InputArguments;
+use crate::cli::input;
+use crate::files::Problem;
+use crate::live::{self, Files, Journal, Store};
+use crate::source;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use tfsdk_conventions::text::Encoding;
+
+pub fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> {
+    if let Some(overlay) = overlay {
+        rewrite(&path.with_file_name(live::OVERLAY), overlay)?;
+    }
+    rewrite(path, text)
+}
+
+/// Replaces a user's file, in the encoding that it has.
+fn rewrite(path: &Path, text: &str) -> Result<(), String> {
+    let encoding = Encoding::of(&std::fs::read(path).unwrap_or_default());
+    write(path, encoding.encode(text))
+}
+
+/// Replaces the file in one step, so that a kill leaves the old text or the new one.
+pub fn write(path: &Path, text: impl AsRef<[u8]>) -> Result<(), String> {
+    let text = text.as_ref();
+    let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
+    let replace = || {
+        let existing = std::fs::metadata(&target).ok();
+        if existing.as_ref().is_some_and(|one| !one.is_file()) {
+            return std::fs::write(&target, text);
+        }
+        let folder = target
+            .parent()
+            .filter(|folder| !folder.as_os_str().is_empty());
+        let usual = std::os::unix::fs::PermissionsExt::from_mode(0o644);
+        let mut builder = tempfile::Builder::new();
+        let mut file = builder
+            .permissions(existing.map_or(usual, |one| one.permissions()))
+            .tempfile_in(folder.unwrap_or(Path::new(".")))?;
+        file.write_all(text)?;
+        file.as_file().sync_data()?;
+        file.persist(&target).map(drop).map_err(|error| error.error)
+    };
+    replace().map_err(|error| format!("`{}` cannot be written: {error}", path.display()))
+}
+
+pub fn store(path: PathBuf) -> Store {
+    Box::new(move |text| match text {
+        Some(text) => write(&path, text),
+        None if path.is_file() => std::fs::remove_file(&path)
+            .map_err(|error| format!("`{}` cannot be removed: {error}", path.display())),
+        None => Ok(()),
+    })
+}
+
+/// A missing journal is an empty one, so that CI can always clean up.
+pub fn read_journal(path: &Path, url: &str) -> Result<Journal, Problem> {
+    if !path.exists() {
+        return Ok(Journal {
+            url: url.to_owned(),
+            token: String::new(),
+            objects: Vec::new(),
+        });
+    }
+    let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
+    let journal = text.and_then(|text| Journal::parse(&text));
+    let journal = journal.map_err(|why| {
+        problem(
+            format!("`{}` is not a journal: {why}", path.display()),
+            "name the right file with `--journal`",
+        )
+    })?;
+    match journal.url.trim_end_matches('/') == url.trim_end_matches('/') {
+        true => Ok(journal),
+        false => Err(problem(
+            format!("`{}` belongs to {}", path.display(), journal.url),
+            "pass that URL to `--live`",
+        )),
+    }
+}
+
+/// The mapping in use, or the one that `gen` would find beside the document.
+pub fn mapping_path(input: &InputArguments) -> PathBuf {
+    let beside = || {
+        input.spec.first().map_or("mapping.yaml".into(), |spec| {
+            spec.with_file_name("mapping.yaml")
+        })
+    };
+    input::mapping_path(input).unwrap_or_else(beside)
+}
+
+pub fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> {
+    let is_file = |path: &Path| path.is_file() && source::stream_name(path).is_none();
+    let is_remote = |path: &Path| input.mapping.is_some() && path.to_string_lossy().contains("://");
+    if !input
+        .spec
+        .iter()
+        .chain(&input.overlay)
+        .chain(&input.mapping)
+        .all(|path| is_file(path) || is_remote(path))
+    {
+        return Err(problem(
+            "`--fix` reads its inputs several times, and one is not a file",
+            "save it to a file first",
+        ));
+    }
+    match path.exists() {
+        true => source::read_text(path)
+            .map_err(|fault| problem(fault.message, &fault.help.unwrap_or_default())),
+        false => Ok(String::new()),
+    }
+}
