@@ -1,7 +1,7 @@
 //! One operation of a structure, as a mapping states it.
 
 use crate::call::{Call, Key};
-use crate::document::{BODY, Family, PATH, QUERY};
+use crate::document::{BODY, Family, Input, PATH, QUERY};
 use crate::log::Observation;
 use crate::observe::{Reading, Sighting, Subject};
 use crate::tree::{self, FIRST, Steps};
@@ -160,7 +160,7 @@ fn general(subject: &Subject, body: &Json, place: &[String]) -> Steps {
 
 /// The part of the body's main object that the read does not repeat.
 fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
-    let (home, object) = (call.operation.home(), read.sighting.object);
+    let (home, object) = (call.operation.content(), read.sighting.object);
     let mut wrap = Vec::from_iter(
         home[1..]
             .iter()
@@ -186,7 +186,15 @@ fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
                 .iter()
                 .any(|(_, one)| tree::leaves(object).iter().any(|(_, other)| other == one))
     };
-    let is_update = call.key.is_some();
+    let mut own = call
+        .operation
+        .body()
+        .filter(|one| one.steps[1..].starts_with(&wrap));
+    let is_argument = |one: &Input| {
+        let source = subject.family.source_of(&call.operation, one);
+        source.is_some_and(|own| own.parent() == subject.family.create.content())
+    };
+    let is_update = call.key.is_some() && own.any(is_argument);
     if is_update || inside.into_iter().any(is_shown) {
         wrap
     } else {

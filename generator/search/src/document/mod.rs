@@ -63,6 +63,17 @@ impl Operation {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }
 
+    /// The home, if only single values stand beside the way to it, so that it may be the object in an envelope.
+    pub(crate) fn content(&self) -> Steps {
+        let home = self.home();
+        let is_option = |one: &Input| home.starts_with(one.parent()) && one.kind != Kind::Other;
+        let mut outside = self.body().filter(|one| !one.steps.starts_with(&home));
+        match outside.all(is_option) {
+            true => home,
+            false => vec![BODY.to_owned()],
+        }
+    }
+
     /// The innermost part of the body that has at least half of its values, which may be an envelope's content.
     pub(crate) fn home(&self) -> Steps {
         let size = |start: &[String]| {

@@ -108,7 +108,7 @@ impl<'a> Subject<'a> {
     /// How many of the node's members are named like arguments of the create.
     fn likeness(&self, node: &Json) -> usize {
         let inputs = &self.family.create.inputs;
-        let home = self.family.create.home();
+        let home = self.family.create.content();
         let is_named = |input: &Input, name: &str| {
             let own = input
                 .steps

@@ -1,14 +1,16 @@
 //! The mapping entries that give a model the structure that a search has found.
 
+mod names;
+
+use crate::declared;
 use crate::live::body::{as_pointer, is_opaque};
 use crate::live::derive::Fix;
-use crate::live::server::{Parameters, Route};
 use crate::model::{Body, Operation, Presence, Resource};
 use crate::report::Analysis;
-use crate::{declared, naming};
 use gen_search::{Absence, BODY, Key, Origin, PATH, Step, Structure, tree};
+pub use names::named;
+use names::{bound, takes_id};
 use serde_json::{Value as Json, json};
-use tfsdk_conventions::fold;
 use tfsdk_rest::observe::Codec;
 
 pub struct Lines<'a> {
@@ -92,56 +94,6 @@ impl<'a> Lines<'a> {
             fixes.extend(self.list());
         }
         fixes
-    }
-
-    /// The attribute for a place in a request.
-    fn attribute(&self, steps: &[String]) -> String {
-        let structure = self.structure;
-        let name = tree::name(&steps[1..]);
-        let in_path = self
-            .inferred
-            .and_then(|one| one.operations.create.path_parameters.get(name));
-        let value = tree::get(&structure.create.call.request, steps);
-        let mut shown = structure.read.object.as_object().into_iter().flatten();
-        let is_own = matches!(&structure.key.origin, Origin::Sent(own) if own == steps);
-        match shown
-            .find(|(_, one)| *one == value)
-            .filter(|_| is_own && self.is_assumed)
-        {
-            Some((property, _)) if steps[0] == PATH => self.named(property),
-            _ => in_path
-                .filter(|_| steps[0] == PATH)
-                .cloned()
-                .unwrap_or_else(|| self.named(name)),
-        }
-    }
-
-    fn named(&self, property: &str) -> String {
-        named(property, self.noun)
-    }
-
-    fn key(&self, key: &Key) -> String {
-        if let Origin::Sent(steps) = &key.origin {
-            return self.attribute(steps);
-        }
-        let structure = self.structure;
-        let bound = self.inferred.and_then(|resource| {
-            let operations = &resource.operations;
-            let steps = [
-                (&structure.read, &operations.read),
-                (&structure.delete, &operations.delete),
-            ];
-            let mut all = steps.into_iter().filter_map(|(step, one)| {
-                let is_same =
-                    self.analysis.index_of(one.as_ref()?) == Some(step.call.operation.index);
-                bound(step, resource, one.as_ref()?)
-                    .filter(|_| is_same && step.call.key() == Some(key))
-            });
-            all.find(|name| takes_id(resource, name, key))
-        });
-        let objects = [&structure.read.object, &structure.create.object];
-        let is_shown = objects.iter().any(|one| one.get(&key.name).is_some());
-        bound.unwrap_or_else(|| self.named(if is_shown { &key.name } else { "id" }))
     }
 
     /// Whether the model sends the key and the object where the search did.
@@ -364,7 +316,11 @@ impl<'a> Lines<'a> {
             all.any(|one| analysis.index_of(&one.call) == Some(step.call.operation.index))
         };
         let fix = |(step, places): &(Step, Vec<tree::Steps>)| {
-            let own = Vec::from_iter(places.iter().map(|place| (place.clone(), place.clone())));
+            let own = Vec::from_iter(
+                places
+                    .iter()
+                    .map(|place| (place.clone(), tree::steps(&[BODY, tree::name(place)]))),
+            );
             let mut entry = step.request(
                 &|steps| self.attribute(steps),
                 &|key| self.key(key),
@@ -432,30 +388,6 @@ impl<'a> Lines<'a> {
             _ => None,
         }
     }
-}
-
-/// The attribute for a top-level property.
-pub fn named(property: &str, noun: &str) -> String {
-    naming::root_property(property, noun).map_or_else(|_| "id".to_owned(), |one| one.name)
-}
-
-/// The attribute that the model's operation sends where the step had its key.
-fn bound(step: &Step, resource: &Resource, modelled: &Operation) -> Option<String> {
-    let value = tree::text(&step.call.key()?.value)?;
-    let route = Route::to_object(modelled, resource);
-    let own = Parameters::from([("key".to_owned(), value.clone())]);
-    let found = route.matches(&route.to_call(&step.call, "key").request(&own)?)?;
-    found
-        .into_iter()
-        .find(|(_, one)| *one == value)
-        .map(|(name, _)| name)
-}
-
-/// Whether the attribute gets a key that the server has assigned.
-fn takes_id(resource: &Resource, name: &str, key: &Key) -> bool {
-    let attribute = resource.attributes.find(name);
-    attribute
-        .is_some_and(|one| one.presence == Presence::Computed || fold(&one.wire) == fold(&key.name))
 }
 
 /// Whether the model lacks the step's envelope, so that users would have to write it.
