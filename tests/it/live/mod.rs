@@ -7,6 +7,7 @@ mod real;
 mod refresh;
 mod report;
 mod safety;
+mod search;
 pub(crate) mod shop;
 
 use serde_json::Value as Json;

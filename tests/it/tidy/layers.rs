@@ -4,7 +4,7 @@ use super::files;
 
 /// The generator's crates, whose order the compiler enforces, each with its modules in the order of the
 /// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`].
-const CRATES: [(&str, &[&[&str]]); 5] = [
+const CRATES: [(&str, &[&[&str]]); 6] = [
     ("generator/model/src/", &[FOUNDATION, &["model"]]),
     ("generator/input/src/", &[&["openapi", "mapping"]]),
     (
@@ -16,6 +16,17 @@ const CRATES: [(&str, &[&[&str]]); 5] = [
             &["replay"],
             &["evolve", "report"],
             &["inputs"],
+        ],
+    ),
+    (
+        "generator/search/src/",
+        &[
+            &["tree"],
+            &["document"],
+            &["call"],
+            &["log"],
+            &["observe"],
+            &["probe", "conclude"],
         ],
     ),
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),

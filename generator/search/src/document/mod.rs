@@ -7,6 +7,8 @@ mod candidates;
 mod family;
 mod grouping;
 mod input;
+#[cfg(test)]
+mod tests;
 mod wording;
 
 pub use family::Family;

@@ -131,11 +131,12 @@ pub fn run(
         .enable_all()
         .build();
     let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
+    let name = analysis.model.name.clone();
     let result = runtime.block_on(execute(arguments, url, analysis, environment));
     progress.bar.finish_and_clear();
     let mut result = result?;
     if !result.fixes.is_empty() {
-        result.changes = changes(input).unwrap_or_default();
+        result.changes = changes(input, &name).unwrap_or_default();
     }
     publish(arguments, &result)?;
     let code = if result.is_success() { DONE } else { WRONG };
@@ -195,10 +196,15 @@ async fn execute(
     result.map_err(|why| problem(why, help))
 }
 
-/// What the mapping as it is now changes in the generated crate, if there is one.
-fn changes(input: &InputArguments) -> Option<Vec<Change>> {
+/// What the mapping as it is now changes in the crate of `--lock`.
+fn changes(input: &InputArguments, name: &str) -> Option<Vec<Change>> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
-    inputs.lock = Lock::preview(inputs.lock.previous()?.clone());
+    inputs.lock = Lock::preview(
+        inputs
+            .lock
+            .open(name, &sources, &mut Sink::default())?
+            .clone(),
+    );
     let model = crate::understand(sources, &inputs, &mut Sink::default())
         .1
         .ok()?;

@@ -1,0 +1,210 @@
+//! `--fix` on an API in which inference finds nothing.
+
+use super::{Project, printed, serve};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+use tests::scripted::Scripted;
+
+const ISSUED: &str = "issued-by-the-kiln";
+const FUELS: [&str; 3] = ["wood", "gas", "coal"];
+
+#[derive(Clone, Debug, Default, PartialEq)]
+struct Yard {
+    kilns: BTreeMap<u64, Json>,
+    firings: usize,
+}
+
+struct Pottery {
+    project: Project,
+    yard: Arc<Mutex<Yard>>,
+    _api: Scripted,
+}
+
+fn theirs() -> Yard {
+    let kiln = |number| {
+        (
+            number,
+            json!({"title": "theirs", "note": "", "fuel": "gas"}),
+        )
+    };
+    Yard {
+        kilns: [1, 2, 3].map(kiln).into(),
+        firings: 0,
+    }
+}
+
+impl Pottery {
+    /// Its create returns the id beside another small number, and its read spells `fuel` as a number.
+    fn start() -> Self {
+        let yard = Arc::new(Mutex::new(theirs()));
+        let (shared, mut last) = (yard.clone(), 3);
+        let api = serve(move |line, body| {
+            let yard = &mut *shared.lock().unwrap();
+            let values = |sent: &Json, title: &Json| {
+                let [note, fuel] = [("note", ""), ("fuel", "wood")]
+                    .map(|(name, usual)| sent[name].as_str().unwrap_or(usual));
+                json!({"title": title, "note": note, "fuel": fuel})
+            };
+            if line == "POST /kilns/enrol" {
+                let sent = &body["batch"][0];
+                if !sent["title"].is_string() {
+                    return (400, json!({"why": "input_lacking"}));
+                }
+                last += 1;
+                yard.kilns.insert(last, values(sent, &sent["title"]));
+                return (200, json!({"accepted": 1, "ticket": last}));
+            }
+            let keys = [&body["ref"], &body["kiln"], &body["kilns"][0]];
+            let Some(key) = keys.into_iter().find_map(Json::as_u64) else {
+                return (400, json!({"why": "input_lacking"}));
+            };
+            let Some(kiln) = yard.kilns.get_mut(&key) else {
+                return (400, json!({"why": "row_vanished", "row": key}));
+            };
+            match line {
+                "POST /kilns/inspect" => {
+                    let mut shown = kiln.clone();
+                    shown["fuel"] = FUELS.iter().position(|one| kiln["fuel"] == *one).into();
+                    (shown["id"], shown["api_token"]) = (key.into(), ISSUED.into());
+                    return (200, json!({"hits": [{"rank": 1, "source": shown}]}));
+                }
+                "POST /kilns/amend" => *kiln = values(body, &kiln["title"].clone()),
+                "POST /kilns/discard" => drop(yard.kilns.remove(&key)),
+                _ => yard.firings += 1,
+            }
+            (200, json!({}))
+        });
+        Self {
+            project: Project::new(include_str!("kilns.yaml"), &api.url, &[]),
+            yard,
+            _api: api,
+        }
+    }
+
+    fn entry(&self) -> Json {
+        let mapping: Json =
+            serde_yaml::from_str(&self.project.read("mapping.yaml").unwrap()).unwrap();
+        mapping["resources"]["kiln"].clone()
+    }
+
+    fn is_untouched(&self) -> bool {
+        *self.yard.lock().unwrap() == theirs()
+    }
+}
+
+#[test]
+fn it_finds_the_structure_by_values_and_touches_nothing_else() {
+    let pottery = Pottery::start();
+    let report = pottery.project.json("--fix", 0);
+    let entry = pottery.entry();
+    assert_eq!(
+        entry["create"],
+        json!({"call": "POST /kilns/enrol", "wrap": "batch.0"})
+    );
+    assert_eq!(
+        entry["read"],
+        json!({"call": "POST /kilns/inspect", "body": {"ref": "{id}"}, "unwrap": "hits.0.source"})
+    );
+    assert_eq!(entry["update"]["call"], "POST /kilns/amend");
+    assert_eq!(entry["delete"]["call"], "POST /kilns/discard");
+    assert_eq!(entry["id"], "/ticket");
+    assert_eq!(
+        entry["gone"],
+        json!([404, {"status": 400, "body": {"why": "row_vanished"}}])
+    );
+    assert_eq!(
+        entry["attributes"]["fuel"]["from"],
+        json!({"as": {"wood": 0, "gas": 1, "coal": 2}})
+    );
+    assert_eq!(
+        report["resources"]["pottery_kiln"]["steps"]["drift"],
+        "passed"
+    );
+    assert!(pottery.is_untouched());
+    assert_eq!(
+        pottery.project.json("--fix --strict", 0)["fixes"],
+        json!([])
+    );
+}
+
+#[test]
+fn a_log_has_no_secret_and_gives_the_same_mapping_without_a_server() {
+    let pottery = Pottery::start();
+    pottery.project.json("--fix --log log.json", 0);
+    let log = pottery.project.read("log.json").unwrap();
+    assert!(log.contains("api_token") && !log.contains(ISSUED));
+
+    let elsewhere = Project::new(include_str!("kilns.yaml"), "", &[]);
+    elsewhere.write("log.json", &log);
+    let replay = || {
+        elsewhere
+            .generator("test --fix --replay log.json")
+            .output()
+            .unwrap()
+    };
+    let output = replay();
+    assert!(output.status.success(), "{}", printed(&output));
+    assert_eq!(
+        elsewhere.read("mapping.yaml"),
+        pottery.project.read("mapping.yaml")
+    );
+
+    let again = replay();
+    assert!(!again.status.success() && printed(&again).contains("as they were before that run"));
+}
+
+#[test]
+fn the_prompt_lists_the_operations_and_ignore_excludes_one() {
+    let pottery = Pottery::start();
+    let prompt = printed(&pottery.project.output("--fix", 1));
+    assert!(
+        prompt.contains(
+            "tries POST /kilns/enrol, POST /kilns/inspect, POST /kilns/amend, POST /kilns/discard\n"
+        ),
+        "{prompt}"
+    );
+
+    pottery
+        .project
+        .write("mapping.yaml", "ignore: [POST /kilns/discard]\n");
+    let report = pottery.project.json("--fix", 1);
+    assert_eq!(
+        report["unresolved"],
+        json!({"POST /kilns/enrol": "no operation near it may delete its objects"})
+    );
+    assert_eq!(report["requests"], 0);
+}
+
+#[test]
+fn a_create_without_a_resource_fails_only_a_strict_run() {
+    let pottery = Pottery::start();
+    let glazes = "  /glazes:\n    post:\n      requestBody: {content: {application/json: {schema: {type: object, properties: {name: *note}}}}}\n      responses: *done\n    get: {responses: *done}\n";
+    pottery.project.write(
+        "openapi.yaml",
+        &(include_str!("kilns.yaml").to_owned() + glazes),
+    );
+    assert!(pottery.project.json("--fix", 0)["unresolved"]["POST /glazes"].is_string());
+    pottery.project.json("--fix --strict", 1);
+}
+
+#[test]
+fn it_reports_what_changes_in_a_generated_crate() {
+    let pottery = Pottery::start();
+    let listed = "  /clays:\n    get:\n      responses: {'200': {description: All, content: {application/json: {schema: {type: object, properties: {name: *note}}}}}}\n";
+    pottery.project.write(
+        "openapi.yaml",
+        &(include_str!("kilns.yaml").to_owned() + listed),
+    );
+    let generated = pottery
+        .project
+        .generator("provider --out crate")
+        .output()
+        .unwrap();
+    assert!(generated.status.success(), "{}", printed(&generated));
+    let report = pottery.project.json("--fix --lock crate", 0);
+    assert!(
+        report["changes"].to_string().contains("pottery_kiln"),
+        "{report}"
+    );
+}
