@@ -122,10 +122,7 @@ fn it_finds_the_structure_by_values_and_touches_nothing_else() {
         "passed"
     );
     assert!(pottery.is_untouched());
-    assert_eq!(
-        pottery.project.json("--fix --strict", 0)["fixes"],
-        json!([])
-    );
+    assert_eq!(pottery.project.json("--fix", 0)["fixes"], json!([]));
 }
 
 #[test]
@@ -207,4 +204,72 @@ fn it_reports_what_changes_in_a_generated_crate() {
         report["changes"].to_string().contains("pottery_kiln"),
         "{report}"
     );
+}
+
+const TICKETS: &str = "
+openapi: 3.0.3
+info: {title: Desk, version: '1'}
+paths:
+  /tickets:
+    get: {responses: &done {'200': {description: Done}}}
+    post:
+      requestBody: {content: {application/json: {schema: {type: object, required: [title], properties: {title: {type: string}}}}}}
+      responses: *done
+  /tickets/{KEY}:
+    parameters: [{name: KEY, in: path, required: true, schema: {type: integer}}]
+    get: {responses: *done}
+    delete: {responses: *done}
+";
+
+/// Runs `--fix` on a server whose paths take `number`, and where each new `id` is an older ticket's number.
+fn tickets(parameter: &str) -> (Json, Vec<Json>) {
+    let ticket = |id: u64, title: &Json| json!({"id": id, "number": id + 100, "title": title});
+    let all = Arc::new(Mutex::new(Vec::from_iter(
+        (1..=20).map(|id| ticket(id, &"theirs".into())),
+    )));
+    let (shared, mut last) = (all.clone(), 100);
+    let api = serve(move |line, body| {
+        let all = &mut *shared.lock().unwrap();
+        let at = all
+            .iter()
+            .position(|one| line.ends_with(&format!("/{}", one["number"])));
+        match (line.split(' ').next(), at) {
+            (Some("POST"), _) => {
+                last += 1;
+                all.push(ticket(last, &body["title"]));
+                (201, all[all.len() - 1].clone())
+            }
+            _ if line.starts_with("GET /tickets") && !line.contains("s/") => {
+                (200, all.clone().into())
+            }
+            (Some("DELETE"), Some(at)) => (200, all.remove(at)),
+            (_, Some(at)) => (200, all[at].clone()),
+            _ => (404, Json::Null),
+        }
+    });
+    let project = Project::new(&TICKETS.replace("KEY", parameter), &api.url, &[]);
+    let output = project
+        .command("--fix --yes --format json --timeout 2")
+        .output()
+        .unwrap();
+    let left = all.lock().unwrap().clone();
+    (serde_json::from_slice(&output.stdout).unwrap(), left)
+}
+
+#[test]
+fn a_small_id_is_no_key_where_it_leads_to_another_object() {
+    for parameter in ["number", "id", "ticket"] {
+        let (report, left) = tickets(parameter);
+        assert_eq!(
+            left.iter().filter(|one| one["title"] == "theirs").count(),
+            20,
+            "{parameter}"
+        );
+        assert_eq!(
+            report["leftovers"].as_array().unwrap().len(),
+            left.len() - 20,
+            "{report}"
+        );
+    }
+    assert_eq!(tickets("number").1.len(), 20);
 }

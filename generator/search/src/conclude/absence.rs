@@ -26,17 +26,21 @@ impl Absence {
             ((one, _), (other, _)) if other.check.call.key.is_some() => {
                 let invalid = second.record.all(Purpose::Invalid).next();
                 let responses = [&one.check.response, &other.check.response];
-                Self::between(responses, invalid.map(|one| &one.response), other.before)
+                Self::between(
+                    responses,
+                    invalid.map(|one| &one.response),
+                    &second.readings().first()?.response.body,
+                )
             }
             _ => None,
         }
     }
 
-    /// From the responses for two missing objects and for an invalid request, and an object that exists.
+    /// From the responses for two missing objects and for an invalid request, and that for an object which exists.
     fn between(
         [one, other]: [&Response; 2],
         invalid: Option<&Response>,
-        object: &Json,
+        existing: &Json,
     ) -> Option<Self> {
         let status = other.status;
         let invalid = invalid
@@ -52,7 +56,7 @@ impl Absence {
             {
                 other.body.clone()
             }
-            200..300 => emptied(&one.body, &other.body, object)?,
+            200..300 => emptied(&one.body, &other.body, existing)?,
             _ => match signature(&one.body, &other.body, invalid) {
                 Some(body) => body,
                 // Any request may get these, and the provider would forget objects that exist.
@@ -93,17 +97,16 @@ fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Op
     Some(Absence::Mark(steps.clone(), value.cloned()))
 }
 
-/// The values that both responses have at places where an object that exists has none.
-fn emptied(one: &Json, other: &Json, object: &Json) -> Option<Json> {
+/// A value that both responses have, and that for an object which exists has not.
+fn emptied(one: &Json, other: &Json, existing: &Json) -> Option<Json> {
     let mut all = tree::leaves(other);
     all.retain(|(steps, value)| {
-        tree::get(one, steps) == *value
-            && steps.len() == 1
-            && object.get(&steps[0]).is_none()
-            && value.is_string()
+        let is_own = !value.is_null() && *value != "" && tree::get(existing, steps) != *value;
+        is_own && tree::get(one, steps) == *value && steps.len() <= 2
     });
-    all.first()
-        .map(|(steps, value)| at(steps, (*value).clone()))
+    let is_prose = |value: &Json| value.as_str().is_some_and(|text| text.contains(' '));
+    let (steps, value) = all.iter().min_by_key(|(_, value)| is_prose(value))?;
+    Some(at(steps, (*value).clone()))
 }
 
 fn at(steps: &[String], value: Json) -> Json {
@@ -210,6 +213,15 @@ mod tests {
         assert_eq!(
             absence(400, worded, None),
             sign(json!("ist hier unbekannt"))
+        );
+    }
+
+    #[test]
+    fn a_success_may_say_that_the_object_is_missing() {
+        let coded = |_: &str| json!({"message": "no such row", "code": 1004, "data": null});
+        assert_eq!(
+            absence(200, coded, None),
+            Some(Absence::Response(200, Some(json!({"code": 1004}))))
         );
     }
 

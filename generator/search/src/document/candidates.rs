@@ -27,7 +27,7 @@ impl Family {
         Self {
             reads: family.reads_among(&near),
             updates: family.updates_among(&near),
-            deletes: best(&near, |one| family.delete_rank(one)),
+            deletes: family.deletes_among(&near),
             ..family
         }
     }
@@ -71,50 +71,68 @@ impl Family {
                 && self.takes_key(one)
                 && own.any(|input| self.is_called(input, &words))
         };
+        let known = Vec::from_iter(all.iter().map(|one| one.index));
         let setters = Vec::from_iter(near.iter().filter(is_setter).map(|one| (*one).clone()));
-        all.extend(setters);
+        all.extend(
+            setters
+                .into_iter()
+                .filter(|one| !known.contains(&one.index)),
+        );
         all
     }
 
     fn update_rank(&self, operation: &Operation) -> Option<u8> {
-        let is_shared = |one: &&Input| {
-            !self.may_name_key(&one.name())
-                && self.create.body().any(|own| own.name() == one.name())
-        };
-        let shared = operation.body().filter(is_shared).count();
-        let is_unknown =
-            operation.wording.verb.is_none() && self.further_words(operation).len() == 1;
+        let (verb, further) = (operation.wording.verb, self.further_words(operation).len());
+        let own = operation
+            .body()
+            .filter(|one| !self.may_name_key(&one.name()));
+        let is_shared = |one: &&Input| self.create.body().any(|own| own.name() == one.name());
+        let shared = own.clone().filter(is_shared).count();
         let takes_most = shared >= FEWEST_SHARED && 2 * (shared + 1) > self.create.body().count();
+        let takes_little_else = shared > 0 && 2 * shared >= own.count();
         match () {
             () if operation.index == self.create.index => {
-                (operation.wording.verb == Some(Verb::Upsert) || self.own_parameter().is_some())
-                    .then_some(1)
+                (verb == Some(Verb::Upsert) || self.own_parameter().is_some()).then_some(2)
             }
-            () if self.is_plain_update(operation) => Some(0),
-            () => (is_unknown && takes_most && operation.method != Method::Get).then_some(2),
+            () if self.is_plain_update(operation) => Some(u8::from(!says_update(operation))),
+            () if further != 1 || operation.method == Method::Get => None,
+            () if verb == Some(Verb::Update) && !self.is_below_object(operation) => {
+                takes_little_else.then_some(3)
+            }
+            () => (verb.is_none() && takes_most).then_some(4),
         }
     }
 
-    fn delete_rank(&self, operation: &Operation) -> Option<(bool, usize)> {
-        let verb = operation
-            .wording
-            .verb
-            .filter(|verb| matches!(verb, Verb::Delete | Verb::End))?;
-        let words = self.further_words(operation);
-        let clears_argument = self
-            .create
-            .body()
-            .any(|input| self.is_called(input, &words));
-        let is_near = words.is_empty()
-            || words.len() == 1 && !self.is_below_object(operation) && !clears_argument;
-        (is_near && self.takes_key(operation)).then_some((verb == Verb::End, words.len()))
+    /// Beside a plain delete, even one that cannot be tried, a rarer word means something else.
+    fn deletes_among(&self, near: &[&Operation]) -> Vec<Operation> {
+        let is_of_object = |one: &Operation| {
+            let words = self.further_words(one);
+            let is_of_other = words.iter().any(|word| one.wording.objects.contains(word));
+            let clears_argument = self
+                .create
+                .body()
+                .any(|input| self.is_called(input, &words));
+            words.len() < 2 && !is_of_other && !clears_argument && !self.is_below_object(one)
+        };
+        let has_plain = near
+            .iter()
+            .any(|one| one.wording.verb == Some(Verb::Delete) && is_of_object(one));
+        let verb = if has_plain { Verb::Delete } else { Verb::End };
+        best(near, |one| {
+            let applies =
+                one.wording.verb == Some(verb) && is_of_object(one) && self.takes_key(one);
+            applies.then(|| self.further_words(one).len())
+        })
     }
 
     /// Whether nothing in its words suggests anything but an update of the whole object.
     pub(crate) fn is_plain_update(&self, operation: &Operation) -> bool {
+        let is_argument = |one: &Input| self.create.body().any(|own| own.name() == one.name());
         let is_at_object = operation.method == Method::Post
             && operation.wording.verb.is_none()
-            && operation.wording.last_parameter.is_some();
+            && operation.wording.last_parameter.is_some()
+            && 2 * operation.body().filter(|one| is_argument(one)).count()
+                > operation.body().count();
         (says_update(operation) || is_at_object) && self.further_words(operation).is_empty()
     }
 

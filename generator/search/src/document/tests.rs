@@ -61,6 +61,8 @@ fn no_action_is_tried() {
         "POST /kilns/get_or_create name!",
         "POST /kilns/apply_fuel_price id!",
         "POST /kilns/retire id!",
+        "POST /kilns/{id}",
+        "POST /kilns/{id} event",
         "DELETE /kilns/{id}/ash",
         "POST /kilns/update name note",
     ] {
@@ -79,6 +81,9 @@ fn no_create_is_tried_without_a_read_and_a_delete_that_needs_the_key() {
         ["POST /kilns/get id!", "POST /kilns/cool id!"],
         ["POST /kilns/get id!", "POST /kilns/remove id"],
         ["POST /kilns/get id!", "DELETE /kilns"],
+        ["POST /kilns/get id!", "POST /kilns/removeShelves id!"],
+        ["POST /kilns/get id!", "POST /kilns/remove/shelves id!"],
+        ["POST /kilns/get id!", "POST /kilns/purge id!"],
         ["POST /kilns/open id!", "POST /kilns/remove id!"],
     ] {
         assert_eq!(

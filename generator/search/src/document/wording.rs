@@ -36,8 +36,8 @@ const VERBS: [(Verb, &str); 6] = [
     (Verb::Delete, "del delete destroy drop erase remove rm"),
     (
         Verb::End,
-        "abolish decommission deprovision deregister discard dismantle dispose eliminate evict expunge forget \
-         purge retire revoke scrap teardown terminate trash undefine unregister unset wipe withdraw",
+        "abolish decommission deprovision deregister discard dismantle dispose eliminate expunge forget \
+         retire revoke scrap teardown terminate trash undefine unregister",
     ),
 ];
 
@@ -50,6 +50,8 @@ pub struct Wording {
     pub verb: Option<Verb>,
     /// The other words of the path, in the singular.
     pub topic: Vec<String>,
+    /// Those of them that the verb is about, as `members` in `removeMembers`.
+    pub objects: Vec<String>,
     /// The last path parameter, if only verbs follow it.
     pub last_parameter: Option<String>,
 }
@@ -108,7 +110,7 @@ fn is_verb_at(api: &Api, start: &str, verb: Verb) -> bool {
 impl Wording {
     pub fn of(api: &Api, operation: &Operation) -> Self {
         let (mut verbs, mut topic, mut last_parameter) = (Vec::new(), Vec::new(), None);
-        let mut end = 0;
+        let (mut objects, mut end) = (Vec::new(), 0);
         for (at, piece) in operation.path.split(['{', '}']).enumerate() {
             if at % 2 == 1 {
                 last_parameter = Some(piece.to_owned());
@@ -120,6 +122,14 @@ impl Wording {
                 let start = operation.path[..end].trim_end_matches('/');
                 let is_verb =
                     |word: &String| Verb::of(word).is_some_and(|one| is_verb_at(api, start, one));
+                let after = words(segment)
+                    .into_iter()
+                    .skip_while(|word| verbs.is_empty() && !is_verb(word));
+                objects.extend(
+                    after
+                        .take_while(|word| word != "by")
+                        .map(|word| naming::singular(&word)),
+                );
                 let (own, mut others): (Vec<_>, Vec<_>) =
                     words(segment).into_iter().partition(is_verb);
                 others.retain(|word| !FILLERS.contains(&word.as_str()));
@@ -141,6 +151,7 @@ impl Wording {
         Self {
             verb,
             topic,
+            objects,
             last_parameter,
         }
     }

@@ -3,6 +3,7 @@
 use super::Subject;
 use crate::call::{Key, Origin};
 use crate::document::{BODY, Input, Kind};
+use crate::log::{Observation, Purpose};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 use tfsdk_conventions::fold;
@@ -61,7 +62,38 @@ impl Subject<'_> {
     }
 
     fn is_own_id(&self, steps: &[String]) -> bool {
-        steps.len() == 1 && self.family.names_id(&fold(&steps[0]))
+        let [name] = steps else { return false };
+        let (family, name) = (self.family, fold(name));
+        let mut inputs = family
+            .reads
+            .iter()
+            .chain(&family.deletes)
+            .flat_map(|one| family.key_inputs(one));
+        family.names_id(&name) || inputs.any(|one| family.stem(&one.name()) == family.stem(&name))
+    }
+
+    /// Whether a write with this key in the input can reach no other object. Another object may have the same short
+    /// value as a key of another kind, so that needs a read, or the same name and no read against it.
+    pub fn is_safe(&self, input: &Input, key: &Key) -> bool {
+        let stem = |name: &str| self.family.stem(&fold(name));
+        let reads = self.record.all(Purpose::Find);
+        let mut reads = reads.filter_map(|one| {
+            Some((
+                one,
+                one.call
+                    .key
+                    .as_ref()
+                    .filter(|(_, own)| own.value == key.value)?,
+            ))
+        });
+        let has_led = |read: &Observation| self.reading(&read.call, &read.response).is_some();
+        let is_alike = |place: &Steps| stem(tree::name(&place[1..])) == stem(&input.name());
+        let is_refuted = reads.clone().any(|(read, (place, _))| {
+            !has_led(read) && (is_alike(place) || read.response.is_success())
+        });
+        self.is_tracer(&key.value)
+            || is_distinct(&key.value)
+            || !is_refuted && (self.suits(input, key) || reads.any(|(read, _)| has_led(read)))
     }
 
     fn sent_keys(&self) -> Vec<Key> {
@@ -155,7 +187,7 @@ impl Subject<'_> {
     }
 }
 
-fn is_distinct(value: &Json) -> bool {
+pub fn is_distinct(value: &Json) -> bool {
     tree::text(value).is_some_and(|text| text.len() >= SHORTEST_DISTINCT)
 }
 

@@ -3,6 +3,7 @@
 mod keys;
 mod writes;
 
+pub use keys::is_distinct;
 pub use writes::{Effect, Ending};
 
 use crate::call::Call;

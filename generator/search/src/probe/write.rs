@@ -5,7 +5,7 @@ use super::{Prober, Proof, Server, pauses};
 use crate::call::{Call, Key, Origin};
 use crate::document::{BODY, Input, Kind, Operation};
 use crate::log::Purpose;
-use crate::observe::{Ending, Reading, Subject};
+use crate::observe::{Ending, Reading, Subject, is_distinct};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -93,6 +93,7 @@ impl<S: Server> Prober<'_, S> {
             Origin::Sent(_) if !readings.iter().any(|one| one.call.key.is_some()) => true,
             _ => is_read(key) || self.family.names_id(&fold(&key.name)),
         });
+        keys.retain(|key| subject.is_safe(input, key));
         keys.sort_by_key(|key| (!subject.suits(input, key), !is_read(key)));
         let proven = |key: Key| {
             let shows =
@@ -251,7 +252,9 @@ impl<S: Server> Prober<'_, S> {
 
 /// Whether the create has returned the key together with the marker.
 fn is_returned(subject: &Subject, key: &Key) -> bool {
-    key.origin == Origin::Returned && subject.family.names_id(&fold(&key.name))
+    key.origin == Origin::Returned
+        && is_distinct(&key.value)
+        && subject.family.names_id(&fold(&key.name))
 }
 
 /// Whether a request has a value in its body that the object lacks.

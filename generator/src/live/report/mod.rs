@@ -256,7 +256,9 @@ impl Report {
 
     /// A run in which everything was skipped has proved nothing.
     pub fn is_success(&self) -> bool {
-        let has_worked = self.passed > 0 || self.journaled.is_some() || self.replayed;
+        let has_worked = self.passed > 0
+            || self.journaled.is_some()
+            || self.replayed && (self.unresolved.is_empty() || !self.fixes.is_empty());
         has_worked && self.failed == 0 && self.stopped.is_none() && self.leftovers.is_empty()
     }
 }

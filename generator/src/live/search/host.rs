@@ -20,6 +20,8 @@ pub struct Host<'a> {
     instances: Vec<Instance>,
     /// The latest object with the model's routes.
     modelled: Option<(usize, Object)>,
+    /// The indexes of the deletes that the server has accepted.
+    tried_deletes: Vec<usize>,
     initial: Adjustments,
     /// Whether nothing but the search takes the create for that of a resource.
     is_assumed: bool,
@@ -36,6 +38,7 @@ impl<'a> Host<'a> {
             headers: Vec::new(),
             instances: Vec::new(),
             modelled: None,
+            tried_deletes: Vec::new(),
             initial: bench.context.adjustments(&recipe.type_name),
             obstacle: None,
             is_assumed,
@@ -48,7 +51,12 @@ impl<'a> Host<'a> {
         let context = self.bench.context;
         // The experiment draws its own lessons, because some of them become entries.
         context.adjust(&self.bench.recipe.type_name, self.initial);
-        if let Some((index, modelled)) = self.modelled.filter(|(_, one)| one.delete.is_some()) {
+        // The model's routes are of use only if they have another delete, and are no guess.
+        let delete = self.bench.recipe.resource.operations.delete.as_ref();
+        let index = delete.and_then(|one| self.bench.analysis.index_of(one));
+        let is_other =
+            index.is_some_and(|index| self.tried_deletes.iter().all(|one| *one != index));
+        if let Some((index, modelled)) = self.modelled.filter(|_| is_other && !self.is_assumed) {
             context.server.update(index, |object| *object = modelled);
         }
         self.instances.reverse();
@@ -231,7 +239,11 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn delete(&mut self, call: &Call, proof: &Proof) -> Response {
-        self.write(call, proof, true).await
+        let response = self.write(call, proof, true).await;
+        // The model may have what a rejected delete has lacked.
+        self.tried_deletes
+            .extend(response.is_success().then_some(call.operation.index));
+        response
     }
 
     async fn forget(&mut self) {

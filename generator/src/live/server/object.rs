@@ -8,7 +8,8 @@ use super::marks::{has_mark, is_mark, is_marked};
 use super::restore::Original;
 use super::route::{Parameters, Route};
 use crate::live::body::{self, covers, members};
-use crate::model::{Method, OnDestroy, Resource, SoftDelete};
+use crate::model::{Gone, Method, OnDestroy, Resource, SoftDelete};
+use gen_search::tree;
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 
@@ -53,9 +54,9 @@ pub struct Object {
     /// Whether its routes are those that a search has found.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_searched: bool,
-    /// The statuses, other than the usual ones, with which its read says that it is gone.
+    /// The responses by which the mapping knows that it is gone.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub gone: Vec<u16>,
+    pub gone: Vec<Gone>,
     /// The lane that created it.
     #[serde(skip)]
     pub lane: usize,
@@ -141,9 +142,10 @@ impl Object {
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
             is_searched: false,
-            gone: (operations.read.iter().flat_map(|read| &read.gone))
-                .map(|one| one.status)
-                .filter(|status| *status > 404 && *status < 500)
+            gone: operations
+                .read
+                .iter()
+                .flat_map(|read| read.gone.clone())
                 .collect(),
             lane: 0,
             creation: None,
@@ -213,6 +215,29 @@ impl Object {
     pub fn is_named_by(&self, id: &Parameters) -> bool {
         id.values()
             .any(|value| value.to_lowercase().contains(&self.marker))
+    }
+
+    /// Whether the mapping takes the response for that of a missing object.
+    pub fn is_gone_in(&self, read: &Exchange) -> bool {
+        let has = |sign: &Json| match sign {
+            Json::String(text) => body::mentions(&read.body, &text.to_lowercase()),
+            _ => {
+                let leaves = tree::leaves(sign);
+                !leaves.is_empty()
+                    && leaves
+                        .iter()
+                        .all(|(steps, one)| tree::get(&read.body, steps) == *one)
+            }
+        };
+        // A 403 may also be about the credentials.
+        let mut signs = self
+            .gone
+            .iter()
+            .filter(|one| one.status == read.status && one.status != 403);
+        signs.any(|one| {
+            one.body.is_empty() && !read.is_success()
+                || serde_json::from_str(&one.body).is_ok_and(|sign| has(&sign))
+        })
     }
 
     /// Notes a response that is proven to show it.

@@ -210,12 +210,10 @@ impl Server {
     pub(super) fn judge(&self, index: usize, id: &Parameters, read: &Exchange) -> Lookup {
         let object = self.object(index);
         let is_known = object.ids.contains(id);
-        if !has_content(read) {
+        let is_gone = object.is_gone_in(read);
+        if is_gone || !has_content(read) {
             // Some servers hide what does not exist behind 403.
-            if !(is_absence(read)
-                || object.gone.contains(&read.status)
-                || read.status == 403 && is_known)
-            {
+            if !(is_absence(read) || is_gone || read.status == 403 && is_known) {
                 return Lookup::Unknown;
             }
             if object.ids.last() == Some(id) {
