@@ -1,14 +1,12 @@
 //! Turns an OpenAPI document, and a mapping file if there is one, into a Terraform provider.
 //!
 //! The stages are crates of their own, re-exported here: `gen-model` ▸ `gen-input` ▸ `gen-lower` ▸ `gen-emit`.
-//! This crate adds the commands, and alone links the SDK, the mock and HTTP.
+//! This crate adds the commands.
 
 pub mod adopt;
 pub mod cli;
-pub mod declared;
 pub mod draft;
 pub mod lifecycle;
-mod live;
 pub mod mock_moves;
 mod mock_steps;
 mod provider_schema;
@@ -21,6 +19,11 @@ pub use gen_lower::{
     Inputs, analyse, check, evolve, infer, load, lower, replay, report, understand, understand_with,
 };
 pub use gen_model::{diagnostic, model, naming};
+
+/// A model as the declaration that its crate has, without a compiler.
+pub mod declared {
+    pub use gen_declared::{extensions, hand_written, provider};
+}
 
 /// Input files and URLs: their text, the tree in it, and the location of each node.
 pub mod source {

@@ -70,7 +70,7 @@ fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
     let mut faults = Vec::new();
     let folders = [
         "sdk/tfsdk-rest/src",
-        "generator/src/live",
+        "generator/live/src",
         "generator/src/adopt",
     ];
     for (path, text) in folders.into_iter().flat_map(sources) {

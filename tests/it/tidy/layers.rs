@@ -4,7 +4,7 @@ use super::files;
 
 /// The generator's crates, whose order the compiler enforces, each with its modules in the order of the
 /// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`].
-const CRATES: [(&str, &[&[&str]]); 6] = [
+const CRATES: [(&str, &[&[&str]]); 8] = [
     ("generator/model/src/", &[FOUNDATION, &["model"]]),
     ("generator/input/src/", &[&["openapi", "mapping"]]),
     (
@@ -30,14 +30,30 @@ const CRATES: [(&str, &[&[&str]]); 6] = [
         ],
     ),
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),
+    ("generator/declared/src/", &[]),
+    (
+        "generator/live/src/",
+        &[
+            &["body"],
+            &["marks"],
+            &["plan", "draft"],
+            &["server", "table", "searches"],
+            &["outcome", "derive", "log", "options"],
+            &["context"],
+            &["bench", "fix"],
+            &["search", "experiment", "lifecycle"],
+            &["schedule"],
+            &["report"],
+        ],
+    ),
     (
         "generator/src/",
         &[
             &["mock_steps"],
-            &["declared", "mock_moves"],
+            &["mock_moves"],
             &["provider_schema"],
             &["draft", "lifecycle"],
-            &["adopt", "live"],
+            &["adopt"],
             &["cli"],
         ],
     ),
@@ -47,14 +63,7 @@ const CRATES: [(&str, &[&[&str]]); 6] = [
 const FOUNDATION: &[&str] = &["source", "diagnostic", "naming"];
 
 /// Their crates can see OpenAPI, but they must not, so that `--model` gives the same result.
-const MODEL_ONLY: [&str; 6] = [
-    "check",
-    "replay",
-    "evolve",
-    "declared",
-    "lifecycle",
-    "adopt",
-];
+const MODEL_ONLY: [&str; 5] = ["check", "replay", "evolve", "lifecycle", "adopt"];
 
 /// The lines of code of a file before its tests, with their numbers.
 fn code(text: &str) -> impl Iterator<Item = (usize, &str)> {
@@ -98,6 +107,10 @@ fn layer_faults(name: &str, text: &str) -> Vec<String> {
     for (number, line) in code(text) {
         // Rust that is printed into crates stands in quotes.
         let line = line.split('"').step_by(2).collect::<String>();
+        // In a top-level module, `super` is the crate.
+        let is_top = name.ends_with(&format!("/src/{own}.rs"))
+            || name.ends_with(&format!("/src/{own}/mod.rs"));
+        let line = line.replace(if is_top { "super::" } else { "crate::" }, "crate::");
         let paths = line
             .split("crate::")
             .skip(1)
@@ -215,14 +228,15 @@ fn these_rules_can_fail() {
         0
     );
     assert_eq!(
-        fault("generator/src/declared/a.rs", "let a = \"crate::cli\";"),
+        fault("generator/src/adopt/a.rs", "let a = \"crate::cli\";"),
         0
     );
     assert_eq!(
-        fault(
-            "generator/src/declared/a.rs",
-            "use crate::{model, openapi};"
-        ),
+        fault("generator/src/adopt/a.rs", "use crate::{model, openapi};"),
+        1
+    );
+    assert_eq!(
+        fault("generator/live/src/derive/mod.rs", "use super::fix::Fixer;"),
         1
     );
     assert_eq!(word_faults("a", "use std::fs;", "std::fs", "no").len(), 1);

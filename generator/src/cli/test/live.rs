@@ -8,12 +8,12 @@ use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
-use crate::live::{
-    self, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches, Selection,
-};
 use crate::report::Analysis;
 use crate::source;
 use files::{mapping_path, read_journal, read_mapping, save_mapping, store, write};
+use gen_live::{
+    self as live, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches, Selection,
+};
 use indicatif::{ProgressBar, ProgressStyle};
 use std::cell::RefCell;
 use std::collections::BTreeSet;

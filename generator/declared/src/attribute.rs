@@ -1,0 +1,193 @@
+//! Attributes, their types and their validators.
+
+use super::{leak, slice, text, texts};
+use gen_model::model::{self, Kind, Literal};
+use std::collections::BTreeMap;
+use tfsdk_rest::declaration as declared;
+
+/// The objects converted so far. What the model shares is shared here too, or a large API would
+/// be unfolded into a tree many times its size.
+#[derive(Default)]
+pub(crate) struct Objects(BTreeMap<usize, &'static [declared::Attribute]>);
+
+impl Objects {
+    pub(crate) fn shared(&mut self, all: &model::Attributes) -> &'static [declared::Attribute] {
+        if let Some(known) = self.0.get(&all.identity()) {
+            return known;
+        }
+        let converted = self.attributes(all);
+        self.0.insert(all.identity(), converted);
+        converted
+    }
+
+    pub(crate) fn attributes(
+        &mut self,
+        all: &model::AttributeMap,
+    ) -> &'static [declared::Attribute] {
+        slice(
+            all.iter()
+                .map(|(name, one)| attribute(text(name), one, self)),
+        )
+    }
+}
+
+fn attribute(
+    name: &'static str,
+    attribute: &model::Attribute,
+    objects: &mut Objects,
+) -> declared::Attribute {
+    let mut made = match kind(&attribute.kind, objects) {
+        declared::Kind::String => declared::string(name),
+        declared::Kind::Integer => declared::integer(name),
+        declared::Kind::Number => declared::number(name),
+        declared::Kind::Boolean => declared::boolean(name),
+        declared::Kind::Json => declared::json(name),
+        of @ declared::Kind::Scalar(_) => declared::scalar(name, of),
+        declared::Kind::Dynamic => declared::dynamic(name),
+        declared::Kind::List(element) => declared::list(name, element),
+        declared::Kind::Set(element) => declared::set(name, element),
+        declared::Kind::Map(element) => declared::map(name, element),
+        declared::Kind::Object(attributes) => declared::object(name, attributes),
+    };
+    made = match attribute.presence {
+        model::Presence::Required => made.required(),
+        model::Presence::Optional => made.optional(),
+        model::Presence::Computed => made.computed(),
+        model::Presence::OptionalComputed => made.optional().computed(),
+        model::Presence::Constant => made,
+    };
+    made = match attribute.plan {
+        model::PlanRule::AsConfigured => made,
+        model::PlanRule::KeepsPriorValue => made.keeps_prior_value(),
+        model::PlanRule::ChangesOnUpdate => made.changes_on_update(),
+    };
+    if attribute.is(model::Fact::Key) {
+        made = made.identifies();
+    }
+    if attribute.is(model::Fact::MaybeReturned) {
+        made = made.maybe_returned();
+    }
+    if attribute.is(model::Fact::SurvivesRenames) {
+        made = made.survives_renames();
+    }
+    made = match attribute.sent {
+        model::Sent::Always => made,
+        model::Sent::OnCreate => made.sent_on_create(),
+        model::Sent::OnUpdate => made.sent_on_update(),
+        model::Sent::Never => made.not_sent(),
+    };
+    made = match &attribute.equality {
+        model::Equality::Exact if attribute.is(model::Fact::StrictlyEqual) => {
+            made.equality(declared::Equality::Exact)
+        }
+        model::Equality::Exact => made,
+        model::Equality::Json => made.equality(declared::Equality::Json),
+        model::Equality::JsonText => made.equality(declared::Equality::JsonText),
+        model::Equality::Subset => made.equality(declared::Equality::Subset),
+        model::Equality::CaseInsensitive => made.equality(declared::Equality::CaseInsensitive),
+        model::Equality::Unordered => made.equality(declared::Equality::Unordered),
+        model::Equality::KeyedBy(key) => made.equality(declared::Equality::KeyedBy(text(key))),
+        model::Equality::MatchedBy(key) => made.equality(declared::Equality::MatchedBy(text(key))),
+        model::Equality::Form(form) => made.equality(declared::Equality::Form(self::form(*form))),
+    };
+    if let Some(value) = &attribute.default {
+        made = match attribute.presence {
+            model::Presence::Constant => made.constant(leak(literal(value))),
+            _ => made.default(leak(literal(value))),
+        };
+    }
+    made = match attribute.effective_reset() {
+        Some(model::Reset::To(value)) => made.resets_to(leak(literal(value))),
+        Some(_) => made.resets(),
+        None => made,
+    };
+    made.replaces = attribute.replaces;
+    made.returned = attribute.returned == model::Returned::Always;
+    made.sensitive = attribute.sensitive;
+    if attribute.write_only {
+        made = made.write_only();
+    }
+    made.doc = text(&attribute.description);
+    made.deprecated = text(&attribute.deprecated);
+    if attribute.whole {
+        made = made.whole();
+    } else if attribute.inline {
+        made = made.inline();
+    }
+    made.clear = same_variant!(attribute.effective_clear(), Clear => Clear:
+        ByBody Null AlwaysNull Empty Omit);
+    let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
+    made = match attribute.places() {
+        None if named => made,
+        None => made.wire(text(&attribute.wire)),
+        Some(places) => made.read_and_sent_at(leak(places.map(|place| text(&place)))),
+    };
+    let validators: Vec<_> = attribute.validators.iter().map(validator).collect();
+    made.validate(leak(validators))
+}
+
+fn kind(kind: &Kind, objects: &mut Objects) -> declared::Kind {
+    let mut element = |element: &Kind| match element {
+        // Terraform has no collections of dynamic values.
+        Kind::Dynamic => &declared::JSON,
+        other => leak(self::kind(other, objects)),
+    };
+    match kind {
+        Kind::String => declared::Kind::String,
+        Kind::Integer => declared::Kind::Integer,
+        Kind::Number => declared::Kind::Number,
+        Kind::Boolean => declared::Kind::Boolean,
+        Kind::Json => declared::Kind::Json,
+        Kind::Dynamic => declared::Kind::Dynamic,
+        Kind::Scalar(of) => declared::Kind::Scalar(same_variant!(of, Scalar => Scalar:
+            TextOrNumber TextOrBoolean NumberOrBoolean Any)),
+        Kind::List(of) => declared::Kind::List(element(of)),
+        Kind::Set(of) => declared::Kind::Set(element(of)),
+        Kind::Map(of) => declared::Kind::Map(element(of)),
+        Kind::Object(members) => declared::Kind::Object(objects.shared(members)),
+    }
+}
+
+pub(crate) fn literal(literal: &Literal) -> declared::Literal {
+    match literal {
+        Literal::String(value) => declared::Literal::Text(text(value)),
+        Literal::Number(digits) => declared::Literal::Number(text(digits)),
+        Literal::Boolean(value) => declared::Literal::Boolean(*value),
+        Literal::Json(json) => declared::Literal::Json(text(json)),
+    }
+}
+
+fn form(form: model::Form) -> declared::Form {
+    same_variant!(form, Form => Form:
+        Timestamp Date Duration Uuid Ip Ipv4 Ipv6 Cidr Ipv4Cidr Ipv6Cidr MacAddress Base64 Decimal
+        Url Float32 Float64 Int32 Int64 Uint32 Uint64 DnsName Quantity)
+}
+
+fn validator(validator: &model::Validator) -> declared::Validator {
+    match validator {
+        model::Validator::LengthAtLeast(count) => declared::Validator::LengthAtLeast(*count),
+        model::Validator::LengthAtMost(count) => declared::Validator::LengthAtMost(*count),
+        model::Validator::Pattern(pattern) => declared::Validator::Pattern(text(pattern)),
+        model::Validator::OneOf(values) => declared::Validator::OneOf(texts(values)),
+        model::Validator::OnlyWith { attribute, values } => {
+            declared::Validator::OnlyWith(text(attribute), texts(values))
+        }
+        model::Validator::NeededWith { attribute, values } => {
+            declared::Validator::NeededWith(text(attribute), texts(values))
+        }
+        model::Validator::AtLeast(bound) => declared::Validator::AtLeast(text(bound)),
+        model::Validator::AtMost(bound) => declared::Validator::AtMost(text(bound)),
+        model::Validator::MultipleOf(bound) => declared::Validator::MultipleOf(text(bound)),
+        model::Validator::SizeAtLeast(count) => declared::Validator::SizeAtLeast(*count),
+        model::Validator::SizeAtMost(count) => declared::Validator::SizeAtMost(*count),
+        model::Validator::Unique => declared::Validator::Unique,
+        model::Validator::GreaterThan(bound) => declared::Validator::GreaterThan(text(bound)),
+        model::Validator::LessThan(bound) => declared::Validator::LessThan(text(bound)),
+        model::Validator::Form(form) => declared::Validator::Form(self::form(*form)),
+        model::Validator::Keys(check) => declared::Validator::Keys(leak(self::validator(check))),
+        model::Validator::Requires(names) => declared::Validator::Requires(texts(names)),
+        model::Validator::ConflictsWith(names) => declared::Validator::ConflictsWith(texts(names)),
+        model::Validator::AtLeastOneOf(names) => declared::Validator::AtLeastOneOf(texts(names)),
+        model::Validator::ExactlyOneOf(names) => declared::Validator::ExactlyOneOf(texts(names)),
+    }
+}

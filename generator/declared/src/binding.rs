@@ -1,0 +1,92 @@
+//! The requests behind a resource.
+
+use super::attribute::literal;
+use super::operation::{operation, path_parameters};
+use super::{leak, pairs, slice, text, texts, waiting};
+use gen_model::model;
+use tfsdk_rest::declaration as declared;
+
+pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
+    let resource = &resource.with_distinct_parameters();
+    let operations = &resource.operations;
+    let optional = |operation: &Option<model::Operation>| operation.as_ref().map(self::operation);
+    let all = [Some(&operations.create), operations.read.as_ref()]
+        .into_iter()
+        .chain([operations.update.as_ref(), operations.delete.as_ref()])
+        .chain([operations.list.as_ref()])
+        .chain(operations.then.iter().map(|then| Some(&then.call)))
+        .chain([resource.find.as_ref()]);
+    let imports = texts(&resource.import_formats());
+    let made = declared::Binding {
+        create: Some(operation(&operations.create)),
+        read: optional(&operations.read),
+        update: optional(&operations.update),
+        delete: optional(&operations.delete),
+        list: optional(&operations.list),
+        then: {
+            let then = operations.then.iter().map(|then| declared::Then {
+                when: same_variant!(then.when, When => When:
+                    Create Update Either BeforeDelete Delete),
+                operation: operation(&then.call),
+            });
+            slice(then)
+        },
+        path_parameters: path_parameters(all.flatten()),
+        from_provider: pairs(&resource.from_provider),
+        import_id: imports.first().copied().unwrap_or_default(),
+        other_import_ids: imports.get(1..).unwrap_or_default(),
+        identity: match (
+            &resource.state.identity[..],
+            &resource.state.import_formats[..],
+        ) {
+            // The runtime takes it from the import id.
+            ([], []) => &[],
+            _ => texts(resource.identity()),
+        },
+        on_destroy: match &resource.on_destroy {
+            model::OnDestroy::Delete => declared::OnDestroy::Delete,
+            model::OnDestroy::Forget => declared::OnDestroy::Forget,
+            model::OnDestroy::Error => declared::OnDestroy::Error,
+            model::OnDestroy::Reset(values) => {
+                let values = values
+                    .iter()
+                    .map(|(name, value)| (text(name), literal(value)));
+                declared::OnDestroy::Reset(slice(values))
+            }
+        },
+        protected_by: text(&resource.protected_by),
+        replaced_when: {
+            let changes = resource.attributes.replacing_changes().into_iter();
+            slice(changes.map(|(name, own)| (text(&name), change(own))))
+        },
+        owns_listed: texts(&resource.owns_listed),
+        versions: pairs(&resource.versions),
+        soft_delete: resource.soft_delete.as_ref().map(soft_delete),
+        find: optional(&resource.find).map(|list| leak(list)),
+        element: resource
+            .element
+            .as_ref()
+            .map(|own| leak(declared::element(text(&own.at)).parent(text(&own.parent)))),
+        on_conflict: match resource.on_conflict {
+            model::OnConflict::AsAnswered => declared::OnConflict::AsAnswered,
+            model::OnConflict::Adopt => declared::OnConflict::Adopt,
+            model::OnConflict::Error => declared::OnConflict::Refuse,
+        },
+        ..declared::Binding::new()
+    };
+    waiting::waiting(made, &resource.waiting)
+}
+
+fn change(change: &model::Change) -> declared::Change {
+    match change {
+        model::Change::Shrinks => declared::Change::Shrinks,
+        model::Change::Grows => declared::Change::Grows,
+        model::Change::Set => declared::Change::Set,
+        model::Change::Unset => declared::Change::Unset,
+        model::Change::Between { from, to } => declared::Change::Between(texts(from), texts(to)),
+    }
+}
+
+pub(crate) fn soft_delete(sign: &model::SoftDelete) -> &'static declared::SoftDelete {
+    leak(declared::deleted_at(text(&sign.field), texts(&sign.values)))
+}

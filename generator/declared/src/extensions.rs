@@ -1,0 +1,63 @@
+//! The provider's extensions.
+
+use super::settings::source;
+use super::{leak, pairs, slice, text};
+use gen_model::model::{self, Nesting, Predecessor, Resource};
+use tfsdk_rest::declaration as declared;
+
+/// The extensions of the crate of `model`, without hooks.
+pub fn extensions(model: &model::Provider) -> declared::Extensions {
+    let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
+    let layouts = laid_out.map(|(name, resource)| leak(layout(name, resource)));
+    let schemes = &model.extensions.schemes;
+    let discovery = schemes.iter().filter_map(|(name, one)| {
+        let discovery = one.discovery.as_ref()?;
+        Some((text(name), source(&discovery.url), text(&discovery.default)))
+    });
+    let keys = schemes
+        .iter()
+        .filter_map(|(name, one)| Some((text(name), source(one.private_key_jwt.as_ref()?))));
+    let unused = model.unused_updates();
+    declared::Extensions::new()
+        .controls()
+        .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
+        .layouts(slice(layouts))
+        .unused_updates(slice(
+            unused
+                .iter()
+                .map(|(name, operations)| (text(name), text(operations))),
+        ))
+        .digest(slice(model.extensions.digest().map(text)))
+        .discovery(slice(discovery))
+        .private_key_jwt(slice(keys))
+        .arguments(slice(model.extensions.arguments.iter().map(argument)))
+}
+
+fn argument((name, one): (&String, &model::HookArgument)) -> declared::HookArgument {
+    let argument = declared::hook_argument(text(name), text(&one.environment))
+        .describe(text(&one.description));
+    match one.sensitive {
+        true => argument,
+        false => argument.not_sensitive(),
+    }
+}
+
+fn layout(type_name: &str, resource: &Resource) -> declared::Layout {
+    let state = &resource.state;
+    let blocks = state.blocks.iter().map(|(address, nesting)| {
+        let nesting = match nesting {
+            Nesting::List => declared::Nesting::List,
+            Nesting::Set => declared::Nesting::Set,
+            _ => declared::Nesting::Single,
+        };
+        (text(address), nesting)
+    });
+    let layout = declared::Layout::of(text(type_name))
+        .blocks(slice(blocks))
+        .derived(pairs(&state.derived));
+    match state.takes_over {
+        Some(Predecessor::SdkV2) => layout.takes_over(declared::Predecessor::SdkV2),
+        Some(_) => layout.takes_over(declared::Predecessor::Framework),
+        None => layout,
+    }
+}

@@ -1,0 +1,102 @@
+//! A model as the declaration that its crate has, without a compiler.
+//!
+//! The runtime takes `&'static` data, so a declaration stays in memory until the program ends.
+//! `tests/declared/` compares it with the compiled declaration of each crate in `generated/`.
+
+/// Converts an enum of the model to the declaration's enum with the same variants.
+macro_rules! same_variant {
+    ($value:expr, $from:ident => $to:ident: $($variant:ident)+) => {
+        match $value { $(model::$from::$variant => declared::$to::$variant,)+ }
+    };
+}
+
+mod attribute;
+mod binding;
+mod extensions;
+mod operation;
+mod paging;
+mod settings;
+mod state;
+mod types;
+mod waiting;
+
+pub use extensions::extensions;
+
+use gen_model::model;
+use std::collections::BTreeMap;
+use tfsdk_rest::declaration as declared;
+
+/// Everything that the crate of `model` declares, except what [`hand_written`] lists.
+pub fn provider(model: &model::Provider) -> &'static declared::Provider {
+    let objects = &mut attribute::Objects::default();
+    leak(declared::Provider {
+        resources: each(&model.resources, objects, types::resource),
+        data_sources: each(&model.data_sources, objects, types::data_source),
+        actions: each(&model.actions, objects, types::action),
+        ephemeral_resources: each(&model.ephemeral, objects, types::ephemeral),
+        ..settings::provider(model)
+    })
+}
+
+/// The declaration of one resource.
+pub fn resource(type_name: &str, resource: &model::Resource) -> &'static declared::Resource {
+    leak(types::resource(
+        text(type_name),
+        resource,
+        &mut attribute::Objects::default(),
+    ))
+}
+
+/// The Rust code that the mapping refers to, which only the compiled crate can run.
+pub fn hand_written(model: &model::Provider) -> Vec<String> {
+    let hooked = model
+        .resources
+        .iter()
+        .filter(|(_, resource)| !resource.hooks.is_empty());
+    let mut all: Vec<_> = hooked
+        .map(|(name, _)| format!("the hooks of `{name}`"))
+        .collect();
+    if model.extensions.before_request {
+        all.push("the provider's `before_request` hook".to_owned());
+    }
+    for (kind, names) in [
+        ("resource", &model.custom.resources),
+        ("data source", &model.custom.data_sources),
+        ("function", &model.custom.functions),
+    ] {
+        all.extend(names.iter().map(|name| format!("the {kind} `{name}`")));
+    }
+    all
+}
+
+fn each<M, D>(
+    all: &BTreeMap<String, M>,
+    objects: &mut attribute::Objects,
+    convert: fn(&'static str, &M, &mut attribute::Objects) -> D,
+) -> &'static [&'static D] {
+    slice(
+        all.iter()
+            .map(|(name, one)| leak(convert(text(name), one, objects))),
+    )
+}
+
+fn slice<T>(all: impl IntoIterator<Item = T>) -> &'static [T] {
+    Box::leak(all.into_iter().collect())
+}
+
+fn leak<T>(value: T) -> &'static T {
+    Box::leak(Box::new(value))
+}
+
+fn text(text: &str) -> &'static str {
+    Box::leak(text.to_owned().into_boxed_str())
+}
+
+fn texts(values: &[String]) -> &'static [&'static str] {
+    slice(values.iter().map(|value| text(value)))
+}
+
+fn pairs(all: &BTreeMap<String, String>) -> &'static [(&'static str, &'static str)] {
+    let all = all.iter().map(|(from, to)| (text(from), text(to)));
+    slice(all)
+}

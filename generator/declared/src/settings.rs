@@ -1,0 +1,140 @@
+//! The provider block: addresses, authentication and the connection.
+
+use super::{leak, pairs, slice, text, texts};
+use gen_model::model::{self, Authentication, Flow, KeyLocation};
+use tfsdk_rest::declaration as declared;
+
+/// The provider without its types.
+pub(crate) fn provider(model: &model::Provider) -> declared::Provider {
+    let endpoint = declared::Endpoint {
+        default: text(&model.endpoint.default),
+        environment: text(&model.endpoint.environment),
+    };
+    let variables = model
+        .variables
+        .iter()
+        .map(|(name, one)| declared::Variable {
+            attribute: text(name),
+            environment: text(&one.environment),
+            default: one.default.as_deref().map(text),
+            values: texts(&one.values),
+            doc: text(&one.description),
+        });
+    let parameters = model.parameters.iter().map(|(name, one)| {
+        declared::parameter(text(name), text(&one.environment)).describe(text(&one.description))
+    });
+    let servers = model.servers.iter().map(|(name, one)| {
+        declared::server(text(name), text(&one.environment), text(&one.default))
+    });
+    let plain = declared::Provider::new(text(&model.name), text(&model.version), endpoint);
+    declared::Provider {
+        address: match model.registry.as_str() {
+            "" => plain.address,
+            address => text(address),
+        },
+        doc: text(&model.description),
+        variables: slice(variables),
+        parameters: slice(parameters),
+        servers: slice(servers),
+        authentication: slice(model.authentication.iter().map(scheme)),
+        signing: signing(&model.signing),
+        connection: model.connection.as_ref().map(connection),
+        headers: pairs(&model.headers),
+        ..plain
+    }
+}
+
+pub(crate) fn signing(alternatives: &[Vec<String>]) -> declared::Signing {
+    slice(alternatives.iter().map(|names| texts(names)))
+}
+
+pub(crate) fn source(source: &model::Source) -> declared::Source {
+    (text(&source.attribute), text(&source.environment))
+}
+
+fn connection(connection: &model::Connection) -> &'static declared::Connection {
+    let optional = |one: &Option<model::Source>| one.as_ref().map(source);
+    leak(declared::Connection {
+        authority: optional(&connection.authority),
+        certificate: optional(&connection.certificate).zip(optional(&connection.certificate_key)),
+        insecure: optional(&connection.insecure),
+        extra_headers: optional(&connection.extra_headers),
+        retry_codes: slice(connection.retry_codes.iter().copied()),
+        retries: connection.retries,
+        timeout: connection.timeout,
+        rate_limit: connection.rate_limit,
+        concurrency: connection.concurrency,
+    })
+}
+
+fn scheme(scheme: &Authentication) -> declared::Authentication {
+    match scheme {
+        Authentication::ApiKey {
+            attribute,
+            environment,
+            location,
+            name,
+            prefix,
+        } => declared::api_key(
+            text(attribute),
+            text(environment),
+            placement(*location, name, prefix),
+        ),
+        Authentication::Bearer {
+            attribute,
+            environment,
+        } => declared::bearer(text(attribute), text(environment)),
+        Authentication::Basic {
+            username,
+            username_environment,
+            password,
+            password_environment,
+        } => declared::basic(
+            (text(username), text(password)),
+            (text(username_environment), text(password_environment)),
+        ),
+        Authentication::Granted(own) => declared::granted(leak(grant(own))),
+    }
+}
+
+fn placement(location: KeyLocation, name: &str, prefix: &str) -> declared::Placement {
+    match (location, prefix) {
+        (KeyLocation::Header, "") => declared::Placement::Header(text(name)),
+        (KeyLocation::Header, _) => declared::Placement::Prefixed(text(name), text(prefix)),
+        (KeyLocation::Query, _) => declared::Placement::Query(text(name)),
+        (KeyLocation::Cookie, _) => declared::Placement::Cookie(text(name)),
+    }
+}
+
+fn grant(grant: &model::Grant) -> declared::Grant {
+    let first = source(&grant.first);
+    let second = grant.second.as_ref().map_or(first, source);
+    let mut plain = match grant.flow {
+        Flow::ClientCredentials => declared::client_credentials(first, second),
+        Flow::Password => declared::user_password(first, second),
+        Flow::RefreshToken => declared::refresh_token(first),
+        Flow::Login => declared::login(first, second, text(&grant.default_address)),
+        Flow::Command => declared::token_command(first),
+        Flow::File => declared::token_file(first),
+    };
+    if let Some(client) = &grant.client {
+        plain = plain.client(source(&client.id), source(&client.secret));
+    }
+    if let Some(address) = &grant.address {
+        plain = plain.asked_at(source(address), text(&grant.default_address));
+    }
+    if let Some(names) = &grant.names {
+        plain = plain.names(text(&names.username), text(&names.password));
+    }
+    if let Some(place) = &grant.placement {
+        plain = plain.placed(placement(place.location, &place.name, &place.prefix));
+    }
+    declared::Grant {
+        scopes: texts(&grant.scopes),
+        fields: pairs(&grant.fields),
+        client_in_body: grant.client_in_body,
+        form: grant.form,
+        token: grant.token.as_deref().map_or(plain.token, text),
+        ..plain
+    }
+}

@@ -1,0 +1,29 @@
+//! The version, upgrades and former names of a resource.
+
+use super::{leak, slice, text, texts};
+use gen_model::model::{Migration, Resource};
+use tfsdk_rest::declaration as declared;
+
+pub(crate) fn history(made: declared::Resource, resource: &Resource) -> declared::Resource {
+    let upgrades = resource.state.upgrades.iter().map(|upgrade| {
+        let steps: Vec<_> = upgrade.steps().map(migration).collect();
+        (upgrade.version, leak(steps).as_slice())
+    });
+    made.schema_version(resource.schema_version)
+        .upgrades(slice(upgrades))
+        .moved_from(texts(&resource.state.moved_from))
+}
+
+fn migration(step: &Migration) -> declared::Migration {
+    let path = text(step.source());
+    match step {
+        Migration::Move { to, .. } => declared::Migration::Move(path, text(to)),
+        Migration::Drop(_) => declared::Migration::Drop(path),
+        Migration::Wrap(_) => declared::Migration::Wrap(path),
+        Migration::Unwrap(_) => declared::Migration::Unwrap(path),
+        Migration::ToString(_) => declared::Migration::ToString(path),
+        Migration::ToInteger(_) => declared::Migration::ToInteger(path),
+        Migration::ToNumber(_) => declared::Migration::ToNumber(path),
+        Migration::ToBoolean(_) => declared::Migration::ToBoolean(path),
+    }
+}

@@ -1,0 +1,324 @@
+//! Reading raw JSON bodies without the provider's idea of their shape.
+
+use gen_search::tree;
+pub use gen_search::tree::{mentions, text};
+use serde_json::Value as Json;
+pub use tfsdk_conventions::fold as normalised;
+
+const MAX_DEPTH: usize = 6;
+
+/// A member of an object.
+#[derive(Clone, Debug)]
+pub struct Member<'a> {
+    pub keys: Vec<&'a str>,
+    pub value: &'a Json,
+}
+
+impl Member<'_> {
+    /// Its own key, [`normalised`].
+    pub fn key(&self) -> String {
+        normalised(self.keys.last().unwrap_or(&""))
+    }
+
+    pub fn pointer(&self) -> String {
+        tree::pointer(&self.keys)
+    }
+}
+
+/// All members outside arrays, shallow ones first.
+pub fn members(body: &Json) -> Vec<Member<'_>> {
+    let root = match body.as_array().map(Vec::as_slice) {
+        Some([only]) => only,
+        _ => body,
+    };
+    let mut all = vec![Member {
+        keys: Vec::new(),
+        value: root,
+    }];
+    let mut next = 0;
+    while let Some(parent) = all.get(next).cloned() {
+        let children = parent
+            .value
+            .as_object()
+            .filter(|_| parent.keys.len() < MAX_DEPTH);
+        all.extend(children.into_iter().flatten().map(|(key, value)| Member {
+            keys: [&parent.keys[..], &[key.as_str()]].concat(),
+            value,
+        }));
+        next += 1;
+    }
+    all.split_off(1)
+}
+
+/// The elements of the arrays in a list response.
+pub fn elements(body: &Json) -> Vec<&Json> {
+    match body {
+        Json::Array(all) => all.iter().collect(),
+        _ => {
+            let arrays = members(body)
+                .into_iter()
+                .filter_map(|one| one.value.as_array());
+            arrays.flatten().collect()
+        }
+    }
+}
+
+/// The [`normalised`] words of a value's text.
+pub fn words(value: &Json) -> Vec<String> {
+    let text = value.to_string();
+    text.split(|c: char| !c.is_alphanumeric() && c != '_')
+        .map(normalised)
+        .collect()
+}
+
+pub fn is_empty(value: &Json) -> bool {
+    match value {
+        Json::Null | Json::Bool(false) => true,
+        Json::String(text) => text.is_empty(),
+        Json::Number(number) => number.as_f64() == Some(0.0),
+        Json::Array(all) => all.is_empty(),
+        Json::Object(all) => all.is_empty(),
+        Json::Bool(true) => false,
+    }
+}
+
+/// Whether it is empty, or an object with only such members.
+pub fn is_blank(value: &Json) -> bool {
+    match value {
+        Json::Object(all) => all.values().all(is_blank),
+        _ => is_empty(value),
+    }
+}
+
+/// All strings in a value, at any depth.
+pub fn texts(value: &Json) -> Vec<&str> {
+    match value {
+        Json::String(text) => vec![text],
+        Json::Array(all) => all.iter().flat_map(texts).collect(),
+        Json::Object(all) => all.values().flat_map(texts).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Whether an error says that a value cannot be changed.
+pub fn says_immutable(error: &Json) -> bool {
+    let message = normalised(&error.to_string());
+    let phrases = [
+        "immutable",
+        "readonly",
+        "notbechanged",
+        "notbemodified",
+        "notchange",
+    ];
+    phrases.iter().any(|phrase| message.contains(phrase))
+}
+
+/// Whether the object itself carries `marker`; a list of its children does not count.
+pub fn is_marked(object: &Json, marker: &str) -> bool {
+    let strings = members(object)
+        .into_iter()
+        .map(|one| one.value)
+        .chain([object]);
+    strings
+        .filter(|one| one.is_string())
+        .any(|one| mentions(one, marker))
+}
+
+/// Whether `stored` represents `sent`, allowing for expansion, order, letter case and added members.
+pub fn covers(stored: &Json, sent: &Json) -> bool {
+    match (stored, sent) {
+        _ if stored == sent || sent.is_null() => true,
+        // JSON attributes are strings, and the string `{}` or `0` is not empty although its value is.
+        (_, Json::String(text))
+            if !stored.is_string() && parses(text, |sent| covers(stored, sent)) =>
+        {
+            true
+        }
+        (Json::String(text), _)
+            if !sent.is_string() && parses(text, |stored| covers(stored, sent)) =>
+        {
+            true
+        }
+        _ if is_empty(stored) || is_empty(sent) => is_empty(stored) && is_empty(sent),
+        (Json::Array(stored), Json::Array(sent)) => sent
+            .iter()
+            .all(|one| stored.iter().any(|other| covers(other, one))),
+        (Json::Object(stored), Json::Object(sent)) => {
+            let pairs: Vec<_> = sent
+                .iter()
+                .filter_map(|(key, one)| {
+                    let other = stored
+                        .iter()
+                        .find(|(own, _)| normalised(own) == normalised(key))?;
+                    Some((other.1, one))
+                })
+                .collect();
+            !pairs.is_empty() && pairs.into_iter().all(|(other, one)| covers(other, one))
+        }
+        (Json::Object(expanded), _) => expanded.values().any(|one| covers(one, sent)),
+        (Json::Number(stored), Json::Bool(true)) => stored.as_u64() == Some(1),
+        (Json::Number(stored), Json::Number(sent)) => stored.as_f64() == sent.as_f64(),
+        (Json::String(stored), Json::String(sent)) if sent.ends_with("T00:00:00Z") => {
+            stored.starts_with(sent.trim_end_matches('Z'))
+        }
+        _ => spelled(stored) == spelled(sent),
+    }
+}
+
+/// Whether `text` is JSON whose value passes `check`.
+fn parses(text: &str, check: impl FnOnce(&Json) -> bool) -> bool {
+    serde_json::from_str(text).is_ok_and(|value| check(&value))
+}
+
+fn spelled(value: &Json) -> String {
+    text(value)
+        .unwrap_or_else(|| value.to_string())
+        .to_lowercase()
+}
+
+/// The value at a path such as `metadata.name`; null if there is none.
+pub fn get<'a>(object: &'a Json, path: &str) -> &'a Json {
+    path.split('.').fold(object, |value, name| &value[name])
+}
+
+/// Sets the value at such a path. Null removes it, and the objects that it leaves empty.
+pub fn set(object: &mut Json, path: &str, value: Json) {
+    if !object.is_object() {
+        *object = Json::Object(serde_json::Map::new());
+    }
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    let is_removal = value.is_null();
+    match rest {
+        "" => object[name] = value,
+        _ => set(&mut object[name], rest, value),
+    }
+    if is_removal
+        && is_empty(&object[name])
+        && let Some(all) = object.as_object_mut()
+    {
+        all.remove(name);
+    }
+}
+
+/// Sets the value at such a path, and keeps the objects around a null.
+pub fn put(object: &mut Json, path: &str, value: Json) {
+    *path.split('.').fold(object, |inner, name| &mut inner[name]) = value;
+}
+
+/// The runtime also takes a bare property name.
+pub fn as_pointer(unwraps: &str) -> String {
+    match unwraps.is_empty() || unwraps.starts_with('/') {
+        true => unwraps.to_owned(),
+        false => tree::pointer(&[unwraps]),
+    }
+}
+
+/// Whether an envelope leads through a list or the object's own name, where the test does not look for values.
+pub fn is_opaque(envelope: &str) -> bool {
+    let mut steps = envelope.split('/').skip(1).enumerate();
+    steps.any(|(at, step)| is_name_step(step) || at > 0 && step == tree::FIRST)
+}
+
+/// Whether a step of an envelope stands for the object's own name.
+pub fn is_name_step(step: &str) -> bool {
+    step == "*" || step.starts_with('{')
+}
+
+/// What a raw response shows of one argument.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Stored {
+    /// A property of the argument's name has this value.
+    Named(Json),
+    /// The value is at these keys, under another name.
+    Elsewhere(Vec<String>, Json),
+    #[default]
+    Absent,
+}
+
+impl Stored {
+    /// Looks for the property `keys`, or else for `sent` if `token` makes that value unique.
+    pub fn find(body: &Json, keys: &[String], sent: &Json, token: &str) -> Self {
+        let all = members(body);
+        let wanted: Vec<_> = keys.iter().map(|key| normalised(key)).collect();
+        let named = |depth: usize| {
+            let end = &wanted[wanted.len().saturating_sub(depth)..];
+            let mut alike = all.iter().filter(|one| {
+                let own: Vec<_> = one.keys.iter().map(|key| normalised(key)).collect();
+                own.ends_with(end)
+            });
+            // An envelope may have the argument's name, as in `data.data`.
+            let first = alike.next()?;
+            let inner = alike.find(|one| one.keys.starts_with(&first.keys));
+            Some(
+                inner
+                    .filter(|_| !covers(first.value, sent))
+                    .unwrap_or(first),
+            )
+        };
+        let named = named(2).or_else(|| named(1));
+        let is_unique = mentions(sent, token);
+        let holds = |one: &&Member| match sent {
+            Json::String(_) => one.value == sent,
+            _ => {
+                !one.value.is_string()
+                    && one.value.is_array() == sent.is_array()
+                    && covers(one.value, sent)
+            }
+        };
+        // Flags are often written as `admin` and returned as `is_admin`.
+        let is_alias = |one: &&Member| {
+            let last = wanted.last().map_or("", String::as_str);
+            ["is", "has"]
+                .iter()
+                .any(|start| one.key() == format!("{start}{last}"))
+        };
+        let elsewhere = match is_unique {
+            true => all.iter().find(holds),
+            false => all.iter().find(is_alias).filter(|_| named.is_none()),
+        };
+        match (named, elsewhere) {
+            (Some(one), None) => Self::Named(one.value.clone()),
+            (Some(one), _) if covers(one.value, sent) => Self::Named(one.value.clone()),
+            (_, Some(one)) => {
+                let keys = one.keys.iter().map(|&key| key.to_owned());
+                Self::Elsewhere(keys.collect(), one.value.clone())
+            }
+            (None, None) => Self::Absent,
+        }
+    }
+
+    pub fn value(&self) -> Option<&Json> {
+        match self {
+            Self::Named(value) | Self::Elsewhere(_, value) => Some(value),
+            Self::Absent => None,
+        }
+    }
+
+    pub fn covers(&self, sent: &Json) -> bool {
+        self.value().is_some_and(|stored| covers(stored, sent))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::covers;
+    use serde_json::json;
+
+    #[test]
+    fn json_text_is_compared_by_its_value() {
+        let values = [
+            json!({}),
+            json!([]),
+            json!(0),
+            json!(false),
+            json!({"a": 1}),
+        ];
+        for value in values {
+            let text = json!(value.to_string());
+            assert!(covers(&value, &text) && covers(&text, &value), "{value}");
+        }
+        assert!(!covers(&json!({}), &json!(r#"{"a":1}"#)));
+        assert!(!covers(&json!({"a": 1}), &json!("{}")));
+        assert!(!covers(&json!(0), &json!("1")));
+    }
+}

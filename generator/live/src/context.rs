@@ -1,0 +1,276 @@
+//! What all tests of a run share, and the provider that each of them starts.
+
+use crate::log::{Event, Log, Observed};
+use crate::options::Options;
+use crate::plan::{Adjustments, Recipe};
+use crate::server::{Journal, Server, Store};
+use gen_declared as declared;
+use gen_lower::report::Analysis;
+use gen_model::model::{Authentication, Provider};
+use reqwest::Url;
+use serde_json::{Value as Json, json};
+use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+use tfsdk_rest::RestProvider;
+
+use tokio::io::AsyncWriteExt;
+use tokio::net::TcpListener;
+use tokio::signal::unix::{SignalKind, signal};
+
+/// The pause between two polls of a server on this machine, in milliseconds.
+const LOCAL_POLL: u64 = 100;
+const MOST_ABANDONED: usize = 3;
+/// The exit code of a process that a signal ended.
+const INTERRUPTED: i32 = 130;
+
+#[derive(Clone)]
+pub struct Context<'a> {
+    pub options: &'a Options,
+    pub server: Arc<Server>,
+    pub progress: &'a dyn Fn(&str),
+    /// The URL for samples that the server may call.
+    pub sink: String,
+    url: Url,
+    /// The types that the user agreed to create.
+    confirmed: Rc<BTreeSet<String>>,
+    /// Types whose objects stay `pending`, or the like, when the server has finished.
+    pub pending: Rc<RefCell<BTreeSet<String>>>,
+    /// Kept only if the log is to be saved.
+    events: Rc<RefCell<Vec<Event>>>,
+    markers: Rc<Cell<usize>>,
+    abandoned: Rc<RefCell<BTreeSet<usize>>>,
+    adjustments: Rc<RefCell<BTreeMap<String, Adjustments>>>,
+    /// Its limits count the requests of all providers.
+    first_provider: Rc<OnceCell<RestProvider>>,
+}
+
+impl<'a> Context<'a> {
+    pub async fn start(
+        options: &'a Options,
+        journal: Journal,
+        store: Store,
+        progress: &'a dyn Fn(&str),
+        confirmed: BTreeSet<String>,
+    ) -> Result<Self, String> {
+        let url = Url::parse(&options.url).map_err(|error| error.to_string())?;
+        let server = Server::new(journal, options.most_requests, store);
+        stop_on_signal(server.clone())
+            .map_err(|error| format!("signals cannot be handled: {error}"))?;
+        let sink = match is_local(&url) {
+            true => listen()
+                .await
+                .map_err(|error| format!("no loopback port is free: {error}"))?,
+            false => format!("https://{}.invalid", server.token),
+        };
+        Ok(Self {
+            options,
+            server,
+            progress,
+            sink,
+            url,
+            confirmed: Rc::new(confirmed),
+            pending: Rc::default(),
+            events: Rc::default(),
+            markers: Rc::default(),
+            abandoned: Rc::default(),
+            adjustments: Rc::default(),
+            first_provider: Rc::default(),
+        })
+    }
+
+    /// The context of one more test, which may run concurrently with the others.
+    pub fn lane(&self) -> Self {
+        Self {
+            server: self.server.new_lane(),
+            ..self.clone()
+        }
+    }
+
+    /// The recipes of the resource and of all that it needs, parents first.
+    ///
+    /// # Errors
+    /// Why it cannot be tested.
+    pub fn recipes(&self, analysis: &Analysis, type_name: &str) -> Result<Vec<Recipe>, String> {
+        let recipes = self.options.planner(analysis).with_parents(type_name)?;
+        match recipes
+            .iter()
+            .find(|one| !self.confirmed.contains(&one.type_name))
+        {
+            Some(other) => Err(format!(
+                "it now needs `{}`, which was not confirmed; run the test again",
+                other.type_name
+            )),
+            None => Ok(recipes),
+        }
+    }
+
+    pub fn note(&self, type_name: &str, observed: impl FnOnce() -> Observed) {
+        let event = || Event {
+            resource: type_name.to_owned(),
+            observed: observed(),
+        };
+        self.events
+            .borrow_mut()
+            .extend(self.options.keeps_log.then(event));
+    }
+
+    /// The text of the run's log, with a pseudonym for each secret, if it is kept.
+    pub fn log(&self) -> Option<String> {
+        let log = Log::new(self.server.token.clone(), self.events.borrow().clone());
+        let value = serde_json::to_value(self.options.keeps_log.then_some(log)?).ok()?;
+        Some(format!("{:#}\n", self.server.disguise(value)))
+    }
+
+    /// The run's token and three letters that count its objects.
+    pub fn next_marker(&self) -> String {
+        let number = self.markers.replace(self.markers.get() + 1);
+        let letters = [26 * 26, 26, 1].map(|unit| char::from(b'a' + (number / unit % 26) as u8));
+        self.server.token.chars().chain(letters).collect()
+    }
+
+    pub fn adjustments(&self, type_name: &str) -> Adjustments {
+        self.adjustments
+            .borrow()
+            .get(type_name)
+            .cloned()
+            .unwrap_or_default()
+    }
+
+    pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {
+        self.adjustments
+            .borrow_mut()
+            .insert(type_name.to_owned(), adjustments);
+    }
+
+    /// The provider with only these resources and their data sources, so that its cost does not grow with the API.
+    pub fn provider_for(&self, whole: &Provider, types: &[&str]) -> Provider {
+        let mut model = whole.clone();
+        model
+            .resources
+            .retain(|name, one| types.contains(&name.as_str()) && one.hooks.is_empty());
+        let operations = model.resources.values().map(|one| &one.operations);
+        let used: BTreeSet<_> = operations
+            .flat_map(|all| all.read.iter().chain(&all.list).chain([&all.create]))
+            .map(|one| one.path.clone())
+            .collect();
+        model
+            .data_sources
+            .retain(|_, one| used.contains(&one.read.path) && one.hooks_of.is_empty());
+        model.actions.clear();
+        model.ephemeral.clear();
+        model.objects.clear();
+        model.skipped.clear();
+        let waits = model
+            .resources
+            .values_mut()
+            .flat_map(|one| &mut one.waiting.waits);
+        for wait in waits.filter(|_| is_local(&self.url)) {
+            wait.every.get_or_insert(LOCAL_POLL);
+        }
+        model
+    }
+
+    /// The provider, whose requests pass the guard, and its configuration.
+    pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
+        self.server.prepare(model);
+        let extensions = declared::extensions(model).layouts(&[]);
+        let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
+        let first = self.first_provider.get_or_init(|| provider.clone());
+        (
+            provider
+                .limited_with(first)
+                .observed_by(self.server.observer()),
+            self.provider_block(model),
+        )
+    }
+
+    /// Notes an object that could not be deleted.
+    pub fn abandon(&self, index: usize) {
+        self.abandoned.borrow_mut().insert(index);
+    }
+
+    /// Whether few enough objects of the type are stuck on the server to risk another.
+    pub fn may_create(&self, type_name: &str) -> bool {
+        let mut stuck = self.server.remaining();
+        stuck.retain(|index| {
+            self.abandoned.borrow().contains(index)
+                && self.server.object(*index).type_name == type_name
+        });
+        stuck.len() < MOST_ABANDONED
+    }
+
+    /// Credentials come from the environment. So do other hosts: the document's are replaced by the live one.
+    fn provider_block(&self, model: &Provider) -> Json {
+        let servers = model
+            .servers
+            .iter()
+            .map(|(name, one)| (name, &one.environment, &one.default));
+        let token_urls = model.authentication.iter().filter_map(|way| match way {
+            Authentication::Granted(grant) => grant
+                .address
+                .as_ref()
+                .map(|one| (&one.attribute, &one.environment, &grant.default_address)),
+            _ => None,
+        });
+        let schemes = model.extensions.schemes.values();
+        let issuers = schemes
+            .filter_map(|scheme| scheme.discovery.as_ref())
+            .map(|one| (&one.url.attribute, &one.url.environment, &one.default));
+        let mut block = json!({"endpoint": self.options.url});
+        for (name, variable, default) in servers.chain(token_urls).chain(issuers) {
+            if let (None, Some((_, rest))) = (std::env::var_os(variable), default.split_once("://"))
+            {
+                let path = rest.find('/').map_or("", |start| &rest[start..]);
+                block[name] = format!("{}{path}", self.url.origin().ascii_serialization()).into();
+            }
+        }
+        block
+    }
+}
+
+fn is_local(url: &Url) -> bool {
+    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
+    host == "localhost"
+        || host
+            .parse::<std::net::IpAddr>()
+            .is_ok_and(|address| address.is_loopback())
+}
+
+/// A loopback URL that accepts any request, such as a webhook's.
+async fn listen() -> std::io::Result<String> {
+    let listener = TcpListener::bind("127.0.0.1:0").await?;
+    let url = format!("http://{}", listener.local_addr()?);
+    tokio::spawn(async move {
+        while let Ok((mut stream, _)) = listener.accept().await {
+            tokio::spawn(async move {
+                let _ = stream.readable().await;
+                let _ = stream
+                    .write_all(b"HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n")
+                    .await;
+                let _ = tokio::io::copy(&mut stream, &mut tokio::io::sink()).await;
+            });
+        }
+    });
+    Ok(url)
+}
+
+/// The first signal lets the run clean up. The second ends it, and leaves the journal.
+fn stop_on_signal(server: Arc<Server>) -> std::io::Result<()> {
+    let (mut interrupt, mut terminate) = (
+        signal(SignalKind::interrupt())?,
+        signal(SignalKind::terminate())?,
+    );
+    tokio::spawn(async move {
+        for _ in 0..2 {
+            tokio::select! {
+                _ = interrupt.recv() => {}
+                _ = terminate.recv() => {}
+            }
+            server.stop("it was interrupted; run it again for a complete result");
+        }
+        std::process::exit(INTERRUPTED);
+    });
+    Ok(())
+}

@@ -1,0 +1,245 @@
+//! How the server shows that an object is gone. An entry must not match any other error.
+
+use super::{Facts, Fix, Need, overlay};
+use crate::body::{self, members, normalised};
+use crate::plan::{DEEPEST, arguments};
+use crate::server::deletion_mark;
+use crate::table::{Deletion, Response};
+use gen_model::model::Presence;
+use gen_search::tree;
+use serde_json::{Value as Json, json};
+
+pub fn gone(facts: &Facts) -> Vec<Need> {
+    let Some((read, deletion)) = facts
+        .resource
+        .operations
+        .read
+        .as_ref()
+        .zip(facts.table.deletion.as_ref())
+    else {
+        return Vec::new();
+    };
+    let (after, status) = (&deletion.after, deletion.after.status);
+    if matches!(status, 0 | 401 | 404 | 410 | 429)
+        || read.gone.iter().any(|one| one.status == status)
+    {
+        return Vec::new();
+    }
+    let evidence = format!(
+        "{} {} returns {status} for a deleted object",
+        read.method.as_str(),
+        read.path
+    );
+    let fix = |keys: &[&str], body: Json| {
+        Fix::new(
+            keys,
+            json!([404, {"status": status, "body": body}]),
+            &evidence,
+        )
+    };
+    let fix = match status {
+        200..300 if read.unwraps.ends_with("/0") => None,
+        200..300 if after.body.is_null() => Some(fix(&["read", "gone"], Json::Null)),
+        200..300 if body::is_empty(&after.body) => Some(fix(&["gone"], after.body.clone())),
+        200..300 => emptied(facts, deletion)
+            .map(|body| with_required(facts, fix(&["read", "gone"], body.clone()), &body)),
+        _ => signature(facts, deletion)
+            .map(|body| fix(&["gone"], body))
+            .or_else(|| {
+                let alone = Fix::new(&["read", "gone"], json!([404, status]), &evidence);
+                is_telling(status, deletion).then_some(alone)
+            }),
+    };
+    fix.into_iter().map(Need::from).collect()
+}
+
+/// Whether a read has no other reason for this status: it sends no body and no condition.
+fn is_telling(status: u16, deletion: &Deletion) -> bool {
+    matches!(status, 409 | 412 | 417 | 424) && !deletion.was_slow
+}
+
+/// The part of an error that says that the object is missing.
+fn signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
+    let after = &deletion.after;
+    let others: Vec<_> = facts
+        .table
+        .errors()
+        .filter(|one| one.status == after.status)
+        .collect();
+    let is_own = |text: &str| {
+        others
+            .iter()
+            .all(|one: &&Response| !one.body.to_string().contains(text))
+    };
+    let code = members(&after.body).into_iter().find(|one| {
+        let says_missing = |text: &str| {
+            ["notfound", "nosuch", "notexist"]
+                .iter()
+                .any(|word| normalised(text).contains(word))
+        };
+        one.value
+            .as_str()
+            .is_some_and(|text| !text.contains(' ') && says_missing(text) && is_own(text))
+    });
+    let code = code.map(|one| {
+        one.keys
+            .iter()
+            .rev()
+            .fold(one.value.clone(), |inner, key| json!({*key: inner}))
+    });
+    let phrase = phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
+    // The provider checks a 403 against the list, so a general one is enough where that works.
+    let denial = (after.status == 403 && deletion.is_unlisted)
+        .then(|| longest(runs(&after.body, &facts.table.token)))
+        .flatten();
+    code.or(phrase.or(denial).map(Json::from))
+}
+
+/// The runs of plain words in an error's texts, which do not depend on the object.
+fn runs(error: &Json, token: &str) -> Vec<String> {
+    let is_variable = |word: &&str| {
+        let plain = word
+            .trim_end_matches('.')
+            .chars()
+            .all(|c| c.is_ascii_alphabetic() || c == '\'');
+        word.to_lowercase().contains(token) || !plain || word.starts_with('\'')
+    };
+    let split = |text: &str| {
+        let words: Vec<_> = text.split(' ').collect();
+        words
+            .split(is_variable)
+            .map(|run| run.join(" ").trim_end_matches('.').to_owned())
+            .collect::<Vec<_>>()
+    };
+    body::texts(error).into_iter().flat_map(split).collect()
+}
+
+fn longest(runs: Vec<String>) -> Option<String> {
+    runs.into_iter()
+        .max_by_key(String::len)
+        .filter(|run| run.contains(' '))
+}
+
+fn phrase(error: &Json, token: &str) -> Option<String> {
+    let mut all = runs(error, token);
+    all.retain(|run| {
+        let run = run.to_lowercase();
+        let is_plain = [
+            "not found",
+            "not exist",
+            "n't exist",
+            "no such",
+            "not find",
+            "unknown ",
+        ]
+        .iter()
+        .any(|words| run.contains(words));
+        // "No mount at" and "invalid handle" say so only of something that the error goes on to name.
+        let is_pointing = ["no ", "invalid "]
+            .iter()
+            .any(|start| run.starts_with(start))
+            && body::texts(error)
+                .iter()
+                .any(|text| text.to_lowercase().starts_with(&run) && text.len() > run.len() + 2);
+        is_plain || is_pointing
+    });
+    longest(all)
+}
+
+/// The properties of a deleted object that is read as one without its content.
+fn emptied(facts: &Facts, deletion: &Deletion) -> Option<Json> {
+    let is_configured = |key: &str| {
+        facts
+            .resource
+            .attributes
+            .iter()
+            .any(|(name, one)| one.wire == key && !body::is_empty(&facts.config()[name]))
+    };
+    let properties = deletion
+        .after
+        .body
+        .as_object()
+        .filter(|_| deletion_mark(&deletion.after.body).is_none())?;
+    // A property that was empty before the delete would match objects that exist.
+    let emptied = properties.iter().filter(|(key, value)| {
+        body::is_empty(value) && is_configured(key) && !body::is_empty(&deletion.before[key])
+    });
+    let body: Json = emptied
+        .map(|(key, value)| (key.clone(), value.clone()))
+        .collect();
+    Some(body).filter(|one| !body::is_empty(one))
+}
+
+/// Without these arguments, a new object would count as gone.
+fn with_required(facts: &Facts, fix: Fix, body: &Json) -> Fix {
+    let attributes = facts.resource.attributes.iter();
+    let needed = attributes
+        .filter(|(_, one)| one.presence != Presence::Required && body.get(&one.wire).is_some());
+    needed.fold(fix, |fix, (name, _)| {
+        fix.and(&["attributes", name, "required"], true)
+    })
+}
+
+pub fn soft_delete(facts: &Facts) -> Vec<Need> {
+    let need = |deletion: &Deletion| {
+        let after = Some(&deletion.after)
+            .filter(|one| one.status < 300 && facts.resource.soft_delete.is_none())?;
+        let mark =
+            deletion_mark(&after.body).filter(|_| deletion_mark(&deletion.before).is_none())?;
+        let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        let field = Vec::from_iter(
+            keys.iter()
+                .filter_map(|key| gen_model::naming::attribute(key).ok()),
+        )
+        .join(".");
+        let value = match mark.key().ends_with("status") || mark.key().ends_with("state") {
+            true => json!({"field": field, "values": [mark.value]}),
+            false => field.into(),
+        };
+        let evidence = format!(
+            "a deleted object can still be read, with `{}` set",
+            keys.join(".")
+        );
+        let fix = Fix::new(&["soft_delete"], value, &evidence);
+        Some(
+            overlay::with_property(
+                facts,
+                fix,
+                facts.resource.operations.read.as_ref()?,
+                &after.body,
+                &mark.keys,
+            )
+            .into(),
+        )
+    };
+    facts.table.deletion.iter().filter_map(need).collect()
+}
+
+/// The only boolean that the delete has changed, where its name does not say "deleted".
+pub fn flag(facts: &Facts) -> Vec<Need> {
+    let need = |deletion: &Deletion| {
+        let after = &deletion.after;
+        let is_open = facts.resource.soft_delete.is_none() && deletion_mark(&after.body).is_none();
+        (after.status < 300 && is_open && deletion.is_unlisted).then_some(())?;
+        let mut changed = members(&after.body);
+        changed.retain(|one| {
+            let had_it = |read: &Json| read.pointer(&one.pointer()) == Some(one.value);
+            one.value.is_boolean() && !facts.table.reads().chain([&deletion.before]).any(had_it)
+        });
+        let [mark] = <[_; 1]>::try_from(changed).ok()?;
+        let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        // Users may set an argument to that value too.
+        let mut all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
+        (!all.any(|(path, _)| facts.recipe.wire_keys(&path) == keys)).then_some(())?;
+        let evidence = format!(
+            "a deleted object can still be read, with `{}` set to {}",
+            keys.join("."),
+            mark.value
+        );
+        let sign = json!({"field": tree::spelled(&keys), "values": [mark.value]});
+        let read = facts.resource.operations.read.as_ref()?;
+        let fix = Fix::new(&["soft_delete"], sign, &evidence);
+        Some(overlay::with_property(facts, fix, read, &after.body, &mark.keys).into())
+    };
+    facts.table.deletion.iter().filter_map(need).collect()
+}

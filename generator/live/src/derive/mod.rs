@@ -1,0 +1,306 @@
+//! From a [`Table`] to the mapping entries that it calls for. Nothing here sends a request.
+//!
+//! A rule lists what the table shows and the model does not explain. An entry is kept only if the model that is built
+//! with it leaves that rule with nothing to say, so a mapping that is right gets no line.
+
+mod absence;
+mod address;
+mod location;
+mod overlay;
+mod refresh;
+mod spelling;
+mod standing;
+#[cfg(test)]
+mod tests;
+mod update;
+mod values;
+mod waits;
+
+pub use refresh::{add_refresh, note_on_refresh};
+pub use standing::{Standing, standings, unread};
+
+use crate::plan::Recipe;
+use crate::table::Table;
+use crate::table::trace::Tracer;
+use gen_lower::report::Analysis;
+use gen_model::model::{Attribute, Fact, Reason, Resource};
+use gen_search::tree;
+use serde_json::Value as Json;
+use std::rc::Rc;
+use tfsdk_rest::observe::Reading;
+
+type Rule = fn(&Facts) -> Vec<Need>;
+
+/// Each group decides what the next one sees.
+const STAGES: [&[Rule]; 4] = [
+    &[
+        address::envelopes,
+        address::wraps,
+        address::documented_wrap,
+        update::dialect,
+        update::operations,
+        address::list,
+    ],
+    &[
+        // Again, because an envelope of the resource reaches its list too.
+        address::list,
+        waits::waits,
+        waits::lag,
+        address::id,
+        absence::gone,
+        absence::soft_delete,
+        absence::flag,
+        location::stamps,
+    ],
+    &[location::locations, spelling::wire_forms],
+    &[
+        spelling::types,
+        spelling::spellings,
+        update::replacements,
+        values::arguments,
+        values::computed,
+    ],
+];
+
+/// Mapping entries of one resource that belong together.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Fix {
+    /// Keys below the resource, and the value.
+    pub entries: Vec<(Vec<String>, Json)>,
+    pub evidence: String,
+}
+
+impl Fix {
+    pub fn new(keys: &[&str], value: impl Into<Json>, evidence: &str) -> Self {
+        let empty = Self {
+            entries: Vec::new(),
+            evidence: evidence.to_owned(),
+        };
+        empty.and(keys, value)
+    }
+
+    pub fn attribute(path: &str, key: &str, value: impl Into<Json>, evidence: &str) -> Self {
+        Self::new(&["attributes", path, key], value, evidence)
+    }
+
+    pub fn and(mut self, keys: &[&str], value: impl Into<Json>) -> Self {
+        self.entries.push((
+            keys.iter().map(|&key| key.to_owned()).collect(),
+            value.into(),
+        ));
+        self
+    }
+
+    /// The attribute that it is about; `None` for the whole object.
+    pub fn attribute_path(&self) -> Option<&str> {
+        match &self.entries.first()?.0[..] {
+            [section, path, ..] if section == "attributes" => Some(path),
+            _ => None,
+        }
+    }
+}
+
+/// One thing that the model does not explain: the ways to state it, the shortest first.
+struct Need(Vec<Fix>);
+
+impl From<Fix> for Need {
+    fn from(fix: Fix) -> Self {
+        Self(vec![fix])
+    }
+}
+
+impl Need {
+    fn is_about_the_same(&self, other: &Self) -> bool {
+        let subject = |need: &Self| {
+            let (keys, value) = need.0.first()?.entries.first()?;
+            Some((
+                keys.clone(),
+                (*keys == crate::draft::ACTIONS).then(|| value.clone()),
+            ))
+        };
+        subject(self) == subject(other)
+    }
+}
+
+/// Why there is no model with some entries.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Refusal {
+    /// The user's mapping has one of the keys, or cannot be edited there.
+    Taken,
+    Invalid,
+}
+
+/// How a derivation reaches the compiler.
+pub trait Drafts {
+    /// The document with these further entries for the resource.
+    fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal>;
+    fn recipe(&self, analysis: &Analysis) -> Option<Recipe>;
+}
+
+pub struct Derived {
+    pub fixes: Vec<Fix>,
+    /// Entries that only the user can add.
+    pub refused: Vec<Fix>,
+    /// With `fixes`.
+    pub analysis: Rc<Analysis>,
+}
+
+pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Derived {
+    let mut derived = Derived {
+        fixes: Vec::new(),
+        refused: Vec::new(),
+        analysis,
+    };
+    for rules in STAGES {
+        let stage = Stage {
+            table,
+            rules,
+            drafts,
+        };
+        let (first, count) = (stage.needs(&derived.analysis), derived.fixes.len());
+        stage.meet(&first, &mut derived);
+        // An entry for one attribute may end a convention that has served the others.
+        if derived.fixes.len() > count {
+            let mut second = stage.needs(&derived.analysis);
+            second.retain(|need| !first.iter().any(|one| one.is_about_the_same(need)));
+            stage.meet(&second, &mut derived);
+        }
+    }
+    derived
+}
+
+struct Stage<'a> {
+    table: &'a Table,
+    rules: &'a [Rule],
+    drafts: &'a dyn Drafts,
+}
+
+impl Stage<'_> {
+    fn needs(&self, analysis: &Analysis) -> Vec<Need> {
+        let Some(recipe) = self.drafts.recipe(analysis) else {
+            return Vec::new();
+        };
+        let facts = Facts::new(self.table, analysis, &recipe);
+        let all = self.rules.iter().flat_map(|rule| rule(&facts));
+        all.filter(|need| !need.0.is_empty()).collect()
+    }
+
+    /// Building a model is slow, so all needs are tried together before they are halved.
+    fn meet(&self, needs: &[Need], derived: &mut Derived) {
+        match needs {
+            [] => {}
+            [need] => {
+                for fix in &need.0 {
+                    match self.adopt(needs, vec![fix.clone()], derived) {
+                        Ok(()) => return,
+                        Err(Refusal::Taken) => return derived.refused.push(fix.clone()),
+                        Err(Refusal::Invalid) => {}
+                    }
+                }
+            }
+            _ => {
+                let shortest = needs.iter().map(|need| need.0[0].clone()).collect();
+                if self.adopt(needs, shortest, derived).is_err() {
+                    let (first, second) = needs.split_at(needs.len() / 2);
+                    self.meet(first, derived);
+                    self.meet(second, derived);
+                }
+            }
+        }
+    }
+
+    /// Before mapping version 4, `from` without `to` can make an argument read-only, which would meet any need.
+    fn loses_argument(&self, fixes: &[Fix], analysis: &Analysis) -> bool {
+        let entries = fixes.iter().flat_map(|fix| &fix.entries);
+        let mut moved = entries.filter_map(|(keys, _)| match &keys[..] {
+            [section, path, key] if section == "attributes" && key == "from" => Some(path),
+            _ => None,
+        });
+        let recipe = std::cell::LazyCell::new(|| self.drafts.recipe(analysis));
+        moved.any(|path| {
+            let attribute = recipe.as_ref().and_then(|recipe| recipe.attribute(path));
+            !attribute.is_some_and(crate::plan::is_argument)
+        })
+    }
+
+    fn adopt(&self, needs: &[Need], fixes: Vec<Fix>, derived: &mut Derived) -> Result<(), Refusal> {
+        let fixes = [derived.fixes.clone(), fixes].concat();
+        let analysis = self.drafts.analyse(&fixes)?;
+        if self.loses_argument(&fixes, &analysis) {
+            return Err(Refusal::Invalid);
+        }
+        let left = self.needs(&analysis);
+        if left
+            .iter()
+            .any(|one| needs.iter().any(|need| need.is_about_the_same(one)))
+        {
+            return Err(Refusal::Invalid);
+        }
+        (derived.fixes, derived.analysis) = (fixes, Rc::new(analysis));
+        Ok(())
+    }
+}
+
+/// A table beside one model.
+struct Facts<'a> {
+    table: &'a Table,
+    analysis: &'a Analysis,
+    recipe: &'a Recipe,
+    resource: &'a Resource,
+}
+
+impl<'a> Facts<'a> {
+    fn new(table: &'a Table, analysis: &'a Analysis, recipe: &'a Recipe) -> Self {
+        Self {
+            table,
+            analysis,
+            recipe,
+            resource: &recipe.resource,
+        }
+    }
+
+    /// The configuration of the object with only what is required.
+    fn config(&self) -> &'a Json {
+        self.table
+            .created
+            .as_ref()
+            .map_or(&Json::Null, |one| &one.config)
+    }
+
+    fn tracer(&self, path: &str, value: &'a Json) -> Tracer<'a> {
+        Tracer::new(self.recipe, path, value, &self.table.token)
+    }
+
+    fn object<'b>(&self, read: &'b Json) -> &'b Json {
+        read.pointer(&self.recipe.envelope()).unwrap_or(&Json::Null)
+    }
+
+    /// `keys` of a read without those of the envelope.
+    fn inside(&self, keys: &[String]) -> Option<Vec<String>> {
+        let envelope = self.recipe.envelope();
+        let envelope = envelope.strip_prefix("/0").unwrap_or(&envelope);
+        let depth = envelope.matches('/').count();
+        (tree::pointer(keys.get(..depth)?) == envelope && keys.len() > depth)
+            .then(|| keys[depth..].to_vec())
+    }
+
+    fn reading(&self, object: &Json) -> Reading {
+        self.recipe.codec().read(&object.to_string())
+    }
+
+    /// What the provider finds in a read, by attribute name.
+    fn decoded(&self, read: &Json) -> Json {
+        self.recipe.decoded(self.object(read))
+    }
+}
+
+/// Whether the mapping sets one of these keys for the attribute.
+fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
+    let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
+    let mut stated = attribute
+        .reasons
+        .iter()
+        .filter(is_entry)
+        .flat_map(Reason::names);
+    stated.any(|key| keys.contains(&key))
+}

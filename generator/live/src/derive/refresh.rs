@@ -1,0 +1,117 @@
+//! Whether the elements of the list can replace reads.
+
+use super::{Derived, Drafts, Facts, Fix};
+use crate::body;
+use crate::plan::Recipe;
+use crate::table::{Listed, Table};
+use gen_lower::report::Analysis;
+use gen_model::model::{AttributeMap, Fact, Kind, Presence};
+use serde_json::Value as Json;
+use std::rc::Rc;
+use tfsdk_conventions::suggestion::Suggestion;
+
+/// Adds `refresh: list` if the table bears it out. It only saves time, so it is never a suggestion.
+pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
+    let Some(recipe) = drafts.recipe(&derived.analysis) else {
+        return;
+    };
+    let facts = Facts::new(table, &derived.analysis, &recipe);
+    if !is_open(&derived.analysis, &recipe) || objection(&facts).is_some() {
+        return;
+    }
+    let evidence = "after each write that was compared, the list showed the object as its read did";
+    let mut fixes = derived.fixes.clone();
+    fixes.push(Fix::new(&["refresh"], "list", evidence));
+    if let Ok(analysis) = drafts.analyse(&fixes) {
+        (derived.fixes, derived.analysis) = (fixes, Rc::new(analysis));
+    }
+}
+
+/// What speaks against a `refresh: list` that the mapping has, or that `--fix` would have written.
+pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Option<String> {
+    let facts = Facts::new(table, analysis, recipe);
+    if Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
+        let why = difference(&facts)?;
+        let line = Suggestion::resource(analysis.short(&recipe.type_name)).set("refresh", "read");
+        return Some(format!(
+            "`refresh: list` may hide drift, because {why}; set {line}"
+        ));
+    }
+    let was_tried = table.is_list_incomparable || !table.listed.is_empty();
+    let why = objection(&facts).filter(|_| was_tried && is_open(analysis, recipe))?;
+    Some(format!("`refresh: list` was not added, because {why}"))
+}
+
+/// Whether the list could serve, and the mapping leaves the choice to the test.
+fn is_open(analysis: &Analysis, recipe: &Recipe) -> bool {
+    let short = analysis.short(&recipe.type_name);
+    !analysis.mapping.states_refresh(short) && recipe.resource.why_read_singly().is_none()
+}
+
+fn objection(facts: &Facts) -> Option<String> {
+    if let Some(difference) = difference(facts) {
+        return Some(difference);
+    }
+    if facts.table.is_list_incomparable {
+        let why = "the list failed, had too many pages, or did not single out the test's object";
+        return Some(why.to_owned());
+    }
+    let listed = &facts.table.listed;
+    if !listed.iter().any(|one| one.follows_update) {
+        return Some("the list was not compared with a read after an update".to_owned());
+    }
+    let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
+    let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
+    let attributes = &facts.resource.attributes;
+    let path = unseen(attributes, &Vec::from_iter(&reads), is_vouched_for)?;
+    Some(format!(
+        "`{path}` never had a value, so the list may omit it"
+    ))
+}
+
+/// An attribute, at any depth, that had only values in `objects` that a list can have by omitting it.
+/// The test cannot bring about a computed one, so there the document may vouch for the list.
+fn unseen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) -> Option<String> {
+    let mut readable = attributes.iter().filter(|(_, one)| one.is_readable());
+    readable.find_map(|(name, attribute)| {
+        let values = objects.iter().map(|object| &object[name.as_str()]);
+        let mut values = values.filter(|value| !body::is_empty(value));
+        match attribute.kind.object() {
+            _ if attribute.presence == Presence::Computed && is_vouched_for => None,
+            Some(members) => {
+                let inner = values.flat_map(|value| objects_in(&attribute.kind, value));
+                let member = unseen(members, &Vec::from_iter(inner), is_vouched_for)?;
+                Some(format!("{name}.{member}"))
+            }
+            None => values.next().is_none().then(|| name.to_string()),
+        }
+    })
+}
+
+fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
+    let (element, all): (&Kind, Vec<_>) = match (kind, value) {
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            (element, all.iter().collect())
+        }
+        (Kind::Map(element), Json::Object(all)) => (element, all.values().collect()),
+        _ => return vec![value],
+    };
+    all.into_iter()
+        .flat_map(|one| objects_in(element, one))
+        .collect()
+}
+
+fn difference(facts: &Facts) -> Option<String> {
+    let of_one = |Listed { read, element, .. }: &Listed| {
+        if element.is_null() {
+            return Some("the list lacked an object that could be read".to_owned());
+        }
+        let read = facts.decoded(read);
+        let element: Json =
+            serde_json::from_str(&facts.reading(element).values).unwrap_or_default();
+        let mut names = facts.resource.attributes.keys();
+        let name = names.find(|name| read[name.as_str()] != element[name.as_str()])?;
+        Some(format!("the list and the read differed in `{name}`"))
+    };
+    facts.table.listed.iter().find_map(of_one)
+}

@@ -1,0 +1,215 @@
+//! What updates must look like, and which arguments they cannot change.
+
+use super::{Facts, Fix, Need};
+use crate::body;
+use crate::table::trace::{Trace, select};
+use crate::table::{Argument, Style};
+use gen_model::model::{Body, IfMatch, Operation, Presence, Sent};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+
+pub fn dialect(facts: &Facts) -> Vec<Need> {
+    let (dialect, Some(update)) = (&facts.table.dialect, &facts.resource.operations.update) else {
+        return Vec::new();
+    };
+    let fix = |keys: &[&str], value: Json, condition: &str| {
+        Fix::new(
+            keys,
+            value,
+            &format!("{} {} {condition}", update.method.as_str(), dialect.because),
+        )
+    };
+    let mut fixes = Vec::new();
+    if dialect.needs_etag && update.if_match != Some(IfMatch::Needed) {
+        fixes.push(fix(&["etag"], "required".into(), "without `If-Match`"));
+    }
+    if let Some(mask) = dialect.mask.as_deref().filter(|_| update.mask.is_none()) {
+        fixes.push(fix(
+            &["update", "mask"],
+            mask.into(),
+            &format!("without `{mask}`"),
+        ));
+    }
+    let body = match (
+        &dialect.name_in,
+        dialect
+            .style
+            .filter(|style| Some(*style) != Style::of(update)),
+    ) {
+        (Some(other), _) => {
+            with_name(facts, update, other).map(|body| (body, "the name in another property"))
+        }
+        (_, Some(Style::Full)) => Some(("full".into(), "all arguments")),
+        (_, Some(Style::Changed)) => Some(("changed".into(), "only the changes")),
+        (_, Some(Style::Echo)) => Some(("echo".into(), "the whole object as it was read")),
+        (_, None) => None,
+    };
+    fixes.extend(body.map(|(body, what)| {
+        fix(
+            &["update", "body"],
+            body,
+            &format!("unless it sends {what}"),
+        )
+    }));
+    fixes.into_iter().map(Need::from).collect()
+}
+
+/// A body with all arguments, and the object's name in the property of `other`.
+fn with_name(facts: &Facts, update: &Operation, other: &str) -> Option<Json> {
+    let name = facts
+        .recipe
+        .name
+        .as_ref()
+        .filter(|_| !matches!(update.body, Body::Fixed(_)))?;
+    let sent = facts.resource.attributes.iter().filter(|(_, one)| {
+        one.presence != Presence::Computed && matches!(one.sent, Sent::Always | Sent::OnUpdate)
+    });
+    let source = |own: &String| {
+        if own == other {
+            name.clone()
+        } else {
+            own.clone()
+        }
+    };
+    Some(
+        sent.map(|(own, one)| (one.request_property(), format!("{{{}}}", source(own))))
+            .collect(),
+    )
+}
+
+/// Arguments that only another operation stores.
+pub fn operations(facts: &Facts) -> Vec<Need> {
+    let operations = &facts.resource.operations;
+    let is_used = |call: &str| {
+        let mut all = operations
+            .update
+            .iter()
+            .chain(operations.then.iter().map(|one| &one.call));
+        all.any(|one| call == format!("{} {}", one.method.as_str(), one.path))
+    };
+    let mut calls = BTreeMap::<&str, Vec<&str>>::new();
+    for (path, argument) in &facts.table.arguments {
+        if let Some(call) = argument.call.as_deref().filter(|call| !is_used(call)) {
+            let root = path.split('.').next().unwrap_or(path);
+            let roots = calls.entry(call).or_default();
+            if !roots.contains(&root) {
+                roots.push(root);
+            }
+        }
+    }
+    let Some((call, paths)) = calls.first_key_value() else {
+        return Vec::new();
+    };
+    let evidence = format!("only {call} stores `{}`", paths[0]);
+    let all: Json = calls
+        .iter()
+        .map(|(call, paths)| json!({"call": call, "body": paths}))
+        .collect();
+    let follow_ups = Fix::new(&["then"], all, &evidence);
+    let replaces_update = calls.len() == 1 && !updates_anything(facts);
+    let update = replaces_update.then(|| Fix::new(&["update", "call"], *call, &evidence));
+    vec![Need(update.into_iter().chain([follow_ups]).collect())]
+}
+
+/// Whether the model's own update has stored some argument.
+pub fn updates_anything(facts: &Facts) -> bool {
+    let mut all = facts
+        .table
+        .arguments
+        .iter()
+        .filter(|(_, one)| one.call.is_none());
+    all.any(|(path, one)| in_update(facts, path, one).is_some_and(|trace| trace.is_stored()))
+}
+
+pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
+    argument.trace(&facts.tracer(path, &argument.value))
+}
+
+pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
+    if facts.recipe.name.as_deref() == Some(path) {
+        let name = body::get(facts.config(), path);
+        return Some(
+            facts
+                .tracer(path, name)
+                .in_object(&Json::Null, facts.table.first_read()?),
+        );
+    }
+    let trace = facts
+        .tracer(path, &argument.value)
+        .in_create(argument.create.as_ref()?)?;
+    // A value that each new object has of its own is no sign of the tracer.
+    let mut twins = facts
+        .table
+        .first_read()
+        .zip(facts.table.twin.as_ref())
+        .into_iter();
+    Some(match &trace {
+        Trace::Altered(keys)
+            if twins.any(|(one, other)| select(one, keys) != select(other, keys)) =>
+        {
+            Trace::Ignored
+        }
+        Trace::Altered(keys) if is_generated(facts, argument, keys) => Trace::Ignored,
+        _ => trace,
+    })
+}
+
+/// Whether a new object has a value there anyway, and the one with the tracer shows nothing of that.
+fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
+    let is_traced = |value: &Json| body::mentions(value, &facts.table.token);
+    let mut reads = argument.create.iter().filter_map(|write| write.reads());
+    is_traced(&argument.value)
+        && reads.any(|(before, after)| {
+            !body::is_empty(&select(before, keys)) && !is_traced(&select(after, keys))
+        })
+}
+
+/// Arguments whose tracer a create stores and an update does not, and those that a create needs.
+pub fn replacements(facts: &Facts) -> Vec<Need> {
+    let is_update_sound = updates_anything(facts);
+    let replacement = |(path, argument): (&String, &Argument)| {
+        facts.recipe.attribute(path).filter(|one| !one.replaces)?;
+        in_create(facts, path, argument).filter(|trace| matches!(trace, Trace::At(_)))?;
+        let evidence = match argument.update.as_ref()?.rejection() {
+            // Otherwise a replacement would hide an update that is broken for every argument.
+            Some(rejected) if !is_update_sound && !body::says_immutable(&rejected.body) => {
+                return None;
+            }
+            Some(rejected)
+                if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
+                    && !body::says_immutable(&rejected.body) =>
+            {
+                return None;
+            }
+            Some(rejected) => format!(
+                "an update of it returns {}, and a create takes it",
+                rejected.status
+            ),
+            None if in_update(facts, path, argument)?.is_stored() => return None,
+            None => "an update does not change it, and a create does".to_owned(),
+        };
+        Some(Fix::attribute(path, "replace", true, &evidence).into())
+    };
+    let demanded = facts.table.demanded.iter().filter(|path| {
+        facts
+            .recipe
+            .attribute(path)
+            .is_some_and(|one| one.presence != Presence::Required && !one.is_mapped())
+    });
+    let demanded = demanded.map(|path| {
+        Fix::attribute(
+            path,
+            "required",
+            true,
+            "the server rejects a create without it",
+        )
+        .into()
+    });
+    facts
+        .table
+        .arguments
+        .iter()
+        .filter_map(replacement)
+        .chain(demanded)
+        .collect()
+}

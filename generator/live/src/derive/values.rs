@@ -1,0 +1,465 @@
+//! What the server does with an argument that is not configured, or no longer.
+
+use super::location::sighting;
+use super::update::in_update;
+use super::{Facts, Fix, Need, is_stated};
+use crate::body::{self, is_blank};
+use crate::table::trace::select;
+use crate::table::{Argument, Removal, Style};
+use gen_model::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Reset, Sent};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
+
+/// Who has written one of these has decided what removal means.
+const DECISIVE: [&str; 8] = [
+    "default",
+    "computed",
+    "optional",
+    "required",
+    "clear",
+    "const",
+    "own",
+    "write_only",
+];
+
+/// An optional argument, with what the experiment showed of it.
+struct Optional<'a> {
+    path: String,
+    attribute: &'a Attribute,
+    /// Its value in a new object without it; `None` if every new object had it configured.
+    initial: Option<Json>,
+    /// Whether a second new object had the same.
+    is_constant: bool,
+    /// Whether an update of another argument has changed it.
+    is_derived: bool,
+    /// `None` if no removal was tried.
+    working: Option<BTreeSet<Removal>>,
+    usual: Option<Removal>,
+    /// Whether an update has stored one of its members.
+    has_writable_member: bool,
+    /// Whether the server has stored a made-up text in it, so that it is no reference.
+    is_free_text: bool,
+    /// Whether `initial` is somebody's setting, and no default.
+    is_borrowed: bool,
+}
+
+pub fn arguments(facts: &Facts) -> Vec<Need> {
+    let Some(first) = facts.table.first_read().map(|read| facts.decoded(read)) else {
+        return Vec::new();
+    };
+    let twin = facts.table.twin.as_ref().map(|read| facts.decoded(read));
+    let (derived, mut all) = (side_effects(facts), Vec::new());
+    collect(
+        &facts.resource.attributes,
+        "",
+        [facts.config(), &first, twin.as_ref().unwrap_or(&Json::Null)],
+        &mut all,
+    );
+    let lists = traced_lists(facts);
+    for (path, members, [sent, stored]) in &lists {
+        collect(
+            members,
+            &format!("{path}."),
+            [sent, stored, &Json::Null],
+            &mut all,
+        );
+    }
+    let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
+        Optional {
+            initial: configured.is_null().then(|| match initial {
+                Json::Null if path.contains('.') => before_tracer(facts, &path),
+                _ => initial.clone(),
+            }),
+            is_constant: match twin {
+                Some(_) => initial == other && !body::mentions(initial, &facts.table.token),
+                None => initial.is_boolean(),
+            },
+            is_derived: derived.contains(&path),
+            is_borrowed: facts.table.is_borrowed,
+            working: working_removals(facts, &path),
+            usual: usual_removal(facts, &path),
+            has_writable_member: has_writable_member(facts, &path),
+            is_free_text: facts.table.arguments.get(&path).is_some_and(|one| {
+                body::mentions(&one.value, &facts.table.token) && !one.removals.is_empty()
+            }),
+            attribute,
+            path,
+        }
+        .fix()
+    };
+    all.into_iter()
+        .filter_map(optional)
+        .map(Need::from)
+        .collect()
+}
+
+/// The lists of objects that only an update has set, each with its first element as it was sent and as it was read.
+fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Json; 2])> {
+    let traced = |(path, argument): (&'a String, &'a Argument)| {
+        let (Kind::List(element) | Kind::Set(element)) = &facts.recipe.attribute(path)?.kind else {
+            return None;
+        };
+        let after = facts.decoded(argument.update.as_ref()?.reads()?.1);
+        let first = [&argument.value, body::get(&after, path)].map(|list| list[0].clone());
+        let is_new = body::get(facts.config(), path).is_null() && first.iter().all(Json::is_object);
+        Some((path, &**element.object().filter(|_| is_new)?, first))
+    };
+    facts.table.arguments.iter().filter_map(traced).collect()
+}
+
+/// An optional argument with its values in the configuration and in two new objects.
+type Unconfigured<'a> = (String, &'a Attribute, [&'a Json; 3]);
+
+fn collect<'a>(
+    attributes: &'a AttributeMap,
+    prefix: &str,
+    objects: [&'a Json; 3],
+    all: &mut Vec<Unconfigured<'a>>,
+) {
+    for (name, attribute) in attributes
+        .iter()
+        .filter(|(_, one)| crate::plan::is_argument(one) && one.is_readable())
+    {
+        let (path, values) = (format!("{prefix}{name}"), objects.map(|one| &one[name]));
+        match &attribute.kind {
+            Kind::Object(members) if prefix.is_empty() || !values[1].is_null() => {
+                collect(members, &format!("{path}."), values, all)
+            }
+            Kind::List(element)
+                if let (Kind::Object(members), false) = (&**element, values[0][0].is_null()) =>
+            {
+                collect(members, &format!("{path}."), values.map(|one| &one[0]), all);
+            }
+            _ => {}
+        }
+        let is_plain = !attribute.inline
+            && !attribute.whole
+            && !attribute.sensitive
+            && attribute.sent != Sent::Never;
+        if attribute.presence != Presence::Required
+            && is_plain
+            && attribute.default.is_none()
+            && !is_stated(attribute, &DECISIVE)
+        {
+            all.push((path, attribute, values));
+        }
+    }
+}
+
+/// A member's value before it was first set. The server may have filled it in along with the object around it.
+fn before_tracer(facts: &Facts, path: &str) -> Json {
+    let update = facts
+        .table
+        .arguments
+        .get(path)
+        .and_then(|one| one.update.as_ref());
+    let before = update.and_then(|write| Some(facts.decoded(write.reads()?.0)));
+    before
+        .map(|read| body::get(&read, path).clone())
+        .unwrap_or_default()
+}
+
+fn has_writable_member(facts: &Facts, path: &str) -> bool {
+    let mut all = facts.table.arguments.iter();
+    all.any(|(member, one)| {
+        member.starts_with(&format!("{path}."))
+            && in_update(facts, member, one).is_some_and(|trace| trace.is_stored())
+    })
+}
+
+pub fn usual_removal(facts: &Facts, path: &str) -> Option<Removal> {
+    Removal::usual(
+        facts.recipe,
+        path,
+        facts
+            .resource
+            .operations
+            .update
+            .as_ref()
+            .and_then(Style::of),
+    )
+}
+
+/// The removals after which the argument was as in a new object; `None` if none was tried.
+pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> {
+    let argument = facts
+        .table
+        .arguments
+        .get(path)
+        .filter(|one| !one.removals.is_empty())?;
+    let trace = sighting(facts, path)?.trace;
+    let (keys, (before, _)) = (trace.keys()?, argument.update.as_ref()?.reads()?);
+    let initial = body::get(facts.config(), path)
+        .is_null()
+        .then(|| select(before, keys));
+    let working = argument
+        .removals
+        .iter()
+        .filter(|(_, write)| write.restores(keys, initial.as_ref()));
+    Some(working.map(|(removal, _)| *removal).collect())
+}
+
+impl Optional<'_> {
+    fn fix(&self) -> Option<Fix> {
+        if self.is_borrowed {
+            let is_set = self.initial.as_ref().is_some_and(|one| !is_blank(one));
+            let evidence = "the singleton has a value although it is not configured";
+            return (is_set && self.attribute.presence == Presence::Optional)
+                .then(|| self.entry("default", "server", evidence));
+        }
+        let fix = match self.initial.as_ref().filter(|one| !one.is_null()) {
+            Some(initial)
+                if self
+                    .assumed_default()
+                    .is_some_and(|assumed| !body::covers(initial, &assumed)) =>
+            {
+                self.corrected_default(initial)
+            }
+            Some(initial) if !is_blank(initial) || initial.is_number() => self.filled_in(initial),
+            _ if self.is_derived && self.attribute.kind != Kind::Boolean => {
+                self.filled_in(&Json::Null)
+            }
+            _ => self.cleared(),
+        };
+        let may_vary = self.attribute.kind != Kind::Boolean
+            && (!self.attribute.is_enforced() || self.attribute.kind == Kind::Json)
+            && !self.attribute.replaces;
+        let is_known = self.attribute.plan != PlanRule::ChangesOnUpdate
+            && !is_stated(self.attribute, &["volatile", "stable"]);
+        if !self.is_derived || !may_vary || !is_known {
+            return fix;
+        }
+        let evidence = "the server derives it from other arguments";
+        Some(
+            self.entry("clear", "reset", evidence)
+                .and(&["attributes", &self.path, "volatile"], true),
+        )
+    }
+
+    fn entry(&self, key: &str, value: impl Into<Json>, evidence: &str) -> Fix {
+        Fix::attribute(&self.path, key, value, evidence)
+    }
+
+    /// The value that the provider plans while the argument is not configured.
+    fn assumed_default(&self) -> Option<Json> {
+        match self
+            .attribute
+            .effective_reset()
+            .filter(|_| self.attribute.presence == Presence::OptionalComputed)?
+        {
+            Reset::To(literal) => match &**literal {
+                Literal::String(text) => Some(text.as_str().into()),
+                Literal::Boolean(flag) => Some((*flag).into()),
+                Literal::Number(text) | Literal::Json(text) => serde_json::from_str(text).ok(),
+            },
+            _ => (self.attribute.kind == Kind::Boolean).then_some(false.into()),
+        }
+    }
+
+    fn corrected_default(&self, initial: &Json) -> Option<Fix> {
+        let evidence = "a new object has another value than the documented default";
+        self.default(initial).or_else(|| {
+            Some(
+                match self.attribute.kind == Kind::Boolean || self.attribute.replaces {
+                    true => self.entry("default", "server", evidence),
+                    false => self.entry("clear", "reset", evidence),
+                },
+            )
+        })
+    }
+
+    /// The value of a new object as the default, if it is the same each time and cannot be a reference or a derived name.
+    fn default(&self, initial: &Json) -> Option<Fix> {
+        let is_choice =
+            crate::plan::choices(self.attribute).is_some() || self.assumed_default().is_some();
+        let is_setting = match initial {
+            Json::Bool(_) => true,
+            Json::Number(_) => !self.path.ends_with("id"),
+            Json::String(text) => (is_choice || self.is_free_text) && text != "server",
+            _ => false,
+        };
+        let applies = is_setting && (self.is_constant || is_blank(initial)) && !self.is_derived;
+        applies.then(|| {
+            self.entry(
+                "default",
+                initial.clone(),
+                &format!("a new object has {initial}"),
+            )
+        })
+    }
+
+    fn works(&self, removal: Removal) -> bool {
+        self.working
+            .as_ref()
+            .is_some_and(|all| all.contains(&removal))
+    }
+
+    /// An object that is always planned shows drift in some members, while the server fills in or changes others.
+    fn planned_by_members(&self) -> Option<Fix> {
+        let Kind::Object(members) = &self.attribute.kind else {
+            return None;
+        };
+        let changes = |one: &Attribute| one.plan == PlanRule::ChangesOnUpdate;
+        let is_kept = self.attribute.presence == Presence::OptionalComputed
+            && self.attribute.plan == PlanRule::KeepsPriorValue;
+        // The provider cannot tell what its removal has left from what the server has filled in.
+        let is_partly_emptied = self.attribute.effective_reset().is_some()
+            && self.is_constant
+            && members
+                .values()
+                .any(|one| one.presence == Presence::Optional);
+        // A create would send `{}`, which a server may resolve to any object if this is a reference.
+        let is_own = self.has_writable_member
+            && members
+                .get("id")
+                .is_none_or(|id| !crate::plan::is_argument(id));
+        let applies = is_own
+            && members
+                .values()
+                .all(|one| one.presence != Presence::Required)
+            && (self.attribute.presence == Presence::Optional
+                || is_kept && members.values().any(changes)
+                || is_kept && is_partly_emptied);
+        let evidence = "the server fills in some of its members";
+        applies.then(|| self.entry("default", json!({}), evidence))
+    }
+
+    /// For an argument that has a value although it is not configured.
+    fn filled_in(&self, initial: &Json) -> Option<Fix> {
+        let attribute = self.attribute;
+        let (is_computed, evidence) = (
+            attribute.presence == Presence::OptionalComputed,
+            "the server fills in a value",
+        );
+        if attribute.replaces {
+            return (!is_computed).then(|| self.entry("default", "server", evidence));
+        }
+        if let Some(fix) = self.planned_by_members() {
+            return Some(fix);
+        }
+        let is_chosen_again = [Removal::Plain, Removal::Null, Removal::Empty]
+            .into_iter()
+            .any(|one| self.works(one));
+        let needs_value =
+            attribute.kind == Kind::Boolean || self.works(Removal::Initial) && !is_chosen_again;
+        match self.default(initial).filter(|_| needs_value) {
+            _ if attribute.is_enforced() && is_computed => None,
+            Some(fix) => Some(fix),
+            None if is_computed && (self.usual.is_some() || !is_chosen_again) => None,
+            None if attribute.kind == Kind::Boolean => {
+                Some(self.entry("default", "server", evidence))
+            }
+            // A request that does not work would only add an error to each removal.
+            None if self.working.is_some() && !is_chosen_again => Some(self.entry(
+                "default",
+                "server",
+                "the server fills in a value, and no request makes it do so again",
+            )),
+            None => Some(self.entry("clear", "reset", evidence)),
+        }
+    }
+
+    /// For an argument that is empty unless it is configured, where the provider's first way does not clear it.
+    fn cleared(&self) -> Option<Fix> {
+        self.working
+            .as_ref()
+            .filter(|_| !self.usual.is_some_and(|usual| self.works(usual)))?;
+        let is_computed = self.attribute.presence == Presence::OptionalComputed;
+        let clear = |how: &str, what: &str| {
+            self.entry("clear", how, &format!("{what} clears it on the server"))
+        };
+        let by_default = || {
+            self.default(self.initial.as_ref()?)
+                .filter(|_| self.works(Removal::Initial))
+        };
+        match () {
+            // The server may fill in a value that every new object had configured.
+            () if is_computed && self.initial.is_none() => None,
+            () if self.attribute.kind == Kind::Boolean && self.works(Removal::Initial) => {
+                by_default()
+            }
+            () if self.works(Removal::Null) => Some(clear("send_null", "null")),
+            () if self.works(Removal::Empty) => Some(clear("send_empty", "an empty value")),
+            () if self.works(Removal::Plain) && is_computed => {
+                Some(self.entry("optional", true, "it is empty unless it is configured"))
+            }
+            () => by_default(),
+        }
+    }
+}
+
+/// The paths of the attributes that have changed in an update of another one, and of the objects around them.
+pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
+    let mut changed = BTreeSet::new();
+    for (path, argument) in &facts.table.arguments {
+        for (before, after) in argument.updates().filter_map(|write| write.reads()) {
+            let mut own = BTreeSet::new();
+            differences(
+                &facts.resource.attributes,
+                "",
+                [&facts.decoded(before), &facts.decoded(after)],
+                &mut own,
+            );
+            let is_related = |other: &String| {
+                format!("{path}.").starts_with(&format!("{other}."))
+                    || other.starts_with(&format!("{path}."))
+            };
+            changed.extend(own.into_iter().filter(|other| !is_related(other)));
+        }
+    }
+    changed
+}
+
+fn differences(
+    attributes: &AttributeMap,
+    prefix: &str,
+    [before, after]: [&Json; 2],
+    all: &mut BTreeSet<String>,
+) {
+    for (name, attribute) in attributes.iter().filter(|(_, one)| one.is_readable()) {
+        let (path, old, new) = (format!("{prefix}{name}"), &before[name], &after[name]);
+        let is_computed = attribute.presence == Presence::Computed;
+        // An argument that an update empties was erased, and not derived.
+        if old == new
+            || is_blank(new) && !is_computed
+            || body::covers(old, new) && body::covers(new, old) && !is_computed
+        {
+            continue;
+        }
+        match &attribute.kind {
+            Kind::Object(members)
+                if !is_computed || attribute.plan == PlanRule::ChangesOnUpdate =>
+            {
+                differences(members, &format!("{path}."), [old, new], all);
+            }
+            _ => drop(all.insert(path)),
+        }
+    }
+}
+
+/// Computed values that plans keep, although an update changes them.
+pub fn computed(facts: &Facts) -> Vec<Need> {
+    let id = facts.resource.import.last();
+    let mut changed = side_effects(facts);
+    changed.retain(|path| Some(path) != id);
+    changed.extend(id.filter(|_| facts.table.moves_id).cloned());
+    changed.retain(|path| {
+        let is_kept = |one: &Attribute| {
+            one.plan == PlanRule::KeepsPriorValue && !is_stated(one, &["volatile", "stable"])
+        };
+        facts.recipe.attribute(path).is_some_and(|one| {
+            // A secret that the server changes by itself is a token for its next update.
+            let is_token = one.sensitive
+                && one.presence == Presence::OptionalComputed
+                && body::get(facts.config(), path).is_null();
+            // No update can reset a create-only argument, so it is as good as computed.
+            let is_fixed = one.replaces && one.presence == Presence::OptionalComputed;
+            is_kept(one)
+                && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
+        })
+    });
+    changed
+        .iter()
+        .map(|path| Fix::attribute(path, "volatile", true, "an update changes it").into())
+        .collect()
+}

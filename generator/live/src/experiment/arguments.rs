@@ -1,0 +1,443 @@
+//! Changes each argument in turn, and then omits, nulls and empties it.
+
+use super::Experiment;
+use super::requests::Variant;
+use crate::body;
+use crate::plan::{candidates, choices, renamed};
+use crate::table::trace::{Trace, holds, select};
+use crate::table::{Argument, Removal, Style, Write};
+use gen_model::model::{Attribute, Fact, Kind, Operation, Presence};
+use serde_json::Value as Json;
+
+/// Without `--attributes`.
+const MOST_ARGUMENTS: usize = 80;
+/// Each needs an object of its own.
+const MOST_REFERENCES: usize = 4;
+const MOST_CHOICES: usize = 8;
+
+impl Experiment<'_> {
+    pub(super) async fn update_arguments(&mut self) {
+        let most = match self.context.options.every_attribute {
+            true => usize::MAX,
+            false => MOST_ARGUMENTS,
+        };
+        for path in candidates(self.recipe) {
+            if self.table.arguments.len() < most
+                && let Some(value) = self.sample(&path)
+                && self.measure_argument(&path, value).await.is_none()
+            {
+                return;
+            }
+        }
+        let references = self.recipe.references.iter();
+        let references = references
+            .filter(|(path, one)| !one.is_parent && self.recipe.attribute(path).is_some());
+        for (path, reference) in references.take(MOST_REFERENCES) {
+            if let Ok(target) = self.bench.create_referenced(reference).await {
+                let value = self.bench.referenced(self.recipe, path, reference, &target);
+                if self.measure_argument(path, value).await.is_none() {
+                    return;
+                }
+            }
+        }
+        self.measure_parent().await;
+        self.check_merging().await;
+    }
+
+    /// For a singleton that others rely on: only its texts, and what the overrides give.
+    pub(super) async fn update_texts(&mut self) {
+        for path in candidates(self.recipe) {
+            let probe = self.bench.with_sampler(
+                self.recipe,
+                &self.subject.instance.marker,
+                false,
+                |sampler| sampler.probe(&path),
+            );
+            if probe.is_some_and(|one| one.is_text() || one.is_given)
+                && let Some(value) = self.sample(&path)
+            {
+                self.measure_argument(&path, value).await;
+            }
+        }
+    }
+
+    /// Makes the subject a child of another object of its own type, as in a tree of folders.
+    async fn measure_parent(&mut self) -> Option<()> {
+        let (path, kind) = self.recipe.own_parent()?;
+        let parent = self.create_another(&[]).await.ok()?;
+        let id = self.own_id(parent.index)?;
+        let value = match (kind, id.parse::<i64>()) {
+            (Kind::Integer | Kind::Number, Ok(number)) => number.into(),
+            _ => id.into(),
+        };
+        self.measure_argument(path, value).await?;
+        // Deleting the parent must not take the subject with it.
+        if body::get(&self.subject.instance.config, path).is_null() {
+            self.bench.discard(&parent.instance).await;
+        }
+        Some(())
+    }
+
+    /// A value that the subject does not have.
+    fn sample(&self, path: &str) -> Option<Json> {
+        let instance = &self.subject.instance;
+        let probe = self
+            .bench
+            .with_sampler(self.recipe, &instance.marker, false, |sampler| {
+                sampler.probe(path)
+            })?;
+        let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
+        let stored = own.map(|keys| select(&self.subject.read, &keys));
+        probe.new_value(
+            body::get(&instance.config, path),
+            stored.as_ref(),
+            &instance.marker,
+        )
+    }
+
+    /// `None` if no object is left to go on with.
+    async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
+        if self.is_stopped() {
+            return None;
+        }
+        let is_elsewhere = |then: &gen_model::model::Then| {
+            let root = path.split('.').next().unwrap_or(path);
+            then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
+        };
+        if self
+            .recipe
+            .resource
+            .operations
+            .then
+            .iter()
+            .any(is_elsewhere)
+        {
+            return Some(());
+        }
+        let configured = body::get(&self.subject.instance.config, path).clone();
+        self.context
+            .server
+            .learn_secrets(&serde_json::json!({path: value}));
+        let mut argument = Argument {
+            value,
+            ..Argument::default()
+        };
+        if let Some((write, operation)) = self.set_shown(path, &mut argument).await {
+            let is_stored =
+                self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
+            let is_new = |other: &&Operation| {
+                self.recipe
+                    .resource
+                    .operations
+                    .then
+                    .iter()
+                    .all(|one| one.call != **other)
+            };
+            argument.call = operation
+                .as_ref()
+                .filter(is_new)
+                .map(|one| format!("{} {}", one.method.as_str(), one.path));
+            argument.update = Some(write);
+            if is_stored {
+                self.compare_with_list(&self.subject.clone(), true).await;
+                let variant = Variant {
+                    operation,
+                    ..self.variant()
+                };
+                self.compare_opposite(&variant, path, &argument.value).await;
+                self.measure_removals(path, &configured, &mut argument, &variant)
+                    .await;
+                if !configured.is_null() {
+                    self.update(&variant, path, &configured).await;
+                }
+            }
+        }
+        // A value such as `active: false` may hide the object.
+        if self.subject.read.is_null() {
+            self.subject = self.create_another(&[]).await.ok()?;
+            return Some(());
+        }
+        self.table.arguments.insert(path.to_owned(), argument);
+        Some(())
+    }
+
+    /// Sets the tracer. If responses do not show it and the argument has few values, it tries each of them.
+    async fn set_shown(
+        &mut self,
+        path: &str,
+        argument: &mut Argument,
+    ) -> Option<(Write, Option<Operation>)> {
+        let (first, operation) = self.set(path, &argument.value).await?;
+        let (values, trace) = (
+            self.few_values(path),
+            self.tracer(path, &argument.value).in_update(&first),
+        );
+        let is_shown = |after: &Json| {
+            values.len() < 2
+                || matches!(&trace, Some(Trace::At(keys)) if select(after, keys) == argument.value)
+        };
+        let Some((before, _)) = first.reads().filter(|(_, after)| !is_shown(after)) else {
+            return Some((first, operation));
+        };
+        let variant = Variant {
+            operation: operation.clone(),
+            ..self.variant()
+        };
+        let config = self.subject.instance.config.clone();
+        body::set(
+            &mut self.subject.instance.config,
+            path,
+            argument.value.clone(),
+        );
+        let others = values.iter().filter(|one| **one != argument.value);
+        let mut series = Vec::from_iter(
+            first
+                .reads()
+                .map(|(_, after)| (argument.value.clone(), after.clone())),
+        );
+        for value in others.chain([&argument.value]) {
+            let write = self.update(&variant, path, value).await;
+            series.extend(
+                write
+                    .reads()
+                    .map(|(_, after)| (value.clone(), after.clone())),
+            );
+            if series.iter().all(|(_, read)| read == before) {
+                break;
+            }
+        }
+        argument.series = series;
+        let Some(form) = argument.wire_form() else {
+            self.subject.instance.config = config;
+            return Some((first, operation));
+        };
+        // The tracer must not be what a new object has.
+        let (value, _) = form
+            .table
+            .iter()
+            .find(|(_, shown)| *shown != select(before, &form.keys))?;
+        if *value != argument.value {
+            argument.value = value.clone();
+            self.update(&variant, path, value).await;
+        }
+        let (before, after) = (before.clone(), self.subject.read.clone());
+        Some((Write::Accepted { before, after }, operation))
+    }
+
+    /// All values of a boolean or a short enumeration that may be tried.
+    fn few_values(&self, path: &str) -> Vec<Json> {
+        let attribute = self.recipe.attribute(path);
+        let attribute = attribute.filter(|one| {
+            !self.recipe.is_overridden(path) && !self.table.is_borrowed && !one.sensitive
+        });
+        match attribute.map(|one| (&one.kind, choices(one))) {
+            Some((Kind::Boolean, _)) => vec![true.into(), false.into()],
+            Some((Kind::String, Some(all))) if all.len() <= MOST_CHOICES => {
+                all.iter().map(|one| one.as_str().into()).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Tries the provider's own way first, and the others only if that leaves something.
+    async fn measure_removals(
+        &mut self,
+        path: &str,
+        configured: &Json,
+        argument: &mut Argument,
+        variant: &Variant,
+    ) {
+        let trace = argument.trace(&self.tracer(path, &argument.value));
+        let (Some(keys), Some(attribute)) = (
+            trace.as_ref().and_then(|one| one.keys()),
+            self.recipe.attribute(path),
+        ) else {
+            return;
+        };
+        let reads = argument.update.as_ref().and_then(Write::reads);
+        let Some((before, after)) =
+            reads.filter(|_| self.is_removable(path, attribute, configured))
+        else {
+            return;
+        };
+        let (initial, stored) = (
+            configured.is_null().then(|| select(before, keys)),
+            select(after, keys),
+        );
+        let usual = Removal::usual(self.recipe, path, self.style());
+        let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
+        let natural = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
+        let default = initial.as_ref().and_then(natural).or(initial.clone());
+        for removal in removals(attribute, usual, default.as_ref(), self.style()) {
+            let variant = Variant {
+                removal: Some(removal),
+                ..variant.clone()
+            };
+            let value = default
+                .clone()
+                .filter(|_| removal == Removal::Initial)
+                .unwrap_or_default();
+            if select(&self.subject.read, keys) != stored {
+                body::set(&mut self.subject.instance.config, path, Json::Null);
+                self.update(
+                    &Variant {
+                        removal: None,
+                        ..variant.clone()
+                    },
+                    path,
+                    &argument.value,
+                )
+                .await;
+            }
+            body::set(
+                &mut self.subject.instance.config,
+                path,
+                argument.value.clone(),
+            );
+            let Ok(request) = self.request(&variant, path, &value) else {
+                continue;
+            };
+            let write = match tried.iter().find(|(sent, _)| *sent == request.body) {
+                Some((_, same)) => same.clone(),
+                None => self.update(&variant, path, &value).await,
+            };
+            tried.push((request.body, write.clone()));
+            let is_restored = write.restores(keys, initial.as_ref());
+            argument.removals.insert(removal, write);
+            if is_restored || self.subject.read.is_null() {
+                break;
+            }
+        }
+        let now = select(&self.subject.read, keys);
+        let remains = holds(&now, &argument.value) || now == stored && !now.is_null();
+        let value = if remains {
+            argument.value.clone()
+        } else {
+            Json::Null
+        };
+        body::set(&mut self.subject.instance.config, path, value);
+    }
+
+    fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
+        let added = self.context.adjustments(&self.recipe.type_name).added;
+        let is_given = self.recipe.overrides["create"].get(path).is_some()
+            && (configured.is_string() || configured.is_object());
+        attribute.presence != Presence::Required
+            && !self.table.is_borrowed
+            && !attribute.sensitive
+            && !attribute.is(Fact::Needed)
+            && !is_given
+            && !added.iter().any(|name| name == path)
+    }
+
+    /// A partial update may erase what it lacks, which only shows while two optional arguments are set.
+    async fn check_merging(&mut self) {
+        let stored = self.table.arguments.iter().filter(|(path, one)| {
+            let is_unset = body::get(&self.subject.instance.config, path).is_null();
+            let is_plain = is_unset
+                && one.call.is_none()
+                && !one.removals.is_empty()
+                && !body::is_empty(&one.value);
+            is_plain && !path.contains('.')
+        });
+        let mut stored: Vec<_> = stored
+            .map(|(path, one)| (path.clone(), one.value.clone()))
+            .collect();
+        stored.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
+        if self.style() == Some(Style::Changed) && stored.len() > 1 {
+            for (path, value) in &stored[..2] {
+                self.set(path, value).await;
+            }
+        }
+    }
+
+    /// Last, because the object may move.
+    pub(super) async fn rename(&mut self) {
+        let marker = &self.subject.instance.marker;
+        let Some(path) = self
+            .recipe
+            .name
+            .as_ref()
+            .filter(|_| !self.is_stopped() && !self.subject.read.is_null())
+        else {
+            return;
+        };
+        let old = body::get(&self.subject.instance.config, path)
+            .as_str()
+            .unwrap_or_default();
+        let new = old.replace(marker, &renamed(marker));
+        let is_address =
+            self.recipe.resource.import.contains(path) && !self.recipe.is_updated(path);
+        if new == old || is_address {
+            return;
+        }
+        let value = Json::from(new);
+        let Some((write, operation)) = self
+            .set(path, &value)
+            .await
+            .filter(|_| !self.subject.read.is_null())
+        else {
+            return;
+        };
+        let is_new = |other: &Operation| {
+            self.recipe
+                .resource
+                .operations
+                .then
+                .iter()
+                .all(|one| one.call != *other)
+        };
+        let argument = Argument {
+            value,
+            update: Some(write),
+            call: operation
+                .filter(is_new)
+                .map(|one| format!("{} {}", one.method.as_str(), one.path)),
+            ..Argument::default()
+        };
+        let is_stored = argument
+            .update
+            .as_ref()
+            .is_some_and(|write| self.is_stored(path, &argument.value, write));
+        self.table.arguments.insert(path.clone(), argument);
+        if is_stored {
+            self.compare_with_list(&self.subject.clone(), true).await;
+        }
+    }
+}
+
+/// The ways that apply, `usual` first.
+fn removals(
+    attribute: &Attribute,
+    usual: Option<Removal>,
+    initial: Option<&Json>,
+    style: Option<Style>,
+) -> Vec<Removal> {
+    let has_empty = matches!(
+        attribute.kind,
+        Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
+    );
+    let is_plain = |value: &Json| match attribute.kind {
+        Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
+        Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
+        _ => false,
+    };
+    let mut all = vec![
+        Removal::Plain,
+        Removal::Null,
+        Removal::Empty,
+        Removal::Initial,
+    ];
+    all.retain(|removal| match removal {
+        Removal::Initial => initial.is_some_and(is_plain),
+        _ if attribute.default.is_some() => false,
+        Removal::Empty => has_empty,
+        Removal::Plain | Removal::Null => true,
+    });
+    // A partial update clears an optional boolean with `false`, so the mapping must name a null that works.
+    let prefers_null = attribute.kind == Kind::Boolean
+        && style == Some(Style::Changed)
+        && initial.is_some_and(Json::is_null);
+    all.sort_by_key(|one| (Some(*one) != usual, prefers_null && *one != Removal::Null));
+    all
+}

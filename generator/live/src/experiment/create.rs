@@ -1,0 +1,361 @@
+//! Finds a body that the server accepts and the id of the new object, and creates further objects to compare with.
+
+use super::requests::Variant;
+use super::{Experiment, Subject};
+use crate::bench::status::Pauses;
+use crate::bench::{self, Bench, Instance, Lesson};
+use crate::body;
+use crate::server::{Exchange, Lookup, Parameters, Stage};
+use crate::table::{Created, Response, Write};
+use gen_model::model::{Sent, Told};
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_conventions::{envelope, id};
+use tokio::time::Instant;
+
+/// How long a new object may be missing from both the read and the list.
+const LONGEST_LAG: Duration = Duration::from_secs(30);
+/// The same where nothing shows that it is missing.
+const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
+/// Creates are costly on some servers.
+const MOST_TRACED_CREATES: usize = 6;
+
+impl Experiment<'_> {
+    /// Creates the subject with only what is required; `None` if there is nothing to go on with.
+    pub(super) async fn create_first(&mut self) -> Option<()> {
+        let mut instance = self.bench.instance(self.recipe);
+        let initial = self.context.adjustments(&self.recipe.type_name);
+        let mut exchange = self.create_valid(&mut instance).await;
+        if exchange.is_none() && self.is_bare && self.bench.is_rejected(&instance).await {
+            self.forget_lessons(initial.clone());
+            self.is_bare = false;
+            exchange = self.create_valid(&mut instance).await;
+        }
+        let Some(exchange) = exchange else {
+            self.forget_lessons(initial);
+            return None;
+        };
+        let started = Instant::now();
+        let subject = self.identify(&instance, &exchange).await;
+        let headers = exchange.headers.iter();
+        let headers = headers
+            .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
+        self.table.created = Some(Created {
+            config: instance.config,
+            response: (&exchange).into(),
+            headers: headers.collect(),
+            id: subject.as_ref().and_then(|one| self.own_id(one.index)),
+            read: subject
+                .as_ref()
+                .map(|one| one.read.clone())
+                .unwrap_or_default(),
+            lag: if self.table.settling.is_some() {
+                0
+            } else {
+                started.elapsed().as_secs()
+            },
+        });
+        self.subject = subject?;
+        self.table.is_borrowed =
+            self.context.server.object(self.subject.index).stage == Stage::Borrowed;
+        Some(())
+    }
+
+    fn forget_lessons(&mut self, initial: crate::plan::Adjustments) {
+        self.context.adjust(&self.recipe.type_name, initial);
+        (self.table.create_wrap, self.table.refused_id) = (None, None);
+        self.table.demanded.clear();
+    }
+
+    /// The last parameter of the object's address, unless the create had it already.
+    pub(super) fn own_id(&self, index: usize) -> Option<String> {
+        let object = self.context.server.object(index);
+        let name = object.own_attributes(object.read.as_ref()?).pop()?;
+        object.id().get(name).cloned()
+    }
+
+    async fn create_valid(&mut self, instance: &mut Instance) -> Option<Exchange> {
+        for _ in 0..Bench::MOST_TRIES {
+            self.configure(instance).await?;
+            let rejected = match self.create(instance).await {
+                Ok(exchange) => return Some(exchange),
+                Err(rejected) => rejected,
+            };
+            if rejected.status == 0
+                || !self.bench.is_rejected(instance).await
+                || !self.learn(instance, &rejected)
+            {
+                break;
+            }
+        }
+        None
+    }
+
+    /// `None` if the values are invalid, or a parent cannot be created. The lifecycle reports that.
+    async fn configure(&mut self, instance: &mut Instance) -> Option<()> {
+        self.bench
+            .configure(self.recipe, instance, self.is_bare)
+            .await
+            .ok()?;
+        if !body::mentions(&instance.config, &instance.marker) {
+            self.bench
+                .configure(self.recipe, instance, false)
+                .await
+                .ok()?;
+        }
+        if let Some(name) = &self.table.refused_id {
+            body::set(&mut instance.config, name, Json::Null);
+        }
+        Some(())
+    }
+
+    /// Returns whether the next create will be another.
+    fn learn(&mut self, instance: &Instance, rejected: &Response) -> bool {
+        if self.table.create_wrap.is_none()
+            && self.recipe.resource.operations.create.wraps.is_empty()
+        {
+            self.table.create_wrap = self.missing_wrap(rejected);
+            if self.table.create_wrap.is_some() {
+                return true;
+            }
+        }
+        match self.bench.adjust(self.recipe, instance, rejected) {
+            Some(Lesson::Missing(path))
+                if bench::is_demanded(&rejected.body) && !path.contains('.') =>
+            {
+                self.table.demanded.push(path)
+            }
+            Some(_) => {}
+            None if self.table.refused_id.is_some() => return false,
+            None => {
+                let id = self.recipe.resource.import.last().filter(|name| {
+                    id::ASSIGNED.contains(&name.as_str())
+                        && !instance.config[name.as_str()].is_null()
+                        && !self.recipe.is_overridden(name)
+                });
+                self.table.refused_id = id.cloned();
+                return id.is_some();
+            }
+        }
+        true
+    }
+
+    /// A request envelope that the error names as missing.
+    pub(super) fn missing_wrap(&self, rejected: &Response) -> Option<String> {
+        let words = body::words(&rejected.body);
+        let says = |word: &str| words.iter().any(|one| one == word);
+        let is_missing = ["missing", "required", "expected", "must"]
+            .into_iter()
+            .any(says);
+        let noun = self.recipe.type_name.rsplit('_').next();
+        let attributes = &self.recipe.resource.attributes;
+        let mut names = noun
+            .into_iter()
+            .chain(envelope::OF_REQUESTS.iter().copied());
+        let name = names.find(|name| {
+            says(name) && rejected.body.get(name).is_none() && !attributes.contains_key(*name)
+        });
+        let blames_argument = !bench::named_arguments(self.recipe, &rejected.body).is_empty();
+        let applies = is_missing && !blames_argument && matches!(rejected.status, 400 | 422);
+        name.filter(|_| applies).map(str::to_owned)
+    }
+
+    async fn create(&mut self, instance: &Instance) -> Result<Exchange, Response> {
+        let variant = Variant {
+            create_wrap: self.table.create_wrap.clone(),
+            ..Variant::default()
+        };
+        let request = self
+            .requests
+            .create(&variant, &instance.config)
+            .map_err(Response::unsent)?;
+        if self
+            .instances
+            .iter()
+            .all(|one| one.marker != instance.marker)
+        {
+            self.instances.push(instance.clone());
+        }
+        let intent = bench::intent(self.recipe, instance);
+        self.context.server.expect_create(Some(intent));
+        let result = self.write(&request).await;
+        self.context.server.expect_create(None);
+        result
+    }
+
+    /// Tries the values of the response until a read shows the new object.
+    async fn identify(&mut self, instance: &Instance, creation: &Exchange) -> Option<Subject> {
+        let server = &self.context.server;
+        let index = server.latest(&instance.marker)?;
+        let [mut long, mut short] = [LONGEST_LAG, UNCERTAIN_LAG]
+            .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
+        loop {
+            let found = server.look(index).await;
+            if matches!(found, Lookup::Found(_)) || self.prove_any(index, instance, creation).await
+            {
+                break;
+            }
+            let pauses = if matches!(found, Lookup::Missing) {
+                &mut long
+            } else {
+                &mut short
+            };
+            if self.is_stopped() || !pauses.next().await {
+                return None;
+            }
+        }
+        let mut subject = Subject {
+            instance: instance.clone(),
+            index,
+            ..Subject::default()
+        };
+        self.refresh(&mut subject, &creation.body).await?;
+        Some(subject)
+    }
+
+    /// Tries the address that the model takes from a write's response, and then the ids in its headers.
+    pub(super) async fn prove_any(
+        &self,
+        index: usize,
+        instance: &Instance,
+        write: &Exchange,
+    ) -> bool {
+        let server = &self.context.server;
+        let object = server.object(index);
+        let own = object
+            .read
+            .iter()
+            .flat_map(|read| object.own_attributes(read))
+            .collect::<Vec<_>>();
+        let state = self
+            .requests
+            .decoded(&instance.config, &write.body, &server.token);
+        let mut modelled = object.parents.clone();
+        for name in &own {
+            let value = [&state, &instance.config]
+                .into_iter()
+                .find_map(|all| body::text(body::get(all, name)));
+            modelled.extend(value.map(|value| ((*name).to_owned(), value)));
+        }
+        if let (Some(Told::Answer(pointer)), Some(name)) =
+            (&self.recipe.resource.operations.create.told, own.last())
+        {
+            let told = write.body.pointer(pointer).and_then(body::text);
+            modelled.extend(told.map(|id| ((*name).to_owned(), id)));
+        }
+        let in_headers = write
+            .headers
+            .iter()
+            .filter(|(name, _)| name.as_str().ends_with("-id"));
+        let in_headers = in_headers.filter_map(|(_, value)| {
+            let mut id = modelled.clone();
+            id.insert((*own.last()?).to_owned(), value.to_str().ok()?.to_owned());
+            Some(id)
+        });
+        let all: Vec<Parameters> = [modelled.clone()].into_iter().chain(in_headers).collect();
+        for id in all
+            .into_iter()
+            .filter(|id| !own.is_empty() && id != object.id())
+        {
+            if server.prove(index, id).await {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// One more object, with these further arguments. `Err(None)` if there cannot be another.
+    pub(super) async fn create_another(
+        &mut self,
+        extra: &[(String, Json)],
+    ) -> Result<Subject, Option<Response>> {
+        let mut instance = self.bench.instance(self.recipe);
+        let may_create = self.recipe.can_delete()
+            && !self.recipe.is_singleton()
+            && self.context.may_create(&self.recipe.type_name);
+        if !may_create || self.configure(&mut instance).await.is_none() {
+            return Err(None);
+        }
+        for (path, value) in extra {
+            body::set(&mut instance.config, path, value.clone());
+        }
+        match self.create(&instance).await {
+            Ok(exchange) => self.identify(&instance, &exchange).await.ok_or(None),
+            Err(rejected) => {
+                self.bench.is_rejected(&instance).await;
+                Err(Some(rejected).filter(|one| one.status != 0))
+            }
+        }
+    }
+
+    /// Creates and deletes a second object. Returns whether it is gone; `None` if there was none.
+    pub(super) async fn compare_with_twin(&mut self) -> Option<bool> {
+        // Without a value of its own, a create may address the first object again.
+        let instance = &self.subject.instance;
+        if !body::mentions(&instance.config, &instance.marker) {
+            return None;
+        }
+        let twin = self.create_another(&[]).await.ok()?;
+        self.table.twin = Some(twin.read.clone());
+        Some(self.delete(twin).await)
+    }
+
+    /// Creates objects with the tracers that no update has stored. A rejected group is split.
+    pub(super) async fn create_with_tracers(&mut self) {
+        let pending = self.table.arguments.iter().filter(|(path, one)| {
+            let in_create = self
+                .recipe
+                .attribute(path)
+                .is_some_and(|own| own.sent != Sent::OnUpdate);
+            in_create
+                && !(one.trace(&self.tracer(path, &one.value)))
+                    .is_some_and(|trace| trace.is_stored())
+        });
+        let pending: Vec<_> = pending
+            .map(|(path, one)| (path.clone(), one.value.clone()))
+            .collect();
+        let mut groups = std::collections::VecDeque::from([pending]);
+        for _ in 0..MOST_TRACED_CREATES {
+            let Some(group) = groups.pop_front().filter(|group| !group.is_empty()) else {
+                return;
+            };
+            let write = match self.create_another(&group).await {
+                Ok(other) => {
+                    self.compare_with_list(&other, false).await;
+                    self.bench.discard(&other.instance).await;
+                    Write::Accepted {
+                        before: self.table.first_read().cloned().unwrap_or_default(),
+                        after: other.read,
+                    }
+                }
+                Err(Some(rejected)) if group.len() > 1 => {
+                    groups.extend(self.split(group, &rejected));
+                    continue;
+                }
+                Err(Some(rejected)) => Write::Rejected(rejected),
+                Err(None) => return,
+            };
+            for (path, _) in group {
+                self.table.arguments.entry(path).or_default().create = Some(write.clone());
+            }
+        }
+    }
+
+    /// The arguments that the error does not name and those that it names, or else two halves.
+    fn split(
+        &self,
+        mut group: Vec<(String, Json)>,
+        rejected: &Response,
+    ) -> [Vec<(String, Json)>; 2] {
+        let named = bench::named_arguments(self.recipe, &rejected.body);
+        let is_named = |(path, _): &(String, Json)| {
+            named
+                .iter()
+                .any(|(name, _)| path.split('.').next() == Some(name))
+        };
+        group.sort_by_key(is_named);
+        let middle = group.iter().position(is_named).filter(|first| *first > 0);
+        let second = group.split_off(middle.unwrap_or(group.len() / 2));
+        [group, second]
+    }
+}

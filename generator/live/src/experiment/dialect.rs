@@ -1,0 +1,302 @@
+//! Finds the update that the server carries out: what its body has, and which operation it is.
+
+use super::Experiment;
+use super::requests::Variant;
+use crate::bench::named_arguments;
+use crate::body;
+use crate::table::trace::{Trace, holds, select};
+use crate::table::{Dialect, Style, Write};
+use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
+use serde_json::Value as Json;
+
+/// Any other `POST` below an object may create something that the journal does not know.
+const SETTINGS: [&str; 8] = [
+    "config",
+    "configuration",
+    "edit",
+    "options",
+    "rename",
+    "settings",
+    "tune",
+    "update",
+];
+
+impl Experiment<'_> {
+    /// Sets the argument by the update so far, and else by each other one. The first that works is kept.
+    pub(super) async fn set(
+        &mut self,
+        path: &str,
+        value: &Json,
+    ) -> Option<(Write, Option<Operation>)> {
+        let (config, carrier) = (self.subject.instance.config.clone(), self.carrier(path));
+        let own = Variant {
+            operation: carrier.clone(),
+            ..self.variant()
+        };
+        let updates = carrier.is_some() || self.recipe.is_updated(path);
+        let mut first = None;
+        if updates {
+            let write = self.update(&own, path, value).await;
+            if self.has_worked(&config, path, value, &write) {
+                return Some((write, carrier));
+            }
+            first = Some(write);
+        }
+        let dialects = first
+            .iter()
+            .filter(|_| carrier.is_none())
+            .flat_map(|write| self.dialects(&config, path, value, write));
+        let dialects = dialects.map(|dialect| Variant {
+            dialect,
+            ..self.variant()
+        });
+        let operations = self
+            .other_operations(path)
+            .into_iter()
+            .map(|other| Variant {
+                operation: Some(other),
+                ..self.variant()
+            });
+        let others: Vec<_> = dialects.chain(operations).collect();
+        let original = first
+            .as_ref()
+            .and_then(|write| Some(write.reads()?.0.clone()));
+        for variant in others {
+            self.subject.instance.config = config.clone();
+            let mut write = self.update(&variant, path, value).await;
+            // An earlier try may have stored the value, and erased others.
+            if let (Write::Accepted { before, .. }, Some(original)) = (&mut write, &original) {
+                before.clone_from(original);
+            }
+            // A counter changes whatever is sent, which is no reason to leave an update that works.
+            let trace = self.tracer(path, value).in_update(&write);
+            let is_vague = matches!(trace, Some(Trace::Altered(_))) && self.has_updated();
+            if self.has_worked(&config, path, value, &write) && !is_vague {
+                self.table.dialect = variant.dialect;
+                return Some((write, variant.operation));
+            }
+            // Where the model's update never works, the operation that does tells what the server ignores.
+            let is_broken =
+                first.as_ref().is_some_and(|one| one.rejection().is_some()) && !self.has_updated();
+            if is_broken
+                && variant.operation.is_some()
+                && write.reads().is_some()
+                && !self.is_stored(path, value, &write)
+            {
+                first = Some(write);
+            }
+        }
+        if !first
+            .as_ref()
+            .is_some_and(|write| self.is_stored(path, value, write))
+        {
+            self.subject.instance.config = config;
+        }
+        Some((first?, carrier))
+    }
+
+    /// The follow-up request that the model has for the argument.
+    fn carrier(&self, path: &str) -> Option<Operation> {
+        let root = path.split('.').next().unwrap_or(path);
+        let carries = |then: &&Then| then.when.is_after_update() && then.carried().contains(&root);
+        let then = self.recipe.resource.operations.then.iter().find(carries)?;
+        Some(then.call.clone())
+    }
+
+    fn has_worked(&self, config: &Json, path: &str, value: &Json, write: &Write) -> bool {
+        self.is_stored(path, value, write) && self.erased(config, path, write).is_none()
+    }
+
+    /// Another argument of `config` that the write has erased.
+    fn erased<'c>(&self, config: &'c Json, path: &str, write: &Write) -> Option<&'c String> {
+        let (before, after) = write.reads()?;
+        let mut others = config
+            .as_object()?
+            .iter()
+            .filter(|(name, _)| path.split('.').next() != Some(name));
+        let (name, _) = others.find(|(name, value)| {
+            match self.tracer(name, value).in_object(&Json::Null, before) {
+                Trace::At(keys) => {
+                    let now = select(after, &keys);
+                    !body::is_empty(value) && body::is_empty(&now) && !holds(&now, value)
+                }
+                _ => false,
+            }
+        })?;
+        Some(name)
+    }
+
+    /// What to try after `write` has not worked, the least change first.
+    fn dialects(&self, config: &Json, path: &str, value: &Json, write: &Write) -> Vec<Dialect> {
+        let Some(update) = &self.recipe.resource.operations.update else {
+            return Vec::new();
+        };
+        let because = match (write.rejection(), self.erased(config, path, write)) {
+            (Some(rejected), _) if matches!(rejected.status, 0 | 401 | 403 | 404 | 405 | 429) => {
+                return Vec::new();
+            }
+            (Some(rejected), _) => format!("returns {}", rejected.status),
+            (None, Some(_)) => "erases other values".to_owned(),
+            // A value that no response has may well be stored.
+            _ if self.tracer(path, value).in_update(write) == Some(Trace::Absent)
+                && self.has_updated() =>
+            {
+                return Vec::new();
+            }
+            _ => "does not store a change".to_owned(),
+        };
+        let known = &self.table.dialect;
+        let base = Dialect {
+            because: Some(known.because.clone())
+                .filter(|one| !one.is_empty())
+                .unwrap_or(because),
+            ..known.clone()
+        };
+        if write
+            .rejection()
+            .is_some_and(|one| matches!(one.status, 412 | 428))
+        {
+            return vec![Dialect {
+                needs_etag: true,
+                ..base
+            }];
+        }
+        let mut all = Vec::new();
+        if !self.has_updated() {
+            all.extend(self.mask(update).map(|mask| Dialect {
+                mask: Some(mask),
+                ..base.clone()
+            }));
+            all.extend(self.wrap(update, write).map(|wrap| Dialect {
+                wrap: Some(wrap),
+                ..base.clone()
+            }));
+            all.extend(self.name_in(write).map(|name| Dialect {
+                name_in: Some(name),
+                style: Some(Style::Full),
+                ..base.clone()
+            }));
+        }
+        let styles = match self.style() {
+            Some(Style::Changed) => &[Style::Full, Style::Echo][..],
+            Some(Style::Full) if known.style.is_none() => &[Style::Changed, Style::Echo],
+            Some(Style::Full) => &[Style::Echo],
+            Some(Style::Echo) | None => &[],
+        };
+        all.extend(styles.iter().map(|style| Dialect {
+            style: Some(*style),
+            ..base.clone()
+        }));
+        all
+    }
+
+    /// That of the updates so far; `None` for a body that the mapping spells out.
+    pub(super) fn style(&self) -> Option<Style> {
+        let update = self.recipe.resource.operations.update.as_ref()?;
+        self.table.dialect.style.or(Style::of(update))
+    }
+
+    fn has_updated(&self) -> bool {
+        let mut all = self
+            .table
+            .arguments
+            .iter()
+            .filter(|(_, one)| one.call.is_none());
+        all.any(|(path, one)| {
+            one.update
+                .as_ref()
+                .is_some_and(|write| self.is_stored(path, &one.value, write))
+        })
+    }
+
+    fn mask(&self, update: &Operation) -> Option<String> {
+        let mut parameters = self.bench.analysis.documented(update)?.parameters.iter();
+        let mask = parameters
+            .find(|one| update.mask.is_none() && one.name.to_lowercase().ends_with("mask"))?;
+        Some(mask.name.clone())
+    }
+
+    fn wrap(&self, update: &Operation, write: &Write) -> Option<String> {
+        let of_create =
+            Some(&self.recipe.resource.operations.create.wraps).filter(|one| !one.is_empty());
+        let wrap = self.table.create_wrap.as_ref().or(of_create).cloned();
+        wrap.or_else(|| self.missing_wrap(write.rejection()?))
+            .filter(|_| update.wraps.is_empty())
+    }
+
+    /// A string of updates alone that the error names, such as `pool` for `name`.
+    fn name_in(&self, write: &Write) -> Option<String> {
+        let named = named_arguments(self.recipe, &write.rejection()?.body);
+        let is_unset = |name: &String| self.subject.instance.config[name].is_null();
+        let (name, _) = named.into_iter().find(|(name, one)| {
+            one.sent == Sent::OnUpdate && one.kind == Kind::String && is_unset(name)
+        })?;
+        self.recipe.name.as_ref().map(|_| name.clone())
+    }
+
+    /// The other documented writes at the object's URL, or one segment below it, that take the argument.
+    fn other_operations(&self, path: &str) -> Vec<Operation> {
+        let (api, operations) = (&self.bench.analysis.api, &self.recipe.resource.operations);
+        let root = path.split('.').next().unwrap_or(path);
+        // An operation would take the whole object around a member from the update, which works.
+        let attribute = self
+            .recipe
+            .resource
+            .attributes
+            .get(root)
+            .filter(|_| root == path || !self.has_updated());
+        let read = operations
+            .read
+            .as_ref()
+            .filter(|read| read.among.is_empty() && read.path.ends_with(['}', '/']));
+        let Some((read, attribute)) = read.zip(attribute) else {
+            return Vec::new();
+        };
+        let known = operations
+            .update
+            .iter()
+            .chain([&operations.create])
+            .chain(operations.then.iter().map(|one| &one.call));
+        let known: Vec<_> = known.map(|one| (one.method, &one.path)).collect();
+        let other = |documented: &gen_input::openapi::Operation| {
+            let (method, url) = gen_lower::lower::spelled(documented);
+            let rest = url
+                .strip_prefix(read.path.trim_end_matches('/'))?
+                .trim_end_matches('/');
+            let last = rest.strip_prefix('/').or(rest.is_empty().then_some(""))?;
+            let is_update = match method {
+                Method::Put | Method::Patch => {
+                    !last.contains(['/', '{']) && (last != "status" || root == last)
+                }
+                Method::Post => last.is_empty() || SETTINGS.contains(&last),
+                Method::Get | Method::Delete => false,
+            };
+            let schema = api.schema(documented.body().filter(|_| is_update)?.schema.as_ref()?);
+            schema
+                .property(&attribute.request_property())
+                .filter(|_| !known.contains(&(method, &url)))?;
+            Some(Operation {
+                method,
+                path: url.clone(),
+                body: Body::Only(vec![root.to_owned()]),
+                ..read.clone()
+            })
+        };
+        api.operations.iter().filter_map(other).collect()
+    }
+}
+
+impl Style {
+    pub fn of(update: &Operation) -> Option<Self> {
+        match (&update.body, update.method) {
+            (Body::Changed, _) | (Body::ByMethod, Method::Patch)
+                if !update.media_type.contains("json-patch") =>
+            {
+                Some(Self::Changed)
+            }
+            (Body::Full, _) | (Body::ByMethod, Method::Put | Method::Post) => Some(Self::Full),
+            (Body::Echo, _) => Some(Self::Echo),
+            _ => None,
+        }
+    }
+}

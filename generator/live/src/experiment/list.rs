@@ -1,0 +1,259 @@
+//! Reads the list, and finds the parameter that leads to its next page.
+
+use super::requests::Variant;
+use super::{Experiment, Subject};
+use crate::body::{self, members, normalised};
+use crate::plan::candidates;
+use crate::server::Exchange;
+use crate::table::trace::select;
+use crate::table::{Listed, Listing};
+use gen_input::openapi::Location;
+use gen_model::model::{Method, Operation};
+use gen_search::tree;
+use serde_json::{Value as Json, json};
+use tfsdk_conventions::id;
+use tfsdk_rest::observe::HttpRequest;
+
+const CURSORS: [&str; 6] = [
+    "cursor",
+    "pagetoken",
+    "nexttoken",
+    "continue",
+    "marker",
+    "after",
+];
+const OFFSETS: [&str; 4] = ["offset", "skip", "start", "from"];
+/// The list is read once for each argument, which a longer one would make too costly.
+const MOST_COMPARED_PAGES: u32 = 3;
+
+/// The mapping's `pagination`, and the query of the second page according to it.
+type Way = (Json, Vec<(String, String)>);
+
+impl Experiment<'_> {
+    pub(super) async fn list(&mut self) -> Option<()> {
+        let server = &self.context.server;
+        let list = self
+            .recipe
+            .resource
+            .operations
+            .list
+            .as_ref()
+            .filter(|one| one.method == Method::Get)?;
+        let object = server.object(self.subject.index);
+        let request =
+            crate::server::Route::to_list(list, &self.recipe.resource).request(object.id())?;
+        let page = server
+            .send(&request)
+            .await
+            .ok()
+            .filter(Exchange::is_success)?;
+        let has_subject = body::mentions(&page.body, &self.subject.instance.marker);
+        let mut ways = linked(self.parameters(list), &page);
+        if !has_subject {
+            ways.extend(counted(self.parameters(list), &page));
+        }
+        let mut pagination = None;
+        for (way, query) in ways.into_iter().filter(|_| list.paging.is_none()) {
+            if self.leads_on(&request, &page, query).await {
+                pagination = Some(way);
+                break;
+            }
+        }
+        self.table.listing = Some(Listing {
+            first_page: page.body,
+            pagination,
+        });
+        Some(())
+    }
+
+    /// Records the subject's element beside its last read.
+    pub(super) async fn compare_with_list(&mut self, subject: &Subject, follows_update: bool) {
+        if !self.compares_list {
+            return;
+        }
+        let server = &self.context.server;
+        let requests = server.requests_in_lane();
+        let listed = server.list(&server.object(subject.index)).await;
+        let has_failed = listed.is_none();
+        let mut own = listed.map(|(all, _)| all).unwrap_or_default();
+        own.retain(|one| body::is_marked(one, &subject.instance.marker));
+        if has_failed
+            || server.requests_in_lane() - requests > MOST_COMPARED_PAGES
+            || own.len() > 1
+            || !body::is_marked(&subject.read, &subject.instance.marker)
+        {
+            // Some of the comparisons would prove nothing.
+            self.compares_list = false;
+            self.table.is_list_incomparable = true;
+            return self.table.listed.clear();
+        }
+        self.compares_list = !own.is_empty();
+        self.table.listed.push(Listed {
+            read: subject.read.clone(),
+            element: own.pop().unwrap_or_default(),
+            follows_update,
+        });
+    }
+
+    /// Compares the list for the other value of a boolean too, unless an earlier comparison had it.
+    pub(super) async fn compare_opposite(
+        &mut self,
+        variant: &Variant,
+        path: &str,
+        value: &Json,
+    ) -> Option<()> {
+        let opposite = Json::Bool(!value.as_bool().filter(|_| self.compares_list)?);
+        let keys = self.tracer(path, value).own_keys(&self.subject.read);
+        let has_it = |one: &Listed| {
+            keys.as_ref()
+                .is_some_and(|keys| select(&one.read, keys) == opposite)
+        };
+        if !self.table.listed.iter().any(has_it) {
+            self.update(variant, path, &opposite).await.reads()?;
+            self.compare_with_list(&self.subject.clone(), true).await;
+            self.update(variant, path, value).await;
+        }
+        Some(())
+    }
+
+    /// Spares each flag that exactly one other object has, such as that of the base currency.
+    pub(super) async fn spare_exclusive_flags(&self) -> Option<()> {
+        let server = &self.context.server;
+        let (mut others, _) = server.list(&server.object(self.subject.index)).await?;
+        others.retain(|one| !body::mentions(one, &server.token));
+        let is_exclusive = |path: &String| {
+            let tracer = self.tracer(path, &Json::Null);
+            let is_set = |one: &Json| {
+                tracer
+                    .own_keys(one)
+                    .is_some_and(|keys| select(one, &keys) == true)
+            };
+            !is_set(&self.subject.read) && others.iter().filter(|one| is_set(one)).count() == 1
+        };
+        let mut adjustments = self.context.adjustments(&self.recipe.type_name);
+        adjustments.exclusive = candidates(self.recipe)
+            .into_iter()
+            .filter(is_exclusive)
+            .collect();
+        self.context.adjust(&self.recipe.type_name, adjustments);
+        Some(())
+    }
+
+    fn parameters(&self, list: &Operation) -> Vec<&str> {
+        let documented = self
+            .bench
+            .analysis
+            .documented(list)
+            .into_iter()
+            .flat_map(|one| &one.parameters);
+        documented
+            .filter(|one| one.location == Location::Query)
+            .map(|one| one.name.as_str())
+            .collect()
+    }
+
+    async fn leads_on(
+        &self,
+        request: &HttpRequest,
+        page: &Exchange,
+        query: Vec<(String, String)>,
+    ) -> bool {
+        let mut request = request.clone();
+        request
+            .query
+            .retain(|(name, _)| query.iter().all(|(other, _)| other != name));
+        request.query.extend(query);
+        let next = self
+            .context
+            .server
+            .send(&request)
+            .await
+            .ok()
+            .filter(Exchange::is_success);
+        let known = identities(&page.body);
+        next.is_some_and(|next| {
+            identities(&next.body)
+                .iter()
+                .any(|one| !known.contains(one))
+        })
+    }
+}
+
+/// What tells the listed objects apart. Other properties, such as an age, may differ from one request to the next.
+fn identities(page: &Json) -> Vec<&Json> {
+    let objects = body::elements(page)
+        .into_iter()
+        .filter(|one| one.is_object());
+    objects
+        .map(|one| id::KEYS.iter().find_map(|key| one.get(key)).unwrap_or(one))
+        .collect()
+}
+
+fn named<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a str> {
+    let fits = |name: &&&str| words.iter().any(|word| normalised(name).ends_with(word));
+    parameters.iter().find(fits).copied()
+}
+
+fn query_of(link: &str) -> Option<Vec<(String, String)>> {
+    let pairs = link
+        .split_once('?')?
+        .1
+        .split('&')
+        .filter_map(|pair| pair.split_once('='));
+    Some(
+        pairs
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
+}
+
+/// The ways that the page itself suggests.
+fn linked(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+    let is_next =
+        |key: &str| key.contains("next") || CURSORS.iter().any(|word| key.ends_with(word));
+    let in_body = members(&page.body)
+        .into_iter()
+        .filter(|one| is_next(&normalised(&one.pointer())));
+    let in_body = in_body.filter_map(|next| {
+        let (place, text) = (tree::spelled(&next.keys), body::text(next.value)?);
+        let cursor = named(&parameters, &CURSORS).unwrap_or("cursor");
+        let encoded =
+            percent_encoding::utf8_percent_encode(&text, percent_encoding::NON_ALPHANUMERIC);
+        Some(match query_of(&text) {
+            Some(query) => (json!({"next_url": place}), query),
+            None => (
+                json!({"cursor": cursor, "next": place}),
+                vec![(cursor.to_owned(), encoded.to_string())],
+            ),
+        })
+    });
+    let links = page
+        .header("link")
+        .into_iter()
+        .flat_map(|all| all.split(','));
+    let links = links
+        .filter(|link| link.contains("next"))
+        .filter_map(|link| query_of(link.split(['<', '>']).nth(1)?));
+    in_body
+        .chain(links.map(|query| (json!("link_header"), query)))
+        .collect()
+}
+
+/// Offsets and page numbers. If page 1 is not the first, they count from 0.
+fn counted(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+    let query = |name: &str, value: usize| vec![(name.to_owned(), value.to_string())];
+    let count = body::elements(&page.body)
+        .iter()
+        .filter(|one| one.is_object())
+        .count();
+    let offset =
+        named(&parameters, &OFFSETS).map(|name| (json!({"offset": name}), query(name, count)));
+    let number = named(&parameters, &["page", "pagenumber"])
+        .filter(|name| !normalised(name).contains("per"));
+    let number = number.unwrap_or("page");
+    let numbers = [
+        (json!({"page": number, "first": 0}), query(number, 1)),
+        (json!({"page": number}), query(number, 2)),
+    ];
+    offset.into_iter().chain(numbers).collect()
+}

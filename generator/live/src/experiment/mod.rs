@@ -1,0 +1,205 @@
+//! A fixed series of raw requests on the run's own objects, which fills the [`Table`] of one resource.
+//!
+//! The model only spells the requests. No decision of the provider is involved, and responses are kept as they came.
+
+mod arguments;
+mod create;
+mod delete;
+mod dialect;
+mod list;
+mod requests;
+mod update;
+
+use crate::bench::status::Pauses;
+use crate::bench::{Bench, Instance};
+use crate::context::Context;
+use crate::plan::Recipe;
+use crate::server::Exchange;
+use crate::table::trace::Tracer;
+use crate::table::{Response, Table, Write};
+use gen_lower::report::Analysis;
+use gen_model::model::Fact;
+use requests::Requests;
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_rest::observe::HttpRequest;
+
+const LONGEST_BUSY: Duration = Duration::from_secs(30);
+
+/// An object of the experiment, as it is now.
+#[derive(Clone, Default)]
+struct Subject {
+    instance: Instance,
+    /// In the journal.
+    index: usize,
+    read: Json,
+    etag: Option<String>,
+}
+
+struct Experiment<'a> {
+    context: &'a Context<'a>,
+    recipe: &'a Recipe,
+    bench: Bench<'a>,
+    requests: Requests<'a>,
+    subject: Subject,
+    /// Whether its objects are created without optional texts.
+    is_bare: bool,
+    /// Whether each new value is also looked up in the list.
+    compares_list: bool,
+    /// How long a read may take to show an update.
+    patience: Duration,
+    /// All objects that it has tried to create.
+    instances: Vec<Instance>,
+    table: Table,
+}
+
+/// Measures the last of `recipes`, and removes what it created.
+///
+/// # Errors
+/// The provider cannot be configured.
+pub async fn run(
+    context: &Context<'_>,
+    analysis: &Analysis,
+    recipes: &[Recipe],
+    may_fix: bool,
+) -> Result<Table, String> {
+    let bench = Bench::start(context, analysis, recipes).await?;
+    let mut experiment = Experiment {
+        context,
+        recipe: bench.recipe,
+        requests: Requests::new(bench.recipe, &analysis.model),
+        // Without a delete there is no second object for the tracers.
+        is_bare: bench.recipe.can_delete(),
+        compares_list: bench.recipe.resource.why_read_singly().is_none()
+            && (may_fix || Fact::RefreshesFromList.is_among(&bench.recipe.resource.reasons)),
+        bench,
+        subject: Subject::default(),
+        patience: update::FIRST_PATIENCE,
+        instances: Vec::new(),
+        table: Table {
+            token: context.server.token.clone(),
+            ..Table::default()
+        },
+    };
+    experiment.measure().await;
+    experiment.instances.reverse();
+    experiment.bench.tear_down(experiment.instances).await;
+    Ok(experiment.table)
+}
+
+impl Experiment<'_> {
+    async fn measure(&mut self) {
+        let resource = &self.recipe.resource;
+        // An element is written as a part of its parent.
+        if resource.operations.read.is_none() || resource.element.is_some() {
+            return;
+        }
+        self.bench.report("measuring");
+        if self.create_first().await.is_none() {
+            return;
+        }
+        if self.table.is_borrowed {
+            return self.update_texts().await;
+        }
+        self.list().await;
+        self.compare_with_list(&self.subject.clone(), false).await;
+        self.spare_exclusive_flags().await;
+        let can_delete = self.compare_with_twin().await;
+        self.update_arguments().await;
+        self.write_invalid().await;
+        if can_delete != Some(false) {
+            self.create_with_tracers().await;
+        }
+        self.rename().await;
+        if can_delete.is_none() {
+            self.delete(self.subject.clone()).await;
+        }
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.context.server.stopped().is_some()
+    }
+
+    fn tracer<'v>(&'v self, path: &str, value: &'v Json) -> Tracer<'v> {
+        Tracer::new(self.recipe, path, value, &self.table.token)
+    }
+
+    fn is_stored(&self, path: &str, value: &Json, write: &Write) -> bool {
+        let trace = self.tracer(path, value).in_update(write);
+        trace.is_some_and(|one| one.is_stored())
+    }
+
+    /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
+    async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
+        self.context.server.take_traffic();
+        let exchange = self
+            .send_patiently(request)
+            .await
+            .map_err(Response::unsent)?;
+        if !exchange.is_success() {
+            return Err((&exchange).into());
+        }
+        match self.bench.finished_task(&exchange).await {
+            Some(task) if task.has_failed() => Err(Response {
+                status: exchange.status,
+                body: task.last,
+            }),
+            task => {
+                self.table.task = self.table.task.take().or(task);
+                Ok(exchange)
+            }
+        }
+    }
+
+    /// Repeats a write that the server was too busy for, unless it may have created something.
+    async fn send_patiently(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        let (server, mut pauses) = (&self.context.server, Pauses::within(LONGEST_BUSY));
+        let objects = server.object_count_in_lane();
+        loop {
+            let exchange = server.send(request).await?;
+            let is_create = server.object_count_in_lane() != objects;
+            let is_busy = exchange.status == 429 || exchange.status == 503 && !is_create;
+            if !is_busy || !pauses.next().await {
+                return Ok(exchange);
+            }
+        }
+    }
+
+    /// Reads the object when it has settled. `seen` is the write's response.
+    async fn refresh(&mut self, subject: &mut Subject, seen: &Json) -> Option<()> {
+        let server = &self.context.server;
+        subject.read = server.look(subject.index).await.found()?;
+        for busy in [subject.read.clone(), seen.clone()] {
+            let is_its = crate::body::is_marked(&busy, &subject.instance.marker);
+            if is_its && let Some(settled) = self.bench.settled(subject.index, &busy).await {
+                self.table.settling.get_or_insert([busy, settled.clone()]);
+                subject.read = settled;
+                break;
+            }
+        }
+        let traffic = server.traffic();
+        subject.etag = traffic
+            .last()
+            .and_then(|read| read.header("etag"))
+            .map(str::to_owned);
+        Some(())
+    }
+}
+
+impl Response {
+    fn unsent(why: String) -> Self {
+        Self {
+            status: 0,
+            body: why.into(),
+        }
+    }
+}
+
+impl From<&Exchange> for Response {
+    fn from(exchange: &Exchange) -> Self {
+        Self {
+            status: exchange.status,
+            body: exchange.body.clone(),
+        }
+    }
+}

@@ -1,0 +1,207 @@
+//! Spells the experiment's requests, by the model with one thing changed at a time.
+
+use crate::body;
+use crate::plan::{DEEPEST, Recipe, choices};
+use crate::server::Parameters;
+use crate::table::trace;
+use crate::table::{Dialect, Removal, Style};
+use gen_declared as declared;
+use gen_model::model::{
+    AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource,
+};
+use gen_search::tree;
+use serde_json::Value as Json;
+use std::cell::RefCell;
+use tfsdk_rest::observe::{Codec, HttpRequest};
+
+/// How a request differs from the model's.
+#[derive(Clone, Default, PartialEq)]
+pub struct Variant {
+    pub create_wrap: Option<String>,
+    pub dialect: Dialect,
+    pub removal: Option<Removal>,
+    /// Top-level attributes that are strings, although the document says that they are numbers.
+    pub strings: Vec<String>,
+    /// In place of the update.
+    pub operation: Option<Operation>,
+}
+
+/// An object before an update, and the argument that changes.
+pub struct Change<'a> {
+    pub config: &'a Json,
+    pub read: &'a Json,
+    pub id: &'a Parameters,
+    pub token: &'a str,
+    pub path: &'a str,
+    /// Null removes it.
+    pub value: &'a Json,
+}
+
+pub struct Requests<'a> {
+    recipe: &'a Recipe,
+    model: &'a Provider,
+    /// A declaration is never freed, so each is made once.
+    codecs: RefCell<Vec<(Variant, Codec)>>,
+}
+
+impl<'a> Requests<'a> {
+    pub fn new(recipe: &'a Recipe, model: &'a Provider) -> Self {
+        Self {
+            recipe,
+            model,
+            codecs: RefCell::default(),
+        }
+    }
+
+    pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
+        let mut config = config.clone();
+        self.recipe.provide(self.model, &mut config);
+        self.codec(variant).create(&config.to_string())
+    }
+
+    pub fn update(&self, variant: &Variant, change: &Change) -> Result<HttpRequest, String> {
+        let object = self.unwrapped(change.config, change.read, change.token);
+        let mut prior = planned(
+            &self.recipe.resource.attributes,
+            change.config,
+            &self.recipe.decoded(&object),
+        );
+        self.recipe.provide(self.model, &mut prior);
+        for (name, value) in change.id {
+            if body::get(change.config, name).is_null() {
+                body::set(&mut prior, name, value.as_str().into());
+            }
+        }
+        let mut plan = prior.clone();
+        body::put(&mut plan, change.path, change.value.clone());
+        if let Some((other, name)) = variant
+            .dialect
+            .name_in
+            .as_ref()
+            .zip(self.recipe.name.as_ref())
+        {
+            plan[other] = body::get(&plan, name).clone();
+        }
+        let variant = Variant {
+            strings: self.mistyped([&prior, &plan]),
+            ..variant.clone()
+        };
+        self.codec(&variant)
+            .update(&prior.to_string(), &plan.to_string(), &object.to_string())
+    }
+
+    /// The numbers that hold an id of the server which is none.
+    fn mistyped(&self, states: [&Json; 2]) -> Vec<String> {
+        let is_text = |value: &Json| {
+            value
+                .as_str()
+                .is_some_and(|one| one.parse::<f64>().is_err())
+        };
+        let all = self.recipe.resource.attributes.iter();
+        all.filter(|(name, one)| {
+            matches!(one.kind, Kind::Integer | Kind::Number)
+                && states.iter().any(|state| is_text(&state[name.as_str()]))
+        })
+        .map(|(name, _)| name.clone())
+        .collect()
+    }
+
+    /// The object in a response, by attribute name.
+    pub fn decoded(&self, config: &Json, read: &Json, token: &str) -> Json {
+        self.recipe.decoded(&self.unwrapped(config, read, token))
+    }
+
+    fn unwrapped(&self, config: &Json, read: &Json, token: &str) -> Json {
+        let keys = trace::envelope(self.recipe, config, read, token).unwrap_or_default();
+        read.pointer(&tree::pointer(&keys)).unwrap_or(read).clone()
+    }
+
+    fn codec(&self, variant: &Variant) -> Codec {
+        let mut codecs = self.codecs.borrow_mut();
+        if let Some((_, codec)) = codecs.iter().find(|(known, _)| known == variant) {
+            return *codec;
+        }
+        let resource = variant.applied_to(&self.recipe.resource);
+        let codec = Codec::new(declared::resource(&self.recipe.type_name, &resource));
+        codecs.push((variant.clone(), codec));
+        codec
+    }
+}
+
+impl Variant {
+    fn applied_to(&self, resource: &Resource) -> Resource {
+        let mut resource = resource.clone();
+        let operations = &mut resource.operations;
+        if let Some(wrap) = &self.create_wrap {
+            operations.create.wraps.clone_from(wrap);
+        }
+        match (&self.operation, &mut operations.update) {
+            (Some(other), update) => *update = Some(other.clone()),
+            (None, Some(update)) => self.dialect.apply_to(update),
+            (None, None) => {}
+        }
+        for name in &self.strings {
+            if let Some(attribute) = resource.attributes.get_mut(name) {
+                (attribute.kind, attribute.validators) = (Kind::String, Vec::new());
+            }
+        }
+        match self.removal {
+            Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody, DEEPEST),
+            Some(Removal::Null) => clear_all(&mut resource.attributes, Clear::Null, DEEPEST),
+            Some(Removal::Empty) => clear_all(&mut resource.attributes, Clear::Empty, DEEPEST),
+            Some(Removal::Initial) | None => {}
+        }
+        resource
+    }
+}
+
+impl Dialect {
+    fn apply_to(&self, update: &mut Operation) {
+        match self.style {
+            Some(Style::Full) => update.body = Body::Full,
+            Some(Style::Changed) => update.body = Body::Changed,
+            Some(Style::Echo) => update.body = Body::Echo,
+            None => {}
+        }
+        if let Some(name) = &self.mask {
+            update.mask = Some(Mask::Joined(name.clone()));
+        }
+        if let Some(wrap) = &self.wrap {
+            update.wraps.clone_from(wrap);
+        }
+    }
+}
+
+/// Gives the arguments that an experiment reaches one way of being cleared.
+fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
+    for attribute in attributes.values_mut() {
+        attribute.reset = None;
+        if attribute.clear != Clear::AlwaysNull {
+            attribute.clear = clear;
+        }
+        if let (Kind::Object(members), Some(depth)) = (&mut attribute.kind, depth.checked_sub(1)) {
+            clear_all(members, clear, depth);
+        }
+    }
+}
+
+/// The state that Terraform would have: the configuration, and the computed values of `stored`.
+fn planned(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
+    let member = |(name, attribute): (&String, &gen_model::model::Attribute)| {
+        let (own, stored) = (&config[name], &stored[name]);
+        let is_kept = attribute.presence == Presence::OptionalComputed
+            && attribute.plan == PlanRule::KeepsPriorValue
+            && (!body::is_blank(stored) || attribute.is_enforced())
+            // The server may not take its own spelling of a choice.
+            && choices(attribute).zip(stored.as_str()).is_none_or(|(all, own)| all.iter().any(|one| one == own));
+        let value = match &attribute.kind {
+            Kind::Object(members) if !own.is_null() => planned(members, own, stored),
+            _ if own.is_null() && (is_kept || attribute.presence == Presence::Computed) => {
+                stored.clone()
+            }
+            _ => own.clone(),
+        };
+        (name.clone(), value)
+    };
+    attributes.iter().map(member).collect()
+}

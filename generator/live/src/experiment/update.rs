@@ -1,0 +1,128 @@
+//! One raw update of the subject, and the read that shows what it did.
+
+use super::Experiment;
+use super::requests::{Change, Variant};
+use crate::bench::status::Pauses;
+use crate::body;
+use crate::server::Exchange;
+use crate::table::{Response, Write};
+use gen_model::model::IfMatch;
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_rest::observe::HttpRequest;
+use tokio::time::Instant;
+
+/// How long a read may lag, until an update has shown how long it takes.
+pub const FIRST_PATIENCE: Duration = Duration::from_secs(2);
+
+impl Experiment<'_> {
+    /// The variant of all updates so far.
+    pub(super) fn variant(&self) -> Variant {
+        Variant {
+            dialect: self.table.dialect.clone(),
+            ..Variant::default()
+        }
+    }
+
+    pub(super) fn request(
+        &self,
+        variant: &Variant,
+        path: &str,
+        value: &Json,
+    ) -> Result<HttpRequest, String> {
+        let object = self.context.server.object(self.subject.index);
+        let change = Change {
+            config: &self.subject.instance.config,
+            read: &self.subject.read,
+            id: object.id(),
+            token: &self.table.token,
+            path,
+            value,
+        };
+        let mut request = self.requests.update(variant, &change)?;
+        let update = self.recipe.resource.operations.update.as_ref();
+        let sends_etag = variant.dialect.needs_etag
+            || update.is_some_and(|one| one.if_match == Some(IfMatch::Needed));
+        if let Some(etag) = self.subject.etag.clone().filter(|_| sends_etag) {
+            request.headers.push(("if-match".to_owned(), etag));
+        }
+        Ok(request)
+    }
+
+    /// Sets the argument, or removes it if `value` is null.
+    pub(super) async fn update(&mut self, variant: &Variant, path: &str, value: &Json) -> Write {
+        let before = self.subject.read.clone();
+        let sent = match self.request(variant, path, value) {
+            Ok(request) => self.write(&request).await,
+            Err(why) => Err(Response::unsent(why)),
+        };
+        let exchange = match sent {
+            Ok(exchange) => exchange,
+            Err(rejected) => return Write::Rejected(rejected),
+        };
+        if variant.operation.is_none() && exchange.status != 202 {
+            self.table
+                .updated
+                .get_or_insert_with(|| exchange.body.clone());
+        }
+        body::set(&mut self.subject.instance.config, path, value.clone());
+        self.follow_id(&exchange, path).await;
+        self.await_change(&exchange, &before, value).await;
+        Write::Accepted {
+            before,
+            after: self.subject.read.clone(),
+        }
+    }
+
+    /// Follows an object to which the update has given another id.
+    async fn follow_id(&mut self, update: &Exchange, path: &str) {
+        let index = self.subject.index;
+        let is_rename = self.recipe.name.as_deref() == Some(path);
+        let has_moved =
+            update.status != 202 && self.prove_any(index, &self.subject.instance, update).await;
+        // The provider follows an id that is made from the name.
+        self.table.moves_id |= has_moved && !is_rename;
+    }
+
+    /// Reads until the object differs from `before`, for as long as this server's reads may lag. Null if it is lost.
+    async fn await_change(&mut self, update: &Exchange, before: &Json, value: &Json) {
+        let mut subject = std::mem::take(&mut self.subject);
+        let (started, mut pauses) = (Instant::now(), Pauses::within(self.patience));
+        for attempt in 0.. {
+            if self.refresh(&mut subject, &update.body).await.is_none() {
+                subject.read = Json::Null;
+                break;
+            }
+            if subject.read != *before {
+                self.patience = match attempt {
+                    0 if self.patience == FIRST_PATIENCE => Duration::ZERO,
+                    0 => self.patience,
+                    _ => (3 * started.elapsed()).max(FIRST_PATIENCE + Duration::from_secs(1)),
+                };
+                break;
+            }
+            if !pauses.next().await {
+                // An update that changes nothing is no sign of a lag, and there may be many.
+                if self.patience == FIRST_PATIENCE && !value.is_null() {
+                    self.patience = FIRST_PATIENCE / 8;
+                }
+                break;
+            }
+        }
+        self.subject = subject;
+    }
+
+    /// An error that is not about a missing object, to compare with the one that is.
+    pub(super) async fn write_invalid(&mut self) {
+        let is_unusual = self
+            .table
+            .deletion
+            .as_ref()
+            .is_none_or(|one| !matches!(one.after.status, 200..300 | 404 | 410));
+        let request = self.request(&self.variant(), "", &Json::Null);
+        if let (Ok(mut request), true) = (request, is_unusual) {
+            request.body = b"{".to_vec();
+            self.table.invalid = self.write(&request).await.err();
+        }
+    }
+}

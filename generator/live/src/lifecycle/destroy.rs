@@ -1,0 +1,87 @@
+//! The last steps: the destroy, and a deletion outside Terraform.
+
+use super::Lifecycle;
+use crate::bench::status::Pauses;
+use crate::body;
+use crate::outcome::{Cause, Checked, Failure, Step};
+use crate::server::Lookup;
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_testing::Action;
+
+/// How long an object may outlive its delete before that counts as a failure of another kind.
+const SLOW_DELETE: Duration = Duration::from_secs(10);
+
+impl Lifecycle<'_> {
+    pub(super) async fn destroy(&mut self) {
+        if !self.recipe.can_delete() || self.original.is_some() {
+            for step in [Step::Destroy, Step::Disappears] {
+                self.outcome
+                    .not_applicable(step, "the object cannot be deleted, or existed before");
+            }
+            return;
+        }
+        if !self.applies(Step::Destroy) {
+            return;
+        }
+        let address = self.subject.address.clone();
+        let state = self.bench.terraform.state(&address);
+        let before = self.look().await.found();
+        let result = self.expect_destroyed(before.as_ref()).await;
+        let is_destroyed = self.record(Step::Destroy, "", result);
+        if self.recipe.is_singleton() {
+            return self
+                .outcome
+                .not_applicable(Step::Disappears, "the object always exists");
+        }
+        // To an older state, this delete is one that happened outside Terraform.
+        if is_destroyed && self.applies(Step::Disappears) {
+            self.bench.terraform.set_state(&address, state);
+            let result = self.plan().await.and_then(|plan| match plan.action {
+                Action::Create => Ok(()),
+                _ => Err(self.unexpected(&plan, "after a deletion on the server")),
+            });
+            self.bench.terraform.forget(&address);
+            self.record(Step::Disappears, "", result);
+        }
+    }
+
+    async fn expect_destroyed(&mut self, before: Option<&Json>) -> Checked {
+        self.bench.terraform.destroy(&self.subject.address).await?;
+        self.expect_task_awaited().await?;
+        let server = &self.context.server;
+        let Some(index) = server.latest(&self.subject.marker) else {
+            return Ok(());
+        };
+        let object = server.object(index);
+        let has_deleted = server
+            .traffic()
+            .iter()
+            .any(|one| one.is_write() && one.is_success());
+        let is_gone = |found: &Lookup| match found {
+            // A delete resets a singleton.
+            Lookup::Found(found) if self.recipe.is_singleton() => {
+                has_deleted && !body::mentions(found, &format!(" {}", self.subject.marker))
+            }
+            Lookup::Found(found) => object.is_soft_deleted(found) && Some(found) != before,
+            Lookup::Missing => true,
+            Lookup::Unknown => has_deleted,
+        };
+        let now = self.look().await;
+        if is_gone(&now) || has_deleted && server.is_phantom(&object, &now).await {
+            server.mark_gone(index).await;
+            return Ok(());
+        }
+        let mut pauses = Pauses::within(SLOW_DELETE.min(self.context.options.timeout));
+        while has_deleted && !self.is_over() && pauses.next().await {
+            if is_gone(&self.look().await) {
+                let message = "the object disappeared only after the destroy had returned";
+                return Err(Failure::new(Cause::NotAwaited, message));
+            }
+        }
+        Err(Failure::new(
+            Cause::NotDestroyed,
+            "the object is still there after the destroy",
+        ))
+    }
+}

@@ -1,0 +1,78 @@
+//! Restoring a singleton that existed before the test.
+
+use super::{Instance, Lifecycle};
+use crate::body;
+use crate::plan::import_id;
+use crate::server::Object;
+use gen_model::model::Presence;
+
+impl Lifecycle<'_> {
+    /// Keeps the values of a singleton that does not lie below a test object.
+    pub(super) async fn remember_original(&mut self, instance: &Instance) {
+        let (server, resource) = (&self.context.server, &self.recipe.resource);
+        let read = Object::new("", resource, "").read;
+        let parameters = read.iter().flat_map(|read| read.attributes());
+        let parameters = parameters
+            .filter_map(|name| {
+                Some((
+                    name.to_owned(),
+                    body::text(body::get(&instance.config, name))?,
+                ))
+            })
+            .collect();
+        let Some(request) = read.as_ref().and_then(|read| read.request(&parameters)) else {
+            return;
+        };
+        if self.original.is_some() || server.is_own_path(&request.path) {
+            return;
+        }
+        let address = format!("{}.original", self.recipe.type_name);
+        let found = server
+            .send(&request)
+            .await
+            .ok()
+            .filter(|one| one.is_success() && !body::is_empty(&one.body));
+        if let Some(found) = found {
+            let imported = self
+                .bench
+                .terraform
+                .import(&address, &import_id(resource, &instance.config))
+                .await;
+            self.original = Some((
+                imported
+                    .map(|()| self.bench.terraform.attributes(&address))
+                    .unwrap_or_default(),
+                found.body,
+            ));
+        }
+    }
+
+    /// Writes back every argument through the provider, which knows the API's steps. `Server::remove` then restores
+    /// and verifies all that the server returned.
+    pub(super) async fn restore_original(&mut self) {
+        let Some((state, _)) = self.original.clone() else {
+            return;
+        };
+        let arguments: Vec<_> = self
+            .recipe
+            .resource
+            .attributes
+            .iter()
+            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
+            .map(|(name, _)| name)
+            .collect();
+        let now = self.state();
+        for name in arguments
+            .iter()
+            .filter(|name| now[name.as_str()] != state[name.as_str()])
+        {
+            body::set(&mut self.subject.config, name, state[name.as_str()].clone());
+        }
+        let _ = self
+            .bench
+            .terraform
+            .apply(&self.subject.address, &self.subject.config)
+            .await;
+        self.bench.settle(&self.subject).await;
+    }
+}

@@ -1,0 +1,34 @@
+//! Whether the provider returned before the server had finished.
+
+use super::Lifecycle;
+use crate::bench::status::{readiness, status};
+use crate::outcome::{Cause, Checked, Failure};
+
+impl Lifecycle<'_> {
+    pub(super) async fn expect_awaited(&self) -> Checked {
+        self.expect_task_awaited().await?;
+        let reads = self.bench.unawaited_status(&self.subject).await;
+        let change = reads
+            .as_ref()
+            .and_then(|[seen, settled]| status(seen).zip(readiness(settled)));
+        change.map_or(Ok(()), |(first, last)| {
+            let message = format!(
+                "the provider did not wait: `{}` went from {} to {} after the write",
+                last.keys.join("."),
+                first.value,
+                last.value
+            );
+            Err(Failure::new(Cause::NotAwaited, message))
+        })
+    }
+
+    pub(super) async fn expect_task_awaited(&self) -> Checked {
+        self.bench.unawaited_task().await.map_or(Ok(()), |write| {
+            let message = format!(
+                "{} returned 202 with a task that the provider did not wait for",
+                write.line()
+            );
+            Err(Failure::new(Cause::NotAwaited, message))
+        })
+    }
+}

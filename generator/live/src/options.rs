@@ -1,0 +1,80 @@
+//! What the user has asked for, and the resources that follow from it.
+
+use crate::plan::{self, Planner, TOKEN_LENGTH};
+use crate::searches::Searches;
+use gen_lower::report::Analysis;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+pub struct Options {
+    pub url: String,
+    /// The limit for one Terraform command.
+    pub timeout: Duration,
+    pub most_requests: u32,
+    pub every_attribute: bool,
+    /// How many resources are tested at a time.
+    pub jobs: Option<usize>,
+    /// Whether the real program runs the commands.
+    pub real_terraform: bool,
+    /// The overrides file.
+    pub overrides: Json,
+    /// The type names on the command line; empty for all.
+    pub named: BTreeSet<String>,
+    pub keeps_log: bool,
+    /// None without `--fix`.
+    pub searches: Searches,
+}
+
+/// The resources of a run, for the user to confirm.
+pub struct Selection {
+    /// In the order of their tests, each with the types that it creates, itself last.
+    pub tests: Vec<(String, Vec<String>)>,
+    /// With the reason.
+    pub skipped: BTreeMap<String, String>,
+    pub token: String,
+}
+
+impl Options {
+    pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
+        Planner {
+            model: &analysis.model,
+            overrides: &self.overrides,
+            named: &self.named,
+            searched: self.searches.pending(),
+        }
+    }
+
+    /// `with_parents` also tests the parents of the named resources, which a fix may have to begin with.
+    pub fn select(&self, analysis: &Analysis, with_parents: bool) -> Selection {
+        let mut selection = Selection {
+            tests: Vec::new(),
+            skipped: BTreeMap::new(),
+            token: plan::random_letters(TOKEN_LENGTH),
+        };
+        let is_wanted = |name: &str| self.named.is_empty() || self.named.contains(name);
+        let planner = self.planner(analysis);
+        for name in analysis
+            .model
+            .resources
+            .keys()
+            .filter(|name| is_wanted(name))
+        {
+            let recipes = planner.with_parents(name).unwrap_or_else(|reason| {
+                selection.skipped.insert(name.clone(), reason);
+                Vec::new()
+            });
+            for own in recipes.into_iter().map(|one| one.type_name) {
+                if (with_parents || is_wanted(&own))
+                    && selection.tests.iter().all(|(known, _)| *known != own)
+                {
+                    let created = planner.with_parents(&own).unwrap_or_default();
+                    selection
+                        .tests
+                        .push((own, created.into_iter().map(|one| one.type_name).collect()));
+                }
+            }
+        }
+        selection
+    }
+}

@@ -1,0 +1,369 @@
+//! What the test of each resource creates: its parents, its values and the changes that it tries.
+
+mod names;
+mod probes;
+mod references;
+mod values;
+
+pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
+pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless};
+pub use references::Reference;
+pub use values::{Adjustments, Sampler, choices, fits};
+
+use crate::body::{as_pointer, is_opaque};
+use gen_model::model::{
+    Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
+};
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_rest::observe::Codec;
+
+/// How to test one resource.
+#[derive(Clone, Debug)]
+pub struct Recipe {
+    pub type_name: String,
+    pub resource: Resource,
+    /// The path of the attribute that carries the unique name.
+    pub name: Option<String>,
+    /// By attribute path.
+    pub references: BTreeMap<String, Reference>,
+    /// The resource's entry in the overrides file.
+    pub overrides: Json,
+    /// Arguments that the provider's environment variables supply.
+    pub provided: BTreeSet<String>,
+    /// Whether the command line names it.
+    pub is_named: bool,
+    /// The words of the API's paths in the singular, and whether an id follows them.
+    nouns: BTreeMap<String, bool>,
+    /// A declaration is never freed, so it is made only if it is needed.
+    codec: std::cell::OnceCell<Codec>,
+}
+
+/// Makes the recipes of one model.
+pub struct Planner<'a> {
+    pub model: &'a Provider,
+    /// The whole overrides file.
+    pub overrides: &'a Json,
+    pub named: &'a BTreeSet<String>,
+    /// The types whose operations a search has yet to find.
+    pub searched: BTreeSet<String>,
+}
+
+impl Planner<'_> {
+    pub fn recipe(&self, type_name: &str) -> Option<Recipe> {
+        let resource = self.model.resources.get(type_name)?;
+        let overrides = self.overrides["resources"][type_name].clone();
+        let is_set = |setting: &String| {
+            let parameter = self.model.parameters.get(setting);
+            parameter.is_some_and(|one| std::env::var_os(&one.environment).is_some())
+        };
+        let provided = resource
+            .from_provider
+            .iter()
+            .filter(|(_, setting)| is_set(setting));
+        let provided: BTreeSet<_> = provided.map(|(name, _)| name.clone()).collect();
+        let mut references = references::of(self.model, type_name, resource);
+        references
+            .retain(|name, _| !provided.contains(name) && overrides["create"].get(name).is_none());
+        references.extend(references::in_overrides(self.model, &overrides));
+        Some(Recipe {
+            type_name: type_name.to_owned(),
+            name: names::attribute(resource, &references),
+            resource: with_identity(resource),
+            references,
+            overrides,
+            provided,
+            is_named: self.named.contains(type_name),
+            nouns: references::nouns(self.model),
+            codec: Default::default(),
+        })
+    }
+
+    /// The recipes of the resource and of all that it needs, parents first.
+    ///
+    /// # Errors
+    /// Why it is not tested.
+    pub fn with_parents(&self, type_name: &str) -> Result<Vec<Recipe>, String> {
+        let mut order = Vec::new();
+        self.visit(type_name, &mut Vec::new(), &mut order)?;
+        Ok(order)
+    }
+
+    fn visit(
+        &self,
+        type_name: &str,
+        path: &mut Vec<String>,
+        order: &mut Vec<Recipe>,
+    ) -> Result<(), String> {
+        if order.iter().any(|one| one.type_name == type_name) {
+            return Ok(());
+        }
+        if path.iter().any(|one| one == type_name) {
+            return Err(
+                "its references form a cycle; give one of them a value in the `--overrides` file"
+                    .to_owned(),
+            );
+        }
+        let mut recipe = self
+            .recipe(type_name)
+            .ok_or("the provider does not have it")?;
+        recipe
+            .obstacle(self.searched.contains(type_name))
+            .map_or(Ok(()), Err)?;
+        path.push(type_name.to_owned());
+        for (name, reference) in recipe.references.clone() {
+            let mut with_parent = order.clone();
+            match self.visit(&reference.type_name, &mut path.clone(), &mut with_parent) {
+                Ok(()) => *order = with_parent,
+                Err(why) if reference.is_needed => {
+                    return Err(format!("it needs `{}`: {why}", reference.type_name));
+                }
+                Err(_) => drop(recipe.references.remove(&name)),
+            }
+        }
+        path.pop();
+        order.push(recipe);
+        Ok(())
+    }
+}
+
+impl Recipe {
+    pub fn attribute(&self, path: &str) -> Option<&Attribute> {
+        self.resource.attributes.find(path)
+    }
+
+    /// Adds the arguments that the provider's environment variables supply.
+    pub fn provide(&self, model: &Provider, config: &mut Json) {
+        for name in &self.provided {
+            let setting = self
+                .resource
+                .from_provider
+                .get(name)
+                .and_then(|one| model.parameters.get(one));
+            if let Some(value) = setting.and_then(|one| std::env::var(&one.environment).ok()) {
+                crate::body::set(config, name, value.into());
+            }
+        }
+    }
+
+    /// The JSON pointer of the envelope around the object that a raw read finds.
+    pub fn envelope(&self) -> String {
+        let read = self.resource.operations.read.as_ref();
+        let read = read.filter(|read| read.among.is_empty() && !is_opaque(&read.unwraps));
+        read.map(|read| as_pointer(&read.unwraps))
+            .unwrap_or_default()
+    }
+
+    pub fn codec(&self) -> Codec {
+        let codec = || Codec::new(gen_declared::resource(&self.type_name, &self.resource));
+        *self.codec.get_or_init(codec)
+    }
+
+    /// What the provider finds in an object without its envelope, by attribute name.
+    pub fn decoded(&self, object: &Json) -> Json {
+        serde_json::from_str(&self.codec().read(&object.to_string()).values).unwrap_or_default()
+    }
+
+    /// The properties that lead to the attribute in responses.
+    pub fn wire_keys(&self, path: &str) -> Vec<String> {
+        let ends = path
+            .match_indices('.')
+            .map(|(end, _)| end)
+            .chain([path.len()]);
+        let chain = ends
+            .filter_map(|end| self.attribute(&path[..end]))
+            .filter(|one| !one.is_form());
+        let keys = chain.flat_map(|one| match one.wire.strip_prefix('/') {
+            Some(pointer) => pointer.split('/').map(str::to_owned).collect(),
+            None => vec![one.wire.clone()],
+        });
+        keys.take_while(|key| key != "*").collect()
+    }
+
+    /// Whether the update operation carries the argument at `path`.
+    pub fn is_updated(&self, path: &str) -> bool {
+        let root = path.split('.').next().unwrap_or(path);
+        let is_sent = |path| {
+            self.attribute(path)
+                .is_some_and(|one| !one.replaces && one.sent != Sent::OnCreate)
+        };
+        self.resource.operations.update.is_some() && is_sent(root) && is_sent(path)
+    }
+
+    /// The optional argument by which an object refers to another one of its type.
+    pub fn own_parent(&self) -> Option<(&str, &Kind)> {
+        let noun = self.type_name.rsplit('_').next().unwrap_or_default();
+        let mut all = self.resource.attributes.iter();
+        let (name, attribute) = all.find(|(name, one)| {
+            let stem = name.trim_end_matches("_id").trim_end_matches(noun);
+            stem.trim_end_matches('_') == "parent"
+                && matches!(
+                    one.kind,
+                    Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
+                )
+                && matches!(
+                    one.presence,
+                    Presence::Optional | Presence::OptionalComputed
+                )
+                && self.is_updated(name)
+                && !self.is_overridden(name)
+                && !self.references.contains_key(*name)
+        })?;
+        Some((name, &attribute.kind))
+    }
+
+    pub fn is_overridden(&self, path: &str) -> bool {
+        let root = path.split('.').next().unwrap_or(path);
+        ["create", "update"]
+            .iter()
+            .any(|step| self.overrides[step].get(root).is_some())
+    }
+
+    /// Whether its URL has no id of its own.
+    pub fn is_singleton(&self) -> bool {
+        let operations = &self.resource.operations;
+        let is_in_place = operations.read.as_ref().is_some_and(|read| {
+            read.path == operations.create.path && read.among.is_empty() && read.query.is_empty()
+        });
+        matches!(self.resource.on_destroy, OnDestroy::Reset(_))
+            || is_in_place
+                && self.resource.element.is_none()
+                && !operations.create.path.trim_end_matches('/').ends_with('}')
+    }
+
+    pub fn can_delete(&self) -> bool {
+        self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
+    }
+
+    fn obstacle(&self, is_searched: bool) -> Option<String> {
+        let resource = &self.resource;
+        let by_name = |what: &str| {
+            Some(format!(
+                "{what}, so it is tested only when you name it on the command line"
+            ))
+        };
+        match self.overrides["skip"].as_str() {
+            Some(reason) => Some(reason.to_owned()),
+            None if let Some((step, name)) = self.unknown_override() => Some(format!(
+                "`{name}` under `{step}` in the `--overrides` file is not one of its attributes"
+            )),
+            None if !resource.hooks.is_empty() => Some(
+                "its hooks need the compiled crate: run \
+                `cargo test` there"
+                    .to_owned(),
+            ),
+            None if self.is_singleton() && !self.is_named => by_name("it is a singleton"),
+            None if !self.can_delete() && !self.is_named && !is_searched => {
+                by_name("it cannot be deleted")
+            }
+            None if resource.deletes_others() && !self.is_named && !is_searched => {
+                by_name("its delete may remove other objects")
+            }
+            None => self.missing_parent().map(|name| {
+                format!(
+                    "no resource supplies `{name}`; give it under `resources.{}.create` in \
+                    the `--overrides` file",
+                    self.type_name
+                )
+            }),
+        }
+    }
+
+    fn unknown_override(&self) -> Option<(&'static str, &String)> {
+        ["create", "update"].into_iter().find_map(|step| {
+            let mut given = self.overrides[step].as_object()?.iter();
+            let (name, _) =
+                given.find(|(name, value)| !value.is_null() && self.attribute(name).is_none())?;
+            Some((step, name))
+        })
+    }
+
+    /// A path parameter of the create without a value. An example would address somebody else's object.
+    fn missing_parent(&self) -> Option<&String> {
+        let mut parameters = self.resource.operations.create.path_parameters.values();
+        parameters.find(|name| {
+            let is_fixed = self.attribute(name).is_none_or(|one| {
+                one.default.is_some()
+                    || one.presence == Presence::Constant
+                    || values::choices(one).is_some()
+            });
+            !is_fixed
+                && Some(*name) != self.name.as_ref()
+                && Some(name.as_str()) != own_parameter(&self.resource)
+                && !self.references.contains_key(*name)
+                && !self.provided.contains(*name)
+                && !self.is_overridden(name)
+        })
+    }
+}
+
+/// A resource with import formats of its own has the attributes of its id only in those.
+fn with_identity(resource: &Resource) -> Resource {
+    let mut resource = resource.clone();
+    if let Some(format) = resource
+        .state
+        .import_formats
+        .first()
+        .filter(|_| resource.import.is_empty())
+    {
+        resource.import = references::placeholders(format)
+            .map(str::to_owned)
+            .collect();
+    }
+    resource
+}
+
+/// The attribute in the last segment of the object's URL.
+fn own_parameter(resource: &Resource) -> Option<&str> {
+    let operations = &resource.operations;
+    let read = operations
+        .read
+        .as_ref()
+        .filter(|read| read.among.is_empty());
+    let operation = read
+        .or(operations.delete.as_ref())
+        .or(Some(&operations.create).filter(|_| operations.read.is_none()))
+        .filter(|_| resource.element.is_none())?;
+    // An object that is deleted at the URL of its list has no URL of its own.
+    if operations
+        .read
+        .as_ref()
+        .is_some_and(|list| !list.among.is_empty() && list.path == operation.path)
+    {
+        return None;
+    }
+    let (_, last) = operation.path.trim_end_matches('/').rsplit_once('/')?;
+    let name = last.rsplit_once('{')?.1.split(['}', '+']).next()?;
+    operation.path_parameters.get(name).map(String::as_str)
+}
+
+pub fn is_argument(attribute: &Attribute) -> bool {
+    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+}
+
+/// The arguments by path, also those inside single objects.
+pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attribute)> {
+    let mut all = Vec::new();
+    for (name, attribute) in attributes.iter().filter(|(_, one)| is_argument(one)) {
+        all.push((name.clone(), attribute));
+        if let (Kind::Object(members), Some(depth)) = (&attribute.kind, depth.checked_sub(1)) {
+            let inner = arguments(members, depth).into_iter();
+            all.extend(inner.map(|(rest, one)| (format!("{name}.{rest}"), one)));
+        }
+    }
+    all
+}
+
+/// The import ID of the object with this state.
+pub fn import_id(resource: &Resource, state: &Json) -> String {
+    let import = resource
+        .import_formats()
+        .into_iter()
+        .next()
+        .unwrap_or_else(|| "singleton".to_owned());
+    tfsdk_acceptance::Case {
+        import,
+        ..Default::default()
+    }
+    .import_id(state)
+}

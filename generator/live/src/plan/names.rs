@@ -1,0 +1,147 @@
+//! Unique names that pass the document's checks.
+
+use super::values::{choices, fits};
+use super::{Reference, arguments, own_parameter};
+use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
+use std::collections::BTreeMap;
+use std::hash::{BuildHasher, RandomState};
+use tfsdk_conventions::id;
+
+/// The length of the run's token, which keeps names short enough for most APIs.
+pub const TOKEN_LENGTH: usize = 6;
+
+/// The spellings of a name, tried in turn while the server rejects it.
+pub const STYLES: [&str; 7] = [
+    "tf-acc-{}",
+    "tfacc{}",
+    "tf-acc-{}.example.com.",
+    "tf-acc-{}.example.com",
+    "TF_ACC_{}",
+    "/tf-acc-{}",
+    "tf-acc-{}@example.com",
+];
+
+pub fn random_letters(count: usize) -> String {
+    // Consonants only, so that no word appears by chance.
+    const LETTERS: &[u8] = b"bcdfghjkmnpqrstvwxz";
+    let letter =
+        |index| LETTERS[RandomState::new().hash_one(index) as usize % LETTERS.len()] as char;
+    (0..count).map(letter).collect()
+}
+
+/// The marker in an object's second name.
+pub fn renamed(marker: &str) -> String {
+    format!("{marker}r")
+}
+
+/// The attribute that names an object, whatever it refers to.
+pub fn name_attribute(resource: &Resource) -> Option<String> {
+    attribute(resource, &BTreeMap::new())
+}
+
+/// The attribute that names an object: its own path parameter, or else one with a usual name.
+pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) -> Option<String> {
+    let own = own_parameter(resource);
+    let mut all = arguments(&resource.attributes, 1);
+    all.retain(|(path, one)| {
+        let is_parent = resource
+            .operations
+            .create
+            .path_parameters
+            .values()
+            .any(|name| name == path)
+            && Some(path.as_str()) != own;
+        let has_format = one
+            .validators
+            .iter()
+            .any(|check| matches!(check, Validator::Form(_)));
+        one.kind == Kind::String
+            && !one.sensitive
+            && one.sent != Sent::OnUpdate
+            && choices(one).is_none()
+            && !has_format
+            && !is_parent
+            && !references.contains_key(path)
+    });
+    let rank = |(path, one): &(String, &Attribute)| {
+        let is_required = one.presence == Presence::Required && !path.contains('.');
+        let is_assigned = !is_required && (path.ends_with("id") || path == "key");
+        let count = id::marked().count();
+        match id::marked().position(|name| name == path) {
+            _ if is_assigned => None,
+            _ if Some(path.as_str()) == own => Some(0),
+            Some(index) => Some(1 + index + if is_required { 0 } else { count }),
+            None => (is_required && (path.ends_with("_name") || resource.import.contains(path)))
+                .then_some(count),
+        }
+    };
+    all.into_iter()
+        .filter_map(|one| Some((rank(&one)?, one.0)))
+        .min()
+        .map(|(_, path)| path)
+}
+
+/// A name with `marker`, in the first style from `style` on that fits, or else woven into `sample`.
+pub fn unique(attribute: &Attribute, marker: &str, style: usize, sample: &str) -> Option<String> {
+    let styled = STYLES
+        .iter()
+        .cycle()
+        .skip(style)
+        .take(STYLES.len())
+        .map(|style| {
+            let name = style.replace("{}", marker);
+            if style.starts_with("TF") {
+                name.to_uppercase()
+            } else {
+                name
+            }
+        });
+    let plain = [marker.to_owned(), marker.to_uppercase()];
+    let mut names = styled.chain(plain).chain(woven(marker, sample));
+    names.find(|name| fits(attribute, name))
+}
+
+/// `sample` with `marker` in the place of one of its words, or after it; the last word first.
+pub fn woven(marker: &str, sample: &str) -> Vec<String> {
+    let words = sample.split(|c: char| !c.is_alphanumeric());
+    let words = words.filter(|word| !word.is_empty()).rev();
+    let with = |marker: String| {
+        let places = words
+            .clone()
+            .filter_map(|word| Some((word, sample.rsplit_once(word)?)));
+        places.flat_map(move |(word, (before, after))| {
+            [
+                format!("{before}{marker}{after}"),
+                format!("{before}{word}{marker}{after}"),
+            ]
+        })
+    };
+    [marker.to_owned(), marker.to_uppercase()]
+        .into_iter()
+        .flat_map(with)
+        .collect()
+}
+
+/// `sample` with random letters and digits wherever the checks allow, for names too strict for a marker.
+pub fn scrambled(attribute: &Attribute, sample: &str) -> String {
+    let mut text: Vec<char> = sample.chars().collect();
+    for (index, letter) in random_letters(text.len()).chars().enumerate() {
+        let before = text[index];
+        text[index] = match before {
+            'a'..='z' => letter,
+            'A'..='Z' => letter.to_ascii_uppercase(),
+            '0'..='9' => char::from(b'1' + letter as u8 % 9),
+            other => other,
+        };
+        if !fits(attribute, &text.iter().collect::<String>()) {
+            text[index] = before;
+        }
+    }
+    text.into_iter().collect()
+}
+
+/// The attribute for a top-level property.
+pub fn named(property: &str, noun: &str) -> String {
+    gen_model::naming::root_property(property, noun)
+        .map_or_else(|_| "id".to_owned(), |one| one.name)
+}

@@ -1,0 +1,452 @@
+//! The changes that a test tries: those of the overrides, and a few arguments of each kind.
+
+use super::values::{choices, has_form, in_days, is_deadline};
+use super::{Recipe, Sampler, arguments};
+use crate::body::{self, normalised};
+use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+
+/// How many objects may lie around an argument that is changed.
+pub const DEEPEST: usize = 2;
+
+const TEXTS: [&str; 11] = [
+    "description",
+    "comment",
+    "summary",
+    "notes",
+    "note",
+    "displayname",
+    "fullname",
+    "title",
+    "label",
+    "location",
+    "account",
+];
+const COLLECTIONS: [&str; 6] = [
+    "tags",
+    "labels",
+    "annotations",
+    "metadata",
+    "policies",
+    "keywords",
+];
+
+/// Setting these may affect other objects, reach other hosts, or prevent the deletion.
+const RISKY: [&str; 25] = [
+    "archiv",
+    "default",
+    "delet",
+    "destroy",
+    "force",
+    "frozen",
+    "global",
+    "host",
+    "immutable",
+    "lock",
+    "master",
+    "mirror",
+    "notif",
+    "overwrite",
+    "primary",
+    "protect",
+    "prun",
+    "public",
+    "purge",
+    "readonly",
+    "remove",
+    "restore",
+    "send",
+    "server",
+    "sync",
+];
+
+/// A server may create the object that such an argument names, and nothing would delete it.
+const OTHER_OBJECTS: [&str; 14] = [
+    "category",
+    "folder",
+    "group",
+    "name",
+    "namespace",
+    "org",
+    "owner",
+    "parent",
+    "pool",
+    "project",
+    "queue",
+    "role",
+    "team",
+    "user",
+];
+
+/// One argument to set, to change outside Terraform, and to remove.
+#[derive(Clone, Debug)]
+pub struct Probe {
+    pub path: String,
+    /// In order of preference. The test takes one that the object does not have, and another for drift.
+    pub values: Vec<Json>,
+    pub class: Class,
+    pub is_given: bool,
+    /// Whether a create can set it.
+    pub in_create: bool,
+}
+
+impl Probe {
+    /// Whether it is free text, which no server has a reason to reject.
+    pub fn is_text(&self) -> bool {
+        self.class == Class::Text && !self.path.contains('.')
+    }
+
+    /// The first value that an object does not have. `stored` is its property of the argument's name.
+    pub fn new_value(
+        &self,
+        configured: &Json,
+        stored: Option<&Json>,
+        marker: &str,
+    ) -> Option<Json> {
+        // A string that the server or the document has chosen is one of few, or generated.
+        let is_chosen = self.class == Class::Word
+            && stored.is_some_and(|one| !body::is_empty(one) && !body::mentions(one, marker))
+            && !body::mentions(configured, marker);
+        let is_new = |value: &Json| !body::covers(stored.unwrap_or(&Json::Null), value);
+        let is_same = |value: &Json| {
+            value == configured
+                || value.is_object()
+                    && configured.is_object()
+                    && body::covers(value, configured)
+                    && body::covers(configured, value)
+        };
+        let mut others = self.values.iter().filter(|value| !is_same(value));
+        let new = others
+            .clone()
+            .find(|value| is_new(value) && (self.is_given || !is_chosen));
+        let value = new.or(others.next().filter(|_| self.is_given))?;
+        Some(self.beside(value, stored.filter(|_| configured.is_null())))
+    }
+
+    /// A made-up list keeps the elements that the server has put there, such as the creator among the writers.
+    pub fn beside(&self, value: &Json, initial: Option<&Json>) -> Json {
+        match (value, initial) {
+            (Json::Array(own), Some(Json::Array(theirs)))
+                if !self.is_given
+                    && self.class == Class::Words
+                    && theirs.iter().all(Json::is_string) =>
+            {
+                own.iter()
+                    .chain(theirs.iter().filter(|one| !own.contains(one)))
+                    .cloned()
+                    .collect()
+            }
+            _ => value.clone(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Class {
+    Text,
+    Flag,
+    /// Tags, labels, and collections with an example.
+    Labels,
+    Choice,
+    Number,
+    Deadline,
+    /// Any other string.
+    Word,
+    /// Any other collection of strings.
+    Words,
+    Other,
+}
+
+impl Class {
+    fn of(path: &str, attribute: &Attribute) -> Self {
+        let name = normalised(path.rsplit('.').next().unwrap_or(path));
+        let has_example = attribute.example.is_some() || choices(attribute).is_some();
+        let last = path
+            .rsplit(['.', '_'])
+            .next()
+            .unwrap_or(path)
+            .trim_end_matches('s');
+        // A create has sent a made-up value for what is required anyway.
+        let is_sent = attribute.presence == Presence::Required && attribute.kind == Kind::String;
+        let is_plain = (is_sent || !OTHER_OBJECTS.contains(&last)) && !attribute.sensitive;
+        match &attribute.kind {
+            Kind::String if choices(attribute).is_some() => Self::Choice,
+            Kind::String if TEXTS.contains(&name.as_str()) => Self::Text,
+            Kind::String if has_form(attribute, Form::Timestamp) && is_deadline(path) => {
+                Self::Deadline
+            }
+            Kind::String if has_form(attribute, Form::Date) => Self::Deadline,
+            Kind::String if is_plain => Self::Word,
+            Kind::Boolean => Self::Flag,
+            Kind::Integer | Kind::Number => Self::Number,
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element)
+                if **element == Kind::String =>
+            {
+                match () {
+                    () if has_example || COLLECTIONS.iter().any(|end| name.ends_with(end)) => {
+                        Self::Labels
+                    }
+                    () if is_plain => Self::Words,
+                    () => Self::Other,
+                }
+            }
+            _ => Self::Other,
+        }
+    }
+}
+
+/// Limits the arguments of each class that are tried without `--attributes`.
+#[derive(Default)]
+pub struct Quotas {
+    tried: BTreeMap<Class, usize>,
+    tested: BTreeMap<Class, usize>,
+}
+
+impl Quotas {
+    pub fn allow(&self, probe: &Probe) -> bool {
+        let quota = match probe.class {
+            Class::Text | Class::Flag | Class::Word => 3,
+            Class::Labels | Class::Choice | Class::Number | Class::Words => 2,
+            Class::Deadline => 1,
+            Class::Other => usize::from(self.tested.is_empty()),
+        };
+        let count = |all: &BTreeMap<Class, usize>| all.get(&probe.class).copied().unwrap_or(0);
+        probe.is_given || count(&self.tested) < quota && count(&self.tried) < 3 * quota
+    }
+
+    /// A rejected sample leaves its turn to another argument.
+    pub fn count(&mut self, probe: &Probe, is_tested: bool) {
+        *self.tried.entry(probe.class).or_default() += 1;
+        if is_tested {
+            *self.tested.entry(probe.class).or_default() += usize::from(!probe.is_given);
+        }
+    }
+}
+
+/// The arguments that may be changed, in the order in which they are tried.
+pub fn candidates(recipe: &Recipe) -> Vec<String> {
+    let resource = &recipe.resource;
+    let mut all = arguments(&resource.attributes, DEEPEST);
+    all.retain(|(path, one)| {
+        // A text deep inside shows whether updates reach the object around it.
+        let is_near = path.matches('.').count() < DEEPEST || Class::of(path, one) == Class::Text;
+        let is_excluded = ["create", "update"]
+            .iter()
+            .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
+        !is_excluded
+            && is_near
+            && recipe.own_parent().is_none_or(|(name, _)| name != path)
+            && Some(path) != recipe.name.as_ref()
+            && !recipe.references.contains_key(path)
+            && !resource.import.contains(path)
+            && !resource
+                .operations
+                .create
+                .path_parameters
+                .values()
+                .any(|one| one == path)
+    });
+    // An argument keeps its rank when the mapping changes it, so that a fix is tested on it.
+    all.sort_by_cached_key(|(path, one)| {
+        let is_plain = one.is_mapped() || !one.replaces && one.returned == Returned::Always;
+        let (name, class) = (normalised(path), Class::of(path, one));
+        (
+            class,
+            path.contains('.'),
+            !is_plain,
+            one.example.is_none() && one.default.is_none() && class == Class::Number,
+            TEXTS.iter().position(|text| *text == name),
+        )
+    });
+    all.into_iter().map(|(path, _)| path).collect()
+}
+
+impl Sampler<'_> {
+    /// `None` if the overrides have no value for the argument, and none can safely be made up.
+    pub fn probe(&self, path: &str) -> Option<Probe> {
+        let attribute = self.recipe.attribute(path)?;
+        let class = match Class::of(path, attribute) {
+            Class::Other
+                if attribute.kind == Kind::String
+                    && self.is_plain_name(path)
+                    && !attribute.sensitive =>
+            {
+                Class::Word
+            }
+            class => class,
+        };
+        let given = ["update", "create"].map(|step| self.recipe.overrides[step].get(path));
+        let mut values: Vec<_> = given
+            .into_iter()
+            .flatten()
+            .map(|value| self.expand(value))
+            .collect();
+        let is_given = !values.is_empty();
+        // Another marker makes a second value of `{unique}`.
+        let marker = &format!("{}a", self.marker);
+        let second = given[1].filter(|value| value.is_string());
+        let second = second.map(|value| Sampler { marker, ..*self }.expand(value));
+        let second = second.filter(|value| !values.contains(value));
+        values.extend(second);
+        if is_given && matches!(class, Class::Flag | Class::Text)
+            || !is_given
+                && is_safe(self.recipe, path, attribute)
+                && !self.adjustments.exclusive.iter().any(|one| one == path)
+        {
+            values.extend(generated(self, path, attribute, class));
+        }
+        (!values.is_empty()).then(|| Probe {
+            path: path.to_owned(),
+            values,
+            class,
+            is_given,
+            in_create: attribute.sent != Sent::OnUpdate,
+        })
+    }
+
+    /// Whether it is the name of something that is no object of the API, as `dns_name` is.
+    fn is_plain_name(&self, path: &str) -> bool {
+        let owner = path
+            .strip_suffix("_name")
+            .and_then(|start| start.rsplit(['_', '.']).next());
+        owner.is_some_and(|word| {
+            !self.recipe.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
+        })
+    }
+}
+
+fn is_risky(path: &str) -> bool {
+    let (name, last) = (normalised(path), path.rsplit(['.', '_']).next());
+    let ends = ["id", "ids", "kind", "type", "version", "status", "state"];
+    // A public test object shows nothing but made-up values, unlike a public address or key.
+    let is_risky = |word: &&str| name.contains(word) && (*word, last) != ("public", Some("public"));
+    RISKY.iter().any(is_risky) || ends.iter().any(|end| last == Some(end))
+}
+
+/// Whether any made-up value may be sent for an attribute of which only this name is known.
+pub fn is_harmless(name: &str) -> bool {
+    let last = name.rsplit('_').next().unwrap_or(name);
+    !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
+}
+
+fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
+    // A member alone would make its object incomplete, unless the first configuration has that.
+    let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
+    let is_in_simple_object = around.all(|outer| {
+        let object = recipe
+            .attribute(outer)
+            .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
+        let is_named_here = (recipe.name.as_ref()).is_some_and(|name| name.starts_with(outer));
+        let is_configured =
+            is_named_here || body::get(&recipe.overrides["create"], outer).is_object();
+        let members = object.and_then(|one| one.kind.object());
+        members.is_some_and(|all| {
+            is_configured || all.values().all(|one| one.presence != Presence::Required)
+        })
+    });
+    // The overrides have decided on it, or on a whole value around it.
+    let is_given = !body::get(&recipe.overrides["create"], path).is_null()
+        || path
+            .split_once('.')
+            .is_some_and(|(root, _)| recipe.overrides["update"].get(root).is_some());
+    let selects_others = recipe.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
+        matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
+    });
+    let is_optional_type = ["type", "kind"].contains(&path)
+        && attribute.presence != Presence::Required
+        && choices(attribute).is_some_and(|all| all.len() > 1);
+    is_in_simple_object
+        && !is_given
+        && !selects_others
+        && !matches!(attribute.kind, Kind::Object(_))
+        && !attribute.write_only
+        && attribute.deprecated.is_empty()
+        && attribute.sent != Sent::Never
+        && !attribute.validators.iter().any(Validator::is_relation)
+        && (!is_risky(path) || is_optional_type)
+        && !path.starts_with("timeouts")
+        && path != recipe.resource.protected_by
+}
+
+fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class) -> Vec<Json> {
+    let sample = || sampler.sample(path.rsplit('.').next().unwrap_or(path), attribute);
+    let (marker, options) = (sampler.marker, choices(attribute).unwrap_or_default());
+    match (class, &attribute.kind) {
+        (Class::Text, _) => ["second", "outside"]
+            .iter()
+            .filter_map(|word| sampler.text(path, word))
+            .collect(),
+        (Class::Flag, _) => vec![true.into(), false.into()],
+        (Class::Choice, _) => options
+            .iter()
+            .filter(|one| !one.is_empty())
+            .take(3)
+            .map(|one| json!(one))
+            .collect(),
+        (Class::Number, _) => {
+            // Zero cannot be told from no value.
+            let one = Literal::Number("1".to_owned());
+            let takes_one = attribute
+                .validators
+                .iter()
+                .all(|check| check.refuses(&one).is_none());
+            let first = sample().and_then(|first| match body::is_empty(&first) {
+                true => takes_one.then(|| json!(1)),
+                false => Some(first),
+            });
+            let next = first
+                .as_ref()
+                .and_then(Json::as_i64)
+                .map(|one| json!(one.saturating_add(1)));
+            first.into_iter().chain(next).collect()
+        }
+        (Class::Deadline, _) if has_form(attribute, Form::Date) => {
+            [8, 9].map(|days| in_days(days)[..10].into()).into()
+        }
+        (Class::Deadline, _) => [8, 9].map(|days| in_days(days).into()).into(),
+        // An example without the marker may name somebody else's object.
+        (Class::Word, _) => ["a", "b"]
+            .iter()
+            .filter_map(|end| {
+                let other = Sampler {
+                    marker: &format!("{marker}{end}"),
+                    ..*sampler
+                };
+                other
+                    .sample(path.rsplit('.').next()?, attribute)
+                    .filter(|value| body::mentions(value, marker))
+            })
+            .collect(),
+        (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => {
+            ["a", "b"]
+                .map(|end| json!({"tfacc": format!("{marker}{end}")}))
+                .into()
+        }
+        (_, Kind::Map(element)) if **element == Kind::Json && attribute.validators.is_empty() => {
+            ["a", "b"]
+                .map(|end| json!({"tfacc": format!("\"{marker}{end}\"")}))
+                .into()
+        }
+        // In descending order, which shows a server that sorts.
+        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_)) if options.len() > 1 => {
+            vec![json!([options[1], options[0]]), json!([options[0]])]
+        }
+        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_))
+            if attribute.validators.is_empty() && attribute.example.is_none() =>
+        {
+            // A server that keeps a hash set returns two elements in their order half of the time.
+            let unsorted = ["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}"));
+            vec![json!(unsorted), json!([format!("{marker}c")])]
+        }
+        (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
+        (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]
+            .map(|end| {
+                json!({"tfacc": format!("{marker}{end}")})
+                    .to_string()
+                    .into()
+            })
+            .into(),
+        _ => sample().into_iter().collect(),
+    }
+}

@@ -1,0 +1,293 @@
+//! The first configuration of a test object: the smallest valid one, made unique and harmless.
+
+mod meaning;
+mod overrides;
+mod samples;
+
+use super::names;
+use super::references::placeholders;
+use super::{Recipe, candidates, is_argument};
+use crate::body;
+use gen_emit::view;
+use gen_model::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Sent, Validator};
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
+use std::time::SystemTime;
+
+/// In an override, stands for the object's unique name.
+const UNIQUE: &str = "{unique}";
+
+/// What the server's rejections have taught about a resource's values.
+#[derive(Clone, Debug, Default)]
+pub struct Adjustments {
+    /// The index in [`names::STYLES`].
+    pub style: usize,
+    /// Optional arguments that the server asked for.
+    pub added: Vec<String>,
+    /// Values that the server listed as allowed, by argument.
+    pub values: BTreeMap<String, Json>,
+    /// Whether optional texts are left out of the create.
+    pub is_bare: bool,
+    /// Whether no optional argument is added for the marker alone.
+    pub is_unmarked: bool,
+    /// Flags that only one object may have, so that setting them would change somebody else's.
+    pub exclusive: Vec<String>,
+}
+
+/// Makes the values of one object.
+#[derive(Clone, Copy)]
+pub struct Sampler<'a> {
+    pub recipe: &'a Recipe,
+    pub adjustments: &'a Adjustments,
+    pub marker: &'a str,
+    /// Where sample URLs point.
+    pub sink: &'a str,
+    /// The states of the objects that it may refer to, by type name.
+    pub parents: &'a BTreeMap<String, Json>,
+}
+
+pub fn choices(attribute: &Attribute) -> Option<&[String]> {
+    attribute.validators.iter().find_map(|check| match check {
+        Validator::OneOf(values) => Some(&values[..]),
+        _ => None,
+    })
+}
+
+pub fn fits(attribute: &Attribute, text: &str) -> bool {
+    let value = Literal::String(text.to_owned());
+    let accepts = |check: &Validator| {
+        !matches!(check, Validator::Form(form) if *form != Form::Url || !text.contains("://"))
+            && check.refuses(&value).is_none()
+    };
+    attribute.validators.iter().all(accepts)
+}
+
+impl Sampler<'_> {
+    /// The configuration without its references.
+    ///
+    /// # Errors
+    /// No valid value was found.
+    pub fn configuration(&self) -> Result<Json, String> {
+        let (recipe, resource) = (self.recipe, &self.recipe.resource);
+        let given = overrides::nested(&self.expand(&recipe.overrides["create"]));
+        let mut config = self.required_values(&given)?;
+        let name = recipe
+            .name
+            .as_ref()
+            .filter(|path| !overrides::decides(&given, path));
+        if let Some(path) = name {
+            let name = self.name(path, body::get(&config, path).as_str().unwrap_or_default());
+            body::set(&mut config, path, name.into());
+        }
+        if given.is_object() {
+            overrides::merge(&mut config, &given);
+        }
+        let has_literal_name = recipe.name.is_some() && !body::mentions(&config, self.marker);
+        if !self.adjustments.is_bare || has_literal_name {
+            self.add_texts(&mut config, &given);
+        }
+        // What belongs to an object of the run needs no marker.
+        let is_inside = recipe.references.values().any(|one| one.is_needed);
+        let needs_marker = !is_inside && !recipe.is_singleton() && !self.adjustments.is_unmarked;
+        if needs_marker && !body::mentions(&config, self.marker) {
+            self.add_marker(&mut config, &given);
+        }
+        if !resource.protected_by.is_empty() {
+            config[&resource.protected_by] = false.into();
+        }
+        Ok(config)
+    }
+
+    /// Samples of what the create needs, and neither `given` nor a reference supplies.
+    fn required_values(&self, given: &Json) -> Result<Json, String> {
+        let (recipe, resource) = (self.recipe, &self.recipe.resource);
+        let mut attributes = AttributeMap::clone(&resource.attributes);
+        attributes.retain(|name, _| {
+            !recipe.references.contains_key(name) && !recipe.provided.contains(name)
+        });
+        overrides::leave_open(&mut attributes, given);
+        let in_path = resource.operations.create.path_parameters.values();
+        for path in in_path.chain(&recipe.name).chain(&self.adjustments.added) {
+            require(&mut attributes, path);
+        }
+        let mut config = view::configuration(&attributes)
+            .ok_or("no valid value was found for a required argument")?;
+        self.personalise(&attributes, &mut config, given);
+        Ok(config)
+    }
+
+    /// Puts the marker into the first optional texts.
+    fn add_texts(&self, config: &mut Json, given: &Json) {
+        let probes = candidates(self.recipe)
+            .into_iter()
+            .filter_map(|path| self.probe(&path));
+        for probe in probes.take_while(super::Probe::is_text).take(2) {
+            let path = &probe.path;
+            if body::get(config, path).is_null()
+                && probe.in_create
+                && !overrides::decides(given, path)
+            {
+                body::set(config, path, self.text(path, "first").unwrap_or_default());
+            }
+        }
+    }
+
+    /// Marks an object without a name or a text, by any optional argument of the create that takes the marker.
+    fn add_marker(&self, config: &mut Json, given: &Json) {
+        let is_open = |path: &String| {
+            let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
+            self.recipe.attribute(path).is_some_and(in_create) && !overrides::decides(given, path)
+        };
+        let mut open = candidates(self.recipe);
+        open.retain(is_open);
+        // A map's own key has no meaning to the server, unlike an element of a list.
+        let is_map = |one: &Attribute| matches!(one.kind, Kind::Map(_));
+        open.sort_by_key(|path| !self.recipe.attribute(path).is_some_and(is_map));
+        let alias = open.iter().find_map(|path| {
+            let attribute = self.recipe.resource.attributes.get(path)?;
+            let is_alias = attribute.kind == Kind::String && path.ends_with("alias");
+            let name = names::unique(attribute, self.marker, self.adjustments.style, "");
+            Some((path, name.filter(|_| is_alias)?.into()))
+        });
+        let probed = || {
+            open.iter().find_map(|path| {
+                let value = self.probe(path)?.values.pop()?;
+                body::mentions(&value, self.marker).then_some((path, value))
+            })
+        };
+        if let Some((path, value)) = alias.or_else(probed) {
+            body::set(config, path, value);
+        }
+    }
+
+    fn name(&self, path: &str, sample: &str) -> String {
+        let is_shaped = sample.contains('@') || sample.contains("://");
+        let attribute = self.recipe.attribute(path);
+        match attribute.filter(|_| !is_shaped || !sample.to_lowercase().contains(self.marker)) {
+            Some(attribute) => {
+                names::unique(attribute, self.marker, self.adjustments.style, sample)
+                    .unwrap_or_else(|| names::scrambled(attribute, sample))
+            }
+            None => sample.to_owned(),
+        }
+    }
+
+    /// A value of the overrides with its placeholders filled in.
+    pub fn expand(&self, value: &Json) -> Json {
+        match value {
+            Json::String(text) => {
+                let referenced = placeholders(text).filter_map(|one| {
+                    let (type_name, attribute) = one.split_once('.')?;
+                    Some((
+                        format!("{{{one}}}"),
+                        body::text(body::get(self.parents.get(type_name)?, attribute))?,
+                    ))
+                });
+                let own = text
+                    .replace(UNIQUE, self.marker)
+                    .replace("{sink}", self.sink);
+                referenced
+                    .fold(own, |text, (placeholder, value)| {
+                        text.replace(&placeholder, &value)
+                    })
+                    .into()
+            }
+            Json::Array(all) => all.iter().map(|one| self.expand(one)).collect(),
+            Json::Object(all) => all
+                .iter()
+                .map(|(name, one)| (name.clone(), self.expand(one)))
+                .collect(),
+            other => other.clone(),
+        }
+    }
+
+    /// A text that no other attribute has.
+    pub fn text(&self, path: &str, word: &str) -> Option<Json> {
+        let attribute = self.recipe.attribute(path)?;
+        let own = body::normalised(path);
+        let texts = [
+            format!("{word} {own} {}", self.marker),
+            format!("{}{}{own}", self.marker, &word[..1]),
+            format!("{}{}", self.marker, &word[..1]),
+        ];
+        texts
+            .into_iter()
+            .find(|text| fits(attribute, text))
+            .map(Json::from)
+    }
+
+    /// The document's sample of one attribute.
+    pub fn sample(&self, name: &str, attribute: &Attribute) -> Option<Json> {
+        let mut required = Attribute {
+            presence: Presence::Required,
+            ..attribute.clone()
+        };
+        required.validators.retain(|check| !check.is_relation());
+        let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
+        let mut config = view::configuration(&alone)?;
+        self.personalise(&alone, &mut config, &Json::Null);
+        config.get(name).cloned()
+    }
+}
+
+pub fn has_form(attribute: &Attribute, form: Form) -> bool {
+    attribute.validators.contains(&Validator::Form(form))
+        || attribute.equality == gen_model::model::Equality::Form(form)
+}
+
+pub fn is_deadline(name: &str) -> bool {
+    name.split(['_', '.'])
+        .any(|word| word.starts_with("expir") || ["end", "ends", "until", "due"].contains(&word))
+}
+
+/// Midnight in UTC, so many days after today.
+pub fn in_days(days: u64) -> String {
+    let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+    timestamp(now.as_secs() / 86_400 + days)
+}
+
+fn timestamp(mut days_since_1970: u64) -> String {
+    let (mut year, mut month) = (1970_u64, 1);
+    loop {
+        let is_leap =
+            year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+        let length = match month {
+            2 => 28 + u64::from(is_leap),
+            4 | 6 | 9 | 11 => 30,
+            _ => 31,
+        };
+        let Some(rest) = days_since_1970.checked_sub(length) else {
+            return format!("{year}-{month:02}-{:02}T00:00:00Z", days_since_1970 + 1);
+        };
+        (days_since_1970, year, month) = (rest, year + month / 12, month % 12 + 1);
+    }
+}
+
+fn require(attributes: &mut AttributeMap, path: &str) {
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    if let Some(attribute) = attributes
+        .get_mut(name)
+        .filter(|one| is_argument(one) && one.default.is_none())
+    {
+        attribute.presence = Presence::Required;
+        if let Kind::Object(members) = &mut attribute.kind {
+            require(members, rest);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn days_become_dates() {
+        let dates = [0, 364, 365, 11_016, 47_541].map(super::timestamp);
+        let expected = [
+            "1970-01-01",
+            "1970-12-31",
+            "1971-01-01",
+            "2000-02-29",
+            "2100-03-01",
+        ];
+        assert_eq!(dates, expected.map(|date| format!("{date}T00:00:00Z")));
+    }
+}

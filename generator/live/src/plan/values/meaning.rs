@@ -1,0 +1,108 @@
+//! Whether a sample may identify an object, so that sending it could reach somebody else's.
+
+use super::choices;
+use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
+use tfsdk_conventions::id;
+
+/// The last words of arguments that take a word of the API's own vocabulary.
+const VOCABULARY: &str = "access action algorithm arch architecture charset cipher color colour comparator \
+    condition country cron currency curve direction driver effect encoding engine event expression family filter \
+    format frequency interval kind lang language level locale method mode op operator order period permission \
+    platform priority privilege protocol provider schedule scheme scope severity state status stickiness strategy \
+    timezone type tz unit verb version visibility";
+
+/// The last words of arguments whose number or object usually stands for another object.
+const OBJECTS: &str = "account application assignee author category cluster collection connection contact customer \
+    dashboard database dataset device disk domain environment folder group host image instance location manager \
+    member namespace network node org organization owner parent pk platform pool profile project rack ref reference \
+    region repo repository role server site source table tag target team template tenant user volume workspace zone";
+
+/// The last words of JSON arguments that hold the object's own data.
+const CONTENT: &str = "annotation arg argument attribute body config configuration content context data default \
+    definition detail document env extra field filter header input json label manifest mapping meta metadata \
+    option param parameter payload policy property propertie query rule schema setting spec template value variable";
+
+/// Numbers that objects rarely share, so that a server may take one for a key.
+const NUMERIC_KEYS: &str = "asn number port vid vlan vni";
+
+fn last_word(name: &str) -> &str {
+    name.rsplit(['_', '.']).next().unwrap_or(name)
+}
+
+fn is_among(name: &str, list: &str) -> bool {
+    let word = last_word(name);
+    let forms = [word, word.strip_suffix('s').unwrap_or(word)];
+    list.split_whitespace().any(|one| forms.contains(&one))
+}
+
+/// Whether the name or the description says that it holds an id.
+pub fn is_id(name: &str, attribute: &Attribute) -> bool {
+    let description = attribute.description.to_lowercase();
+    let mut start = description.split(|c: char| !c.is_alphanumeric()).take(4);
+    is_among(name, &id::OPAQUE.join(" "))
+        || start.any(|word| ["id", "ids", "pk", "identifier"].contains(&word))
+        || ["an existing", "of existing"]
+            .iter()
+            .any(|words| description.contains(words))
+}
+
+pub fn is_numeric_key(name: &str) -> bool {
+    is_among(name, NUMERIC_KEYS) && !name.ends_with("numbers")
+}
+
+pub fn is_amount(name: &str) -> bool {
+    let mut words = name.split('_');
+    words.any(|word| ["max", "min", "num", "count", "limit", "per", "total"].contains(&word))
+}
+
+pub fn number_may_refer(name: &str, attribute: &Attribute) -> bool {
+    is_id(name, attribute) || is_among(name, OBJECTS) && !is_amount(name)
+}
+
+/// A server may take an empty object for a filter that matches any object.
+pub fn json_may_refer(name: &str, attribute: &Attribute) -> bool {
+    is_id(name, attribute) || !is_among(name, CONTENT)
+}
+
+pub fn text_may_identify(name: &str, attribute: &Attribute, sample: &str) -> bool {
+    let is_default =
+        matches!(&attribute.default, Some(Literal::String(default)) if default == sample);
+    let has_format = attribute
+        .validators
+        .iter()
+        .any(|check| matches!(check, Validator::Form(_)))
+        || matches!(attribute.equality, Equality::Form(_) | Equality::Json)
+        || attribute.description.ends_with(BYTES);
+    match () {
+        () if choices(attribute).is_some() || has_format => false,
+        () if is_among(name, "name slug") || is_among(name, "id") => true,
+        () if is_default => false,
+        () if sample.starts_with("example") || is_id(name, attribute) => true,
+        () if sample.parse::<u64>().is_ok() => {
+            number_may_refer(name, attribute) || is_among(name, "code key number")
+        }
+        () => !is_among(name, VOCABULARY) && is_name_like(sample),
+    }
+}
+
+/// Unlike expressions, documents, amounts such as `10GB` or `1.2`, and keywords.
+fn is_name_like(sample: &str) -> bool {
+    let is_plain = sample
+        .chars()
+        .all(|c| c.is_alphanumeric() || " -_./:".contains(c));
+    let letters = sample.chars().filter(|c| c.is_alphabetic()).count();
+    let is_amount =
+        sample.starts_with(|c: char| c.is_ascii_digit()) && letters <= 3 && sample.len() <= 12;
+    let is_period =
+        sample.starts_with('P') && sample.chars().all(|c| "PTYMWDHS0123456789".contains(c));
+    let is_media_type = ["application/", "text/", "image/"]
+        .iter()
+        .any(|start| sample.starts_with(start));
+    is_plain
+        && letters > 0
+        && sample.split(' ').count() <= 3
+        && !is_amount
+        && !is_period
+        && !is_media_type
+        && !["true", "false", "yes", "no", "on", "off", "none", "auto"].contains(&sample)
+}

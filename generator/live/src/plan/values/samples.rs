@@ -1,0 +1,240 @@
+//! Replaces the samples that may reach an existing object or another host by values of the run.
+
+use super::{Sampler, choices, fits, has_form, in_days, is_deadline, meaning};
+use crate::body;
+use crate::marks;
+use crate::plan::is_argument;
+use crate::plan::names::{self, random_letters};
+use gen_model::model::{Attribute, AttributeMap, Form, Kind, Literal, Validator};
+use serde_json::{Value as Json, json};
+use std::net::IpAddr;
+use tfsdk_conventions::id;
+
+/// Ids from here on fit 32 bits, and no server has assigned them.
+const UNUSED_IDS: u64 = 2_000_000_000;
+
+impl Sampler<'_> {
+    /// `given` is merged into `config` afterwards.
+    pub(super) fn personalise(&self, attributes: &AttributeMap, config: &mut Json, given: &Json) {
+        for (name, value) in config.as_object_mut().into_iter().flatten() {
+            match attributes.get(name).map(|one| (one, &one.kind)) {
+                Some((_, Kind::Object(members))) if given[name].is_object() => {
+                    self.personalise(members, value, &given[name])
+                }
+                Some((attribute, kind)) => self.personalise_value(name, attribute, kind, value),
+                None => {}
+            }
+        }
+    }
+
+    fn personalise_value(&self, name: &str, attribute: &Attribute, kind: &Kind, value: &mut Json) {
+        match (kind, value) {
+            (_, Json::Null) => {}
+            (Kind::Object(members), value) => {
+                self.personalise(members, value, &Json::Null);
+                self.name_target(members, value);
+            }
+            (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+                let count = all.len();
+                for (index, one) in all.iter_mut().enumerate() {
+                    let prefix = if count == 1 {
+                        String::new()
+                    } else {
+                        format!("{index}_")
+                    };
+                    self.personalise_value(&(prefix + name), attribute, element, one);
+                }
+                // All addresses of one object are equal.
+                all.dedup_by(|one, other| one == other && one.is_string());
+            }
+            (Kind::Map(element), Json::Object(all)) => {
+                for (key, one) in all {
+                    self.personalise_value(key, attribute, element, one);
+                }
+            }
+            _ if choices(attribute).is_some() => {}
+            (Kind::Json, Json::String(text)) => {
+                let mut parsed = serde_json::from_str(text).unwrap_or_default();
+                self.personalise_json(name, attribute, &mut parsed);
+                *text = parsed.to_string();
+            }
+            (Kind::Dynamic, value) => self.personalise_json(name, attribute, value),
+            (_, Json::Number(number)) => {
+                if let Some(own) = self.number(name, attribute) {
+                    *number = own.into();
+                }
+            }
+            (_, Json::String(text)) => {
+                if let Some(own) = self.replacement(name, attribute, text) {
+                    *text = own;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Gives an empty object that may be a reference a name or an id that nothing has.
+    fn name_target(&self, members: &AttributeMap, object: &mut Json) {
+        let key = id::KEYS.iter().find_map(|name| {
+            let member = members.get(*name).filter(|one| is_argument(one))?;
+            Some((*name, member))
+        });
+        if let Some((name, member)) = key.filter(|_| body::is_empty(object)) {
+            body::set(object, name, self.sample(name, member).unwrap_or_default());
+        }
+    }
+
+    fn personalise_json(&self, name: &str, attribute: &Attribute, value: &mut Json) {
+        if value.is_null() || value.to_string().contains("://") {
+            *value = json!({});
+        }
+        let may_refer = meaning::json_may_refer(name, attribute);
+        match value {
+            Json::Object(all) if all.is_empty() && may_refer => {
+                *value = json!({"name": self.marker})
+            }
+            _ => self.replace_ids(name, may_refer, value),
+        }
+    }
+
+    /// Replaces the ids in a JSON example, and its names if all of it may be a reference.
+    fn replace_ids(&self, name: &str, may_refer: bool, value: &mut Json) {
+        let plain = Attribute::default();
+        let snake_case = gen_model::naming::attribute(name).unwrap_or_default();
+        let is_key = meaning::is_id(&snake_case, &plain)
+            || may_refer && (id::is_name(name) || meaning::number_may_refer(&snake_case, &plain));
+        match value {
+            Json::Array(all) => all
+                .iter_mut()
+                .for_each(|one| self.replace_ids(name, may_refer, one)),
+            Json::Object(all) => all
+                .iter_mut()
+                .for_each(|(key, one)| self.replace_ids(key, may_refer, one)),
+            Json::Number(_) if is_key => *value = UNUSED_IDS.into(),
+            Json::String(_) if is_key => *value = self.marker.into(),
+            _ => {}
+        }
+    }
+
+    /// Whether an argument is called like one of the API's collections.
+    fn names_objects(&self, name: &str) -> bool {
+        let last = name.rsplit(['_', '.']).next().unwrap_or(name);
+        self.recipe.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
+    }
+
+    /// An id that nothing has, or a random key.
+    fn number(&self, name: &str, attribute: &Attribute) -> Option<u64> {
+        let is_own = self.recipe.resource.import.iter().any(|one| one == name);
+        let range = match () {
+            () if attribute.default.is_some() => return None,
+            () if meaning::is_numeric_key(name) && name.contains("port") => (20_000, 10_000),
+            () if meaning::is_numeric_key(name) => (2_000, 2_000),
+            () if is_own
+                || meaning::number_may_refer(name, attribute)
+                || self.names_objects(name) =>
+            {
+                (UNUSED_IDS, 100_000_000)
+            }
+            () => return None,
+        };
+        let highest = attribute.validators.iter().find_map(|check| match check {
+            Validator::AtMost(limit) | Validator::LessThan(limit) => limit.parse::<u64>().ok(),
+            _ => None,
+        });
+        let upper_half = highest.map(|limit| (limit / 2, (limit / 2).max(1)));
+        let numbers = [range].into_iter().chain(upper_half);
+        let mut numbers =
+            numbers.map(|(start, count)| start + marks::number(self.marker, name, count));
+        numbers.find(|number| {
+            let value = Literal::Number(number.to_string());
+            attribute
+                .validators
+                .iter()
+                .all(|check| check.refuses(&value).is_none())
+        })
+    }
+
+    fn replacement(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
+        if let Some(address) = self.address(name, attribute, sample) {
+            return Some(address);
+        }
+        let (marker, own) = (self.marker, body::normalised(name));
+        let ends = |words: &[&str]| {
+            words
+                .iter()
+                .any(|word| own.trim_end_matches('s').ends_with(word))
+        };
+        let options = match () {
+            () if sample.contains("://") || ends(&["url", "uri", "endpoint", "website"]) => {
+                vec![
+                    format!("{}/{marker}", self.sink),
+                    format!("https://{marker}.invalid/"),
+                ]
+            }
+            () if sample.contains('@') && !sample.starts_with('@') || ends(&["email", "mail"]) => {
+                vec![format!("{marker}@example.com")]
+            }
+            () if own.contains("password") || attribute.sensitive && sample == "example" => {
+                let passwords = [format!("Aa1!{}", random_letters(20)), random_letters(24)];
+                return passwords.into_iter().find(|text| fits(attribute, text));
+            }
+            () if ends(&["host", "hostname", "server", "addre", "domain"])
+                || has_form(attribute, Form::DnsName) =>
+            {
+                vec![format!(
+                    "{marker}.invalid{}",
+                    if sample.ends_with('.') { "." } else { "" }
+                )]
+            }
+            // Servers reject periods that are over or empty, and cut long ones short.
+            () if has_form(attribute, Form::Timestamp) && is_deadline(name) => {
+                return Some(in_days(7));
+            }
+            () if has_form(attribute, Form::Timestamp) => {
+                return Some(in_days(1)).filter(|_| own.contains("start") || own.contains("begin"));
+            }
+            () if !meaning::text_may_identify(name, attribute, sample) => return None,
+            () if sample.parse::<u64>().is_ok() => {
+                vec![(UNUSED_IDS + marks::number(marker, name, 100_000_000)).to_string()]
+            }
+            // A path or an ARN keeps its shape.
+            () if sample.contains(['/', ':']) => names::woven(marker, sample),
+            () => vec![format!(
+                "{marker}{}",
+                own.chars().take(6).collect::<String>()
+            )],
+        };
+        let mut options = options.into_iter().chain(names::woven(marker, sample));
+        let marked = options.find(|text| fits(attribute, text));
+        Some(marked.unwrap_or_else(|| names::scrambled(attribute, sample)))
+    }
+
+    /// A UUID or a network address that stands for the marker.
+    fn address(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
+        let (marker, has_lengths) = (self.marker, |separator, lengths: &[usize]| {
+            sample
+                .split(separator)
+                .map(str::len)
+                .eq(lengths.iter().copied())
+        });
+        let (host, prefix) = sample.split_once('/').unwrap_or((sample, ""));
+        let is_guess = sample.starts_with("example");
+        let last = name.rsplit('_').next().unwrap_or(name);
+        Some(match (host.parse(), prefix) {
+            _ if has_form(attribute, Form::Uuid) || has_lengths('-', &[8, 4, 4, 4, 12]) => {
+                marks::uuid(marker, name)
+            }
+            _ if has_lengths(':', &[2; 6]) => marks::mac_address(marker),
+            _ if last.ends_with("mask") => return None,
+            (Ok(IpAddr::V4(_)), "") => marks::ipv4(marker),
+            (Ok(IpAddr::V4(_)), "32") => marks::ipv4(marker) + "/32",
+            (Ok(IpAddr::V4(_)), _) => marks::ipv4_network(marker),
+            (Ok(IpAddr::V6(_)), "") => marks::ipv6(marker, 1),
+            (Ok(IpAddr::V6(_)), "128") => marks::ipv6(marker, 1) + "/128",
+            (Ok(IpAddr::V6(_)), _) => marks::ipv6(marker, 0) + "/64",
+            _ if is_guess && last == "ip" => marks::ipv4(marker),
+            _ if is_guess && last == "cidr" => marks::ipv4_network(marker),
+            _ => return None,
+        })
+    }
+}

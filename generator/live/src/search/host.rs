@@ -1,0 +1,267 @@
+//! The server of one search: its values come from the bench, and its requests pass the guard.
+
+use crate::bench::{self, Bench, Instance};
+use crate::plan::{Adjustments, is_harmless};
+use crate::server::{Exchange, Object, Parameters, Route, decoded};
+use crate::{body, table};
+use gen_search::{BODY, Call, Creation, Family, PATH, Proof, QUERY, Response, Sample, tree};
+use serde_json::{Value as Json, json};
+use std::time::Duration;
+use tfsdk_rest::observe::HttpRequest;
+
+pub struct Host<'a> {
+    bench: Bench<'a>,
+    family: &'a Family,
+    /// The model's create, which has the server and the constant headers.
+    base: Route,
+    /// The headers of the sample.
+    headers: Vec<(String, String)>,
+    /// The latest last.
+    instances: Vec<Instance>,
+    /// The latest object with the model's routes.
+    modelled: Option<(usize, Object)>,
+    /// The indexes of the deletes that the server has accepted.
+    tried_deletes: Vec<usize>,
+    initial: Adjustments,
+    /// Whether nothing but the search takes the create for that of a resource.
+    is_assumed: bool,
+    /// Why there is no sample, or the guard has refused it.
+    obstacle: Option<String>,
+}
+
+impl<'a> Host<'a> {
+    pub fn new(bench: Bench<'a>, family: &'a Family, is_assumed: bool) -> Self {
+        let recipe = bench.recipe;
+        Self {
+            family,
+            base: Route::to_create(&recipe.resource),
+            headers: Vec::new(),
+            instances: Vec::new(),
+            modelled: None,
+            tried_deletes: Vec::new(),
+            initial: bench.context.adjustments(&recipe.type_name),
+            obstacle: None,
+            is_assumed,
+            bench,
+        }
+    }
+
+    /// Removes what is left, and returns why no object could be created.
+    pub async fn finish(mut self) -> Option<String> {
+        let context = self.bench.context;
+        // The experiment draws its own lessons, because some of them become entries.
+        context.adjust(&self.bench.recipe.type_name, self.initial);
+        // The model's routes are of use only if they have another delete, and are no guess.
+        let delete = self.bench.recipe.resource.operations.delete.as_ref();
+        let index = delete.and_then(|one| self.bench.analysis.index_of(one));
+        let is_other =
+            index.is_some_and(|index| self.tried_deletes.iter().all(|one| *one != index));
+        if let Some((index, modelled)) = self.modelled.filter(|_| is_other && !self.is_assumed) {
+            context.server.update(index, |object| *object = modelled);
+        }
+        self.instances.reverse();
+        self.bench.tear_down(self.instances).await;
+        self.obstacle
+    }
+
+    async fn configure(&mut self) -> Result<Sample, String> {
+        let (recipe, mut instance) = (self.bench.recipe, self.instances.pop().unwrap_or_default());
+        let configured = self.bench.configure(recipe, &mut instance, false).await;
+        self.instances.push(instance.clone());
+        configured.map_err(|failure| failure.message)?;
+        // It may join a peer or a backend to the server, which need not survive that.
+        let has_address = [self.bench.context.sink.as_str(), ".invalid"]
+            .iter()
+            .any(|one| body::mentions(&instance.config, one));
+        if has_address && self.is_assumed && !recipe.is_named {
+            let name = self.bench.analysis.short(&recipe.type_name);
+            return Err(format!(
+                "it needs an address that the server may call, so it is tried only when you name `{name}` on the command line"
+            ));
+        }
+        recipe.provide(&self.bench.analysis.model, &mut instance.config);
+        let request = recipe.codec().create(&instance.config.to_string())?;
+        let mut sample =
+            json!({BODY: serde_json::from_slice::<Json>(&request.body).unwrap_or_default()});
+        for (name, value) in self
+            .base
+            .get(&self.family.create.path)
+            .matches_path(&request.path)
+            .unwrap_or_default()
+        {
+            sample[PATH][name] = value.into();
+        }
+        for (name, value) in &request.query {
+            sample[QUERY][decoded(name)] = decoded(value).into();
+        }
+        self.headers = request.headers;
+        Ok(Sample {
+            marker: instance.marker,
+            request: sample,
+        })
+    }
+
+    async fn next_sample(&mut self) -> Option<Sample> {
+        let sample = self.configure().await;
+        sample.map_err(|why| self.obstacle = Some(why)).ok()
+    }
+
+    /// The call's route, and the parameters with its key.
+    fn route(&self, call: &Call) -> (Route, Parameters) {
+        let name = call
+            .key()
+            .and_then(|key| gen_model::naming::attribute(&key.name).ok());
+        // No parent has this name.
+        let name = format!("{}_", name.unwrap_or_else(|| "id".to_owned()));
+        let route = self.base.to_call(call, &name);
+        let value = call.key().and_then(|key| tree::text(&key.value));
+        (
+            route,
+            value.map(|value| (name, value)).into_iter().collect(),
+        )
+    }
+
+    async fn send(&self, request: Option<HttpRequest>) -> Response {
+        let server = &self.bench.context.server;
+        server.take_traffic();
+        let sent = match request {
+            Some(request) => server.send(&request).await,
+            None => Err("its key cannot be part of a path".to_owned()),
+        };
+        sent.map_or_else(
+            |why| Response::new(0, Default::default(), why.into()),
+            |one| response(&one),
+        )
+    }
+
+    /// Tells the guard how to prove that the call's key is the object's, and sends it.
+    async fn write(&self, call: &Call, proof: &Proof, deletes: bool) -> Response {
+        let (route, id) = self.route(call);
+        let is_by_key = proof.call.key() == call.key();
+        let (mut read, _) = self.route(&proof.call);
+        if !is_by_key {
+            let mut fixed = proof.call.clone();
+            fixed.key = None;
+            read = self.route(&fixed).0;
+        }
+        read.envelope = tree::pointer(&proof.envelope);
+        let read = Some(read).filter(|_| !proof.lacks_key);
+        if let Some((index, _)) = &self.modelled {
+            self.bench.context.server.update(*index, |object| {
+                (object.read, object.list) = if is_by_key {
+                    (read, None)
+                } else {
+                    (None, read)
+                };
+                object.delete = Some(route.clone()).filter(|_| deletes);
+                (object.writes, object.is_searched) = (vec![route.clone()], true);
+                object.ids.retain(|known| {
+                    id.iter()
+                        .all(|(name, value)| known.get(name) == Some(value))
+                });
+            });
+        }
+        self.send(route.request(&id)).await
+    }
+}
+
+impl gen_search::Server for Host<'_> {
+    async fn sample(&mut self) -> Option<Sample> {
+        self.instances.push(self.bench.instance(self.bench.recipe));
+        self.next_sample().await
+    }
+
+    async fn revise(&mut self, rejected: &Response) -> Option<Sample> {
+        let rejected = table::Response {
+            status: rejected.status,
+            body: rejected.body.clone(),
+        };
+        self.bench
+            .adjust(self.bench.recipe, self.instances.last()?, &rejected)?;
+        self.next_sample().await
+    }
+
+    fn may_set(&self, name: &str) -> bool {
+        let overrides = &self.bench.recipe.overrides;
+        gen_model::naming::attribute(name).is_ok_and(|name| {
+            let is_excluded = ["create", "update"]
+                .iter()
+                .any(|step| overrides[step].get(&name) == Some(&Json::Null));
+            is_harmless(&name) && !is_excluded && !self.bench.recipe.references.contains_key(&name)
+        })
+    }
+
+    async fn create(&mut self, call: &Call) -> Creation {
+        let (server, instance) = (
+            &self.bench.context.server,
+            self.instances.last().cloned().unwrap_or_default(),
+        );
+        let mut intent = bench::intent(self.bench.recipe, &instance);
+        let has_name = tree::leaves(&call.request).iter().any(|(steps, value)| {
+            let name = gen_model::naming::attribute(tree::name(steps)).unwrap_or_default();
+            tfsdk_conventions::id::marked().any(|one| one == name)
+                && body::mentions(value, &instance.marker)
+        });
+        if has_name && intent.plain_name.as_ref().is_none_or(Json::is_null) {
+            (intent.has_unique_name, intent.plain_name) = (true, None);
+        }
+        server.learn_secrets(&call.request);
+        server.expect_create(Some(intent));
+        let mut request = self.route(call).0.request(&Parameters::new());
+        request
+            .iter_mut()
+            .for_each(|request| request.headers.clone_from(&self.headers));
+        let response = self.send(request).await;
+        server.expect_create(None);
+        if response.status == 0 {
+            self.obstacle = response.body.as_str().map(str::to_owned);
+        }
+        let is_rejected = response.status != 0 && self.bench.is_rejected(&instance).await;
+        let index = server
+            .latest(&instance.marker)
+            .filter(|_| response.is_success());
+        self.modelled = index.map(|index| (index, server.object(index)));
+        Creation {
+            response,
+            is_rejected,
+        }
+    }
+
+    async fn read(&mut self, call: &Call) -> Response {
+        let (route, id) = self.route(call);
+        let request = route.request(&id);
+        self.bench.context.server.allow_read(route);
+        self.send(request).await
+    }
+
+    async fn update(&mut self, call: &Call, proof: &Proof) -> Response {
+        self.write(call, proof, false).await
+    }
+
+    async fn delete(&mut self, call: &Call, proof: &Proof) -> Response {
+        let response = self.write(call, proof, true).await;
+        // The model may have what a rejected delete has lacked.
+        self.tried_deletes
+            .extend(response.is_success().then_some(call.operation.index));
+        response
+    }
+
+    async fn forget(&mut self) {
+        if let Some((index, _)) = self.modelled.take() {
+            self.bench.context.server.mark_gone(index).await;
+        }
+    }
+
+    async fn wait(&mut self, time: Duration) -> bool {
+        tokio::time::sleep(time).await;
+        self.bench.context.server.stopped().is_none()
+    }
+}
+
+fn response(exchange: &Exchange) -> Response {
+    let headers = exchange.headers.iter();
+    let headers = headers.filter(|(name, _)| *name == "location" || name.as_str().ends_with("-id"));
+    let headers = headers
+        .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
+    Response::new(exchange.status, headers.collect(), exchange.body.clone())
+}

@@ -1,0 +1,206 @@
+//! Which creates are searched, and under which resource.
+
+use crate::draft::{Addition, Rebuild};
+use gen_input::mapping::Extent;
+use gen_lower::report::Analysis;
+use gen_model::model::{OnDestroy, Operation, Resource};
+use gen_search::Family;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The searches of a run.
+#[derive(Default)]
+pub struct Searches {
+    /// Those that have not ended, by type name.
+    pending: RefCell<BTreeMap<String, Family>>,
+    /// Entries that make a resource of each create that has none, so that it can be planned. They are never written.
+    pub assumed: Vec<Addition>,
+    /// The creates for which no resource was found, with the reason.
+    unresolved: RefCell<BTreeMap<String, String>>,
+}
+
+impl Searches {
+    /// Also returns the analysis with the assumed entries. `is_limited` says that the command line names resources.
+    pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
+        let operations = &analysis.api.operations;
+        let families = gen_search::families(&analysis.api, |index| {
+            !analysis.is_ignored(&operations[index])
+        });
+        let mut searches = Self::default();
+        let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
+        let mut names = Vec::new();
+        for family in families.iter().filter(|one| lacks_resource(&analysis, one)) {
+            match (family.is_complete(), family.deletes.is_empty()) {
+                (true, _) => names
+                    .extend(name(&analysis, family, &creates, &names).map(|name| (name, family))),
+                (false, false) => {
+                    searches.report(family, "no operation near it may read its objects")
+                }
+                (false, true) if family.reads.is_empty() => {}
+                (false, true) => {
+                    searches.report(family, "no operation near it may delete its objects")
+                }
+            }
+        }
+        let assumed = names
+            .iter()
+            .filter_map(|(name, family)| assumption(name, family));
+        let (assumed, drafted) = rebuild.valid_part(assumed.collect());
+        for (_, family) in &names {
+            if assumed
+                .iter()
+                .all(|one| one.value["call"] != family.create.call())
+            {
+                searches.report(family, "the mapping cannot state it");
+            }
+        }
+        if is_limited {
+            searches.unresolved.take();
+        }
+        let analysis = drafted.unwrap_or(analysis);
+        searches.assumed = assumed;
+        let paired = families.into_iter().filter(Family::is_complete);
+        let paired = paired.filter_map(|one| pair(&analysis, one, &searches.assumed));
+        searches.pending = RefCell::new(paired.collect());
+        (searches, analysis)
+    }
+
+    pub fn pending(&self) -> BTreeSet<String> {
+        self.pending.borrow().keys().cloned().collect()
+    }
+
+    pub fn family(&self, type_name: &str) -> Option<Family> {
+        self.pending.borrow().get(type_name).cloned()
+    }
+
+    pub fn finish(&self, type_name: &str) {
+        self.pending.borrow_mut().remove(type_name);
+    }
+
+    pub fn report(&self, family: &Family, why: &str) {
+        (self.unresolved.borrow_mut()).insert(family.create.call(), why.to_owned());
+    }
+
+    pub fn unresolved(&self) -> BTreeMap<String, String> {
+        self.unresolved.borrow().clone()
+    }
+}
+
+/// The entries that make a resource of the family.
+fn assumption(name: &str, family: &Family) -> Option<Vec<Addition>> {
+    let noun = name.rsplit('_').next()?;
+    let attribute =
+        |steps: &[String]| crate::plan::named(gen_search::tree::name(&steps[1..]), noun);
+    let entry = gen_search::guess(family, &attribute)?;
+    let addition = |(key, value): (&String, &serde_json::Value)| Addition {
+        keys: ["resources", name, key].map(str::to_owned).into(),
+        value: value.clone(),
+        evidence: String::new(),
+    };
+    Some(entry.as_object()?.iter().map(addition).collect())
+}
+
+fn created_by<'a>(
+    analysis: &'a Analysis,
+    family: &Family,
+) -> impl Iterator<Item = (&'a String, &'a Resource)> {
+    let (all, index) = (analysis.model.resources.iter(), family.create.index);
+    all.filter(move |(_, one)| analysis.index_of(&one.operations.create) == Some(index))
+}
+
+/// Whether nothing uses the create, although the mapping has not left it out.
+fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
+    let (model, mapping, call) = (&analysis.model, &analysis.mapping, family.create.call());
+    let is_it = |one: &Operation| analysis.index_of(one) == Some(family.create.index);
+    let is_step = |resource: &Resource| {
+        let operations = &resource.operations;
+        let is_stated = !resource.operations.then.is_empty()
+            && operations.then.iter().any(|one| is_it(&one.call));
+        is_stated || is_it(&operations.create)
+    };
+    let is_stated_action = |(name, action): (&String, &gen_model::model::Action)| {
+        mapping.actions.contains_key(analysis.short(name)) && is_it(&action.call)
+    };
+    mapping.generate.resources == Extent::Auto
+        && !model
+            .skipped
+            .iter()
+            .any(|one| one.deliberate && one.subject == call)
+        && !model.resources.values().any(is_step)
+        && !model.ephemeral.values().any(|one| is_it(&one.open))
+        && !model.actions.iter().any(is_stated_action)
+}
+
+/// The name of the resource that has the family's operations with a wrong create, or else the shortest free one.
+fn name(
+    analysis: &Analysis,
+    family: &Family,
+    creates: &BTreeSet<usize>,
+    taken: &[(String, &Family)],
+) -> Option<String> {
+    let is_own = |one: &Operation| {
+        family
+            .operations()
+            .any(|own| analysis.index_of(one) == Some(own.index))
+    };
+    let mut users = analysis.model.resources.iter().filter(|(_, resource)| {
+        let operations = &resource.operations;
+        let direct = operations.read.iter().filter(|read| read.among.is_empty());
+        direct
+            .chain(&operations.delete)
+            .chain([&operations.create])
+            .any(is_own)
+    });
+    let is_free = |name: &String| taken.iter().all(|(other, _)| other != name);
+    if let Some((name, resource)) = users.next() {
+        let short = analysis.short(name).to_owned();
+        let is_stated =
+            (analysis.mapping.resources.get(&short)).is_some_and(|one| one.create.is_some());
+        let has_other = analysis
+            .index_of(&resource.operations.create)
+            .is_some_and(|index| creates.contains(&index));
+        return Some(short).filter(|name| !is_stated && !has_other && is_free(name));
+    }
+    let starts = (0..family.topic.len()).rev();
+    let mut names = starts.map(|start| family.topic[start..].join("_"));
+    names.find(|name| {
+        let type_name = format!("{}_{name}", analysis.model.name);
+        is_free(name)
+            && gen_model::naming::is_type_name(&type_name)
+            && !analysis.model.resources.contains_key(&type_name)
+    })
+}
+
+/// The family with the only resource that has its create, unless that needs more than single requests.
+fn pair(analysis: &Analysis, mut family: Family, assumed: &[Addition]) -> Option<(String, Family)> {
+    let [(name, resource)] = Vec::from_iter(created_by(analysis, &family))[..] else {
+        return None;
+    };
+    if assumed
+        .iter()
+        .any(|one| one.keys[1] == analysis.short(name))
+    {
+        return Some((name.clone(), family));
+    }
+    let (operations, entry) = (
+        &resource.operations,
+        analysis.mapping.resources.get(analysis.short(name)),
+    );
+    let is_stated = entry.is_some_and(|one| {
+        one.on_destroy.is_some()
+            || one.read.is_some() && one.delete.is_some()
+            || !one.then.is_empty()
+    });
+    let is_plain = resource.element.is_none()
+        && resource.waiting.waits.is_empty()
+        && resource.protected_by.is_empty()
+        && !matches!(resource.on_destroy, OnDestroy::Reset(_));
+    let steps = [&operations.read, &operations.update, &operations.delete];
+    family.prefer(
+        steps
+            .into_iter()
+            .filter_map(|one| analysis.index_of(one.as_ref()?))
+            .collect(),
+    );
+    (is_plain && !is_stated).then(|| (name.clone(), family))
+}

@@ -1,0 +1,286 @@
+//! Deleting the run's objects by raw requests, whatever the provider made of them.
+
+use super::guard::is_below;
+use super::{Lookup, Object, Server, Stage};
+use crate::body::{self, Member, members};
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_conventions::status::marks_deletion;
+use tokio::time::{Instant, sleep};
+
+const POLL: Duration = Duration::from_millis(200);
+const LONGEST_POLL: Duration = Duration::from_secs(2);
+/// How long an object whose create was not confirmed may take to appear.
+const APPEARANCE: Duration = Duration::from_secs(10);
+
+/// The property that marks an object as deleted although it can still be read.
+pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
+    members(object)
+        .into_iter()
+        .filter(|one| one.keys.len() <= 2)
+        .find(|one| {
+            let is_status = one.key().ends_with("status") || one.key().ends_with("state");
+            match one.value.as_str().filter(|_| is_status) {
+                Some(status) => marks_deletion(&status.to_lowercase()),
+                None => {
+                    marks_deletion(&one.key())
+                        && !body::is_empty(one.value)
+                        && !one.value.as_str().is_some_and(|time| {
+                            time.starts_with("0001-") || time.starts_with("1970-")
+                        })
+                }
+            }
+        })
+}
+
+fn is_deleting(object: &Json) -> bool {
+    [
+        "deleting",
+        "deletion",
+        "terminating",
+        "destroying",
+        "removing",
+    ]
+    .iter()
+    .any(|word| body::mentions(object, word))
+}
+
+impl Object {
+    /// Why it is not deleted although it may exist.
+    fn doubt(&self) -> &'static str {
+        match &self.creation {
+            Some(creation) if self.existed(&creation.body) => {
+                "its create returned an object that existed before, and may have changed that object"
+            }
+            _ if self.ids.is_empty() => "no read or list identifies it",
+            _ => {
+                "no read proves that the object with its id is still this run's; check it, then delete it or the journal"
+            }
+        }
+    }
+
+    /// Whether `found`, its current representation, shows that it was deleted.
+    pub fn is_soft_deleted(&self, found: &Json) -> bool {
+        let declared = self.soft_delete.as_ref().is_some_and(|mark| {
+            members(found)
+                .iter()
+                .filter(|one| one.pointer().ends_with(&mark.field))
+                .any(|one| match &mark.values[..] {
+                    [] => !body::is_empty(one.value),
+                    values => values
+                        .iter()
+                        .any(|value| body::covers(one.value, &value.as_str().into())),
+                })
+        });
+        declared || deletion_mark(found).is_some()
+    }
+}
+
+impl Server {
+    /// While `is_cleaning`, requests are sent although the run has stopped.
+    pub fn set_cleaning(&self, is_cleaning: bool) {
+        let mut lane = self.lane();
+        lane.is_cleaning = is_cleaning;
+        lane.intent = None;
+    }
+
+    /// The indexes of the objects that may still exist, children first.
+    pub fn remaining(&self) -> Vec<usize> {
+        let state = self.state();
+        let alive = |index: &usize| state.objects[*index].is_alive();
+        (0..state.objects.len()).rev().filter(alive).collect()
+    }
+
+    /// Those of [`Self::remaining`] that this lane created.
+    pub fn remaining_in_lane(&self) -> Vec<usize> {
+        let (lane, mut all) = (self.lane().number, self.remaining());
+        all.retain(|index| self.state().objects[*index].lane == lane);
+        all
+    }
+
+    /// Marks the object as gone, and the objects below its URL unless they can still be read.
+    pub async fn mark_gone(&self, index: usize) {
+        let object = self.object(index);
+        let paths: Vec<_> = object.paths().filter(|_| !object.is_singleton()).collect();
+        for other in self.remaining().into_iter().filter(|other| *other > index) {
+            let child = self.object(other);
+            let is_child = child.type_name != object.type_name
+                && paths.iter().any(|path| is_below(&child.created_at, path));
+            if is_child && self.look(other).await.found().is_none() {
+                self.update(other, |child| child.stage = Stage::Gone);
+            }
+        }
+        self.update(index, |object| object.stage = Stage::Gone);
+    }
+
+    /// Deletes the object and waits until it is gone, or restores a singleton.
+    ///
+    /// # Errors
+    /// Why it may remain.
+    pub async fn remove(&self, index: usize, patience: Duration) -> Result<(), String> {
+        let object = self.object(index);
+        let found = match object.stage {
+            Stage::Gone | Stage::Rejected => return Ok(()),
+            Stage::Borrowed => {
+                self.restore(index).await?;
+                self.update(index, |object| object.stage = Stage::Gone);
+                return Ok(());
+            }
+            _ => self.look_everywhere(index).await,
+        };
+        let object = self.object(index);
+        let was_never_found =
+            object.read.is_some() && object.ids.is_empty() && object.stage == Stage::Created;
+        match found {
+            Lookup::Found(found) if !object.is_soft_deleted(&found) => {
+                self.delete(index, &found, patience).await?;
+            }
+            // A mark such as `archived` may be an ordinary state, so the delete is still tried.
+            Lookup::Found(found) => drop(self.delete(index, &found, patience).await),
+            Lookup::Missing if self.has_moved(&object).await => {
+                return Err("an update has moved it, so that it remains in the list but cannot be addressed".to_owned());
+            }
+            Lookup::Missing if !was_never_found => {}
+            Lookup::Unknown if object.history.deletion.is_some() => {}
+            Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
+                let created = object.creation.as_ref().map(|one| one.body.clone());
+                self.delete(index, &created.unwrap_or_default(), patience)
+                    .await?;
+            }
+            _ => return Err(object.doubt().to_owned()),
+        }
+        self.mark_gone(index).await;
+        Ok(())
+    }
+
+    /// Whether the list still has an object that is missing at its id, although nothing has deleted it.
+    async fn has_moved(&self, object: &Object) -> bool {
+        let history = &object.history;
+        let Some(update) = history
+            .accepted
+            .as_ref()
+            .filter(|_| history.deletion.is_none())
+        else {
+            return false;
+        };
+        let (listed, _) = self.list(object).await.unwrap_or_default();
+        let is_it = |one: &Json| {
+            let is_alike = body::is_marked(one, &object.marker)
+                || history.traits.identify(one)
+                || *one == update.body;
+            is_alike && !object.existed(one) && !object.is_soft_deleted(one)
+        };
+        listed.iter().any(is_it)
+    }
+
+    /// Also finds an object that appears late, or that an unconfirmed rename has moved.
+    async fn look_everywhere(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        let mut found = self.look(index).await;
+        let deadline = Instant::now() + APPEARANCE;
+        while object.stage == Stage::Uncertain
+            && !matches!(found, Lookup::Found(_))
+            && Instant::now() < deadline
+        {
+            sleep(LONGEST_POLL).await;
+            found = self.look(index).await;
+        }
+        if matches!(found, Lookup::Found(_)) || object.ids.is_empty() {
+            return found;
+        }
+        let name = |id: &super::Parameters| {
+            let renamed = |value: &String| {
+                value.replace(&object.marker, &crate::plan::renamed(&object.marker))
+            };
+            id.iter()
+                .map(|(name, value)| (name.clone(), renamed(value)))
+                .collect::<super::Parameters>()
+        };
+        let mut others: Vec<_> = object
+            .ids
+            .iter()
+            .cloned()
+            .chain(object.ids.first().map(name))
+            .collect();
+        others.retain(|id| id != object.id());
+        for id in others {
+            if let found @ Lookup::Found(_) = self.read(index, &id).await {
+                return found;
+            }
+        }
+        found
+    }
+
+    async fn delete(&self, index: usize, found: &Json, patience: Duration) -> Result<(), String> {
+        let object = self.object(index);
+        let route = object.delete.as_ref().ok_or("it has no delete operation")?;
+        // Without a read, only a property of the parameter's own name or the marker is certain enough.
+        let guessed = self
+            .guesses(&object, route, found)
+            .into_iter()
+            .next()
+            .filter(|id| {
+                object.own_attributes(route).into_iter().all(|name| {
+                    let named = members(found)
+                        .into_iter()
+                        .find(|one| one.key() == body::normalised(name));
+                    let value = named.and_then(|one| body::text(one.value));
+                    id.get(name).is_some_and(|own| {
+                        Some(own) == value.as_ref() || own.contains(&object.marker)
+                    })
+                })
+            });
+        let request = object
+            .delete_request(object.id())
+            .or_else(|| object.delete_request(&guessed?));
+        let mut request = request.ok_or("its delete request needs more than its URL")?;
+        // The first delete stands if the guard no longer allows a second.
+        let mut deleted = match self.send(&request).await {
+            Err(why) => object.history.deletion.clone().ok_or(why)?,
+            Ok(deleted) => deleted,
+        };
+        if matches!(deleted.status, 412 | 428) {
+            let read = self.read_raw(&object, object.id()).await;
+            let version = read.as_ref().and_then(|read| read.header("etag"));
+            let header = ("if-match".to_owned(), version.unwrap_or("*").to_owned());
+            request.headers.push(header);
+            deleted = self.send(&request).await?;
+        }
+        let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
+        let started = Instant::now();
+        // Only a server that says that it is at work gets the whole time.
+        let patience = |found: &Lookup| match found {
+            Lookup::Found(found)
+                if is_deleting(found) && (is_accepted || deleted.status == 409) =>
+            {
+                patience
+            }
+            _ if !is_accepted => Duration::ZERO,
+            _ if deleted.status == 202 => patience,
+            _ => patience.min(APPEARANCE),
+        };
+        let mut pause = POLL;
+        loop {
+            let found = self.look(index).await;
+            if is_accepted && self.is_phantom(&object, &found).await {
+                return Ok(());
+            }
+            match found {
+                Lookup::Found(found) if object.is_soft_deleted(&found) => return Ok(()),
+                Lookup::Missing => return Ok(()),
+                Lookup::Unknown if deleted.is_success() => return Ok(()),
+                _ if deleted.is_success() && object.is_singleton() => return Ok(()),
+
+                found if started.elapsed() < patience(&found) => sleep(pause).await,
+                _ => {
+                    return Err(format!(
+                        "{} returned {}, and it is still there",
+                        deleted.line(),
+                        deleted.status
+                    ));
+                }
+            }
+            pause = (pause * 3 / 2).min(LONGEST_POLL);
+        }
+    }
+}

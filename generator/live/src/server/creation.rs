@@ -1,0 +1,298 @@
+//! Checks that a create harms nothing and that its object can be recognised, and journals it.
+
+use super::census::Census;
+use super::collision::Create;
+use super::exchange::{self, Exchange};
+use super::guard::is_below;
+use super::locate::{has_content, is_absence};
+use super::restore::Original;
+use super::route::decoded;
+use super::{Intent, Object, Parameters, Server, Stage, form};
+use crate::body::{self, members, normalised};
+use crate::marks::{has_mark, is_marked};
+use serde_json::Value as Json;
+use tfsdk_rest::declaration::Method;
+use tfsdk_rest::observe::HttpRequest;
+
+/// A collection of this size is listed only once for the creates that have a unique name.
+const LARGE: usize = 100;
+
+impl Server {
+    pub(super) async fn begin_create(
+        &self,
+        intent: Intent,
+        parents: Parameters,
+        request: &HttpRequest,
+    ) -> Result<(), String> {
+        let mut object = intent.object.clone();
+        (object.parents, object.created_at) = (parents, request.path.clone());
+        if self.has_hit_existing(&object.type_name) {
+            return Err("an earlier create returned an object that existed before".to_owned());
+        }
+        let sent = arguments(request);
+        let owner = self.owner(request).await?;
+        object.owner = owner.map(|index| self.object(index).marker);
+        object.references = owner.into_iter().chain(self.referenced(&sent)).collect();
+        let is_inside = owner.is_some() || self.has_token(&request.path);
+        match object.is_created_in_place() {
+            true if is_inside || object.is_named_by(&object.parents) => {}
+            true => self.check_place(&mut object, intent.may_exist).await?,
+            false
+                if !is_inside
+                    && request.method == Method::Put
+                    && exchange::parse(&request.body).is_array() =>
+            {
+                return Err("it may replace the whole collection".to_owned());
+            }
+            false => {
+                self.check_collection(&intent, &mut object, &sent, is_inside)
+                    .await?
+            }
+        }
+        match self.stopped() {
+            Some(reason) => Err(reason),
+            None => self.journal_create(object),
+        }
+    }
+
+    /// Whether a create of this type has returned somebody else's object, and made none of its own.
+    fn has_hit_existing(&self, type_name: &str) -> bool {
+        self.state().objects.iter().any(|one| {
+            let is_unfound = one.type_name == type_name && one.is_alive() && one.ids.is_empty();
+            let creation = one.creation.as_ref().filter(|_| is_unfound);
+            creation.is_some_and(|creation| creation.status != 202 && one.existed(&creation.body))
+        })
+    }
+
+    /// The run's object below whose URL the request creates.
+    async fn owner(&self, request: &HttpRequest) -> Result<Option<usize>, String> {
+        let mut outside = request.clone();
+        loop {
+            let mut targets = self.targets(&outside, false);
+            targets.retain(|one| one.is_known && self.object(one.index).is_alive());
+            match (targets.first(), outside.path.rsplit_once('/')) {
+                (Some(one), _) if self.owns(one.index, &one.id).await => {
+                    return Ok(Some(one.index));
+                }
+                (Some(_), _) => {
+                    return Err("nothing proves that this run created its parent".to_owned());
+                }
+                (None, Some((start, _))) => outside.path = start.to_owned(),
+                (None, None) => return Ok(None),
+            }
+        }
+    }
+
+    /// The run's objects whose ids the create sends.
+    fn referenced(&self, sent: &Json) -> Vec<usize> {
+        let mut all = self.remaining();
+        all.retain(|index| self.state().objects[*index].is_referenced_by(sent));
+        all
+    }
+
+    /// For an object that is created at its own URL.
+    async fn check_place(&self, object: &mut Object, may_exist: bool) -> Result<(), String> {
+        match self.read_raw(object, &object.parents).await {
+            Some(found) if has_content(&found) && may_exist => self.borrow(object, &found).await,
+            Some(found) if is_absence(&found) => Ok(()),
+            _ => Err("an object that this run did not create may exist there".to_owned()),
+        }
+    }
+
+    /// Keeps the values of a singleton, unless an earlier create has kept and changed them.
+    async fn borrow(&self, object: &mut Object, found: &Exchange) -> Result<(), String> {
+        let is_same = |other: &&Object| {
+            other.stage == Stage::Borrowed && other.created_at == object.created_at
+        };
+        let earlier = self
+            .state()
+            .objects
+            .iter()
+            .find(is_same)
+            .and_then(|one| one.original.clone());
+        object.original = match earlier {
+            Some(original) => Some(original),
+            None => {
+                let again = self
+                    .read_raw(object, &object.parents)
+                    .await
+                    .filter(has_content);
+                Some(Original::new(
+                    &found.body,
+                    again.ok_or("its values could not be read")?.body,
+                ))
+            }
+        };
+        object.stage = Stage::Borrowed;
+        object.writes.push(object.create.clone());
+        Ok(())
+    }
+
+    async fn check_collection(
+        &self,
+        intent: &Intent,
+        object: &mut Object,
+        sent: &Json,
+        is_inside: bool,
+    ) -> Result<(), String> {
+        let is_marked = has_mark(sent, &object.marker);
+        let has_unique_name = intent.has_unique_name && is_marked;
+        if has_unique_name && is_inside {
+            return Ok(());
+        }
+        let existing = self.take_census(object, has_unique_name).await;
+        let is_complete = object.census.as_ref().is_some_and(|one| one.is_complete);
+        if let Some(name) = &intent.plain_name {
+            let listed = existing.as_deref().unwrap_or_default();
+            self.check_name(object, name, listed, is_complete || is_inside)
+                .await?;
+        }
+        // No earlier object can refer to one of the run's.
+        if is_inside || !object.references.is_empty() && !has_unique_name {
+            let is_nested =
+                (object.read.as_ref()).is_none_or(|read| is_below(&read.path, &object.create.path));
+            if object.census.is_none() && (is_nested || !is_inside) {
+                object.census = Some(Census::of(&[], None, true));
+            }
+            return Ok(());
+        }
+        let create = Create {
+            keys: &object.possible_keys,
+            marker: &object.marker,
+            token: &self.token,
+            sent,
+            has_unique_name: has_unique_name || intent.plain_name.is_some(),
+            existing: existing.as_deref(),
+        };
+        create.check()?;
+        match is_marked || is_complete || object.free_name.is_some() {
+            true => Ok(()),
+            false => Err("it has no argument for the run's marker, and no complete list could show that it is new".to_owned()),
+        }
+    }
+
+    /// Makes sure that no object has a name that is not unique to the run.
+    async fn check_name(
+        &self,
+        object: &mut Object,
+        name: &Json,
+        listed: &[Json],
+        is_complete: bool,
+    ) -> Result<(), String> {
+        let Some(text) = body::text(name) else {
+            return Ok(());
+        };
+        let is_equal =
+            |value: &Json| body::text(value).is_some_and(|one| one.eq_ignore_ascii_case(&text));
+        let has_name = |other: &Json| {
+            let attribute = object.name_attribute.as_deref().unwrap_or_default();
+            let own = normalised(attribute.rsplit('.').next().unwrap_or_default());
+            let all = members(other);
+            match all.iter().find(|one| one.key() == own) {
+                Some(named) => is_equal(named.value),
+                None => is_equal(other) || all.iter().any(|one| is_equal(one.value)),
+            }
+        };
+        let by_name = match object
+            .own_key()
+            .filter(|key| Some(*key) == object.name_attribute.as_deref())
+        {
+            Some(key) => {
+                let mut id = object.parents.clone();
+                id.insert(key.to_owned(), text.clone());
+                self.read_raw(object, &id).await
+            }
+            None => None,
+        };
+        if listed.iter().any(has_name) || by_name.as_ref().is_some_and(has_content) {
+            return Err("an object of this name exists".to_owned());
+        }
+        if by_name.as_ref().is_some_and(is_absence) {
+            object.free_name = Some(text);
+        }
+        match is_complete || object.free_name.is_some() {
+            true => Ok(()),
+            false => Err("no read or complete list shows that its name is free; put `{unique}` into the name".to_owned()),
+        }
+    }
+
+    /// Gives the object the census of its collection, and returns the elements if they were listed now.
+    async fn take_census(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
+        let same = |other: &&Object| {
+            other.type_name == object.type_name && other.parents == object.parents
+        };
+        let earlier =
+            (self.state().objects.iter().filter(same)).find_map(|other| other.census.clone());
+        if let Some(mut census) = earlier.filter(|one| may_be_old && one.len() >= LARGE) {
+            census.is_complete = false;
+            object.census = Some(census);
+            return None;
+        }
+        let (elements, is_complete) = self.list(object).await?;
+        let mut foreign = elements.clone();
+        {
+            let state = self.state();
+            let own: Vec<_> = state.objects.iter().filter(same).collect();
+            // The ids of the run's objects may be assigned again.
+            foreign.retain(|one| {
+                !own.iter()
+                    .any(|own| !own.existed(one) && is_marked(one, &own.marker))
+            });
+        }
+        object.census = Some(Census::of(&foreign, object.own_key(), is_complete));
+        Some(elements)
+    }
+
+    fn journal_create(&self, mut object: Object) -> Result<(), String> {
+        (object.lane, object.was_checked) = (self.lane().number, true);
+        let index = self.object_count();
+        self.state().objects.push(object);
+        self.save().inspect_err(|why| {
+            self.stop(why);
+            self.state().objects.pop();
+        })?;
+        self.lane().creating = Some(index);
+        Ok(())
+    }
+
+    pub(super) fn finish_create(&self, exchange: &Exchange) {
+        let Some(index) = self.lane().creating.take() else {
+            return;
+        };
+        if exchange.is_success() {
+            self.expect_create(None);
+        }
+        // An upsert has returned an earlier object of the run, so there is no new one.
+        let is_repeated = self.remaining().into_iter().any(|other| {
+            let other = self.object(other);
+            let earlier = other.creation.filter(|_| other.history.deletion.is_none());
+            exchange.status == 200
+                && exchange.body.get("id").is_some()
+                && earlier.is_some_and(|one| one.body == exchange.body)
+        });
+        self.update(index, |object| {
+            object.creation = Some(exchange.clone());
+            object.stage = match exchange.status {
+                400..500 => Stage::Rejected,
+                _ if is_repeated => Stage::Gone,
+                _ if object.stage == Stage::Borrowed => Stage::Borrowed,
+                200..300 if exchange.status != 202 => Stage::Created,
+                _ => Stage::Uncertain,
+            };
+            if object.is_created_in_place() && exchange.is_success() {
+                object.ids.push(object.parents.clone());
+            }
+        });
+    }
+}
+
+/// The body's value, with the query's parameters as further properties.
+fn arguments(request: &HttpRequest) -> Json {
+    let mut sent = form::fields(&request.body);
+    if sent.is_null() || sent.is_object() {
+        for (name, value) in &request.query {
+            sent[decoded(name)] = decoded(value).into();
+        }
+    }
+    sent
+}

@@ -1,0 +1,76 @@
+//! The record from which a later run cleans up after this one was killed.
+
+use super::{Object, Server};
+use serde::{Deserialize, Serialize};
+
+/// Replaces the journal's file durably; `None` removes it.
+pub type Store = Box<dyn Fn(Option<&str>) -> Result<(), String> + Send + Sync>;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Journal {
+    pub url: String,
+    pub token: String,
+    /// Parents come before their children.
+    pub objects: Vec<Object>,
+}
+
+impl Journal {
+    pub(crate) fn empty(url: &str, token: &str) -> Self {
+        Self {
+            url: url.to_owned(),
+            token: token.to_owned(),
+            objects: Vec::new(),
+        }
+    }
+
+    /// # Errors
+    /// Malformed text, or a token so short that it would match other objects' names.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let journal: Self = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let is_marked = journal
+            .objects
+            .iter()
+            .all(|one| one.marker.starts_with(&journal.token));
+        match journal.token.len() >= crate::plan::TOKEN_LENGTH && is_marked {
+            true => Ok(journal),
+            false => Err("its `token` does not identify its objects".to_owned()),
+        }
+    }
+}
+
+impl Server {
+    pub(super) fn save(&self) -> Result<(), String> {
+        let remaining = self.remaining().into_iter().rev();
+        let objects: Vec<_> = remaining.map(|index| self.record_of(index)).collect();
+        if objects.is_empty() {
+            return (self.run.store)(None);
+        }
+        let journal = Journal {
+            url: self.run.url.clone(),
+            token: self.token.clone(),
+            objects,
+        };
+        let text = serde_json::to_string_pretty(&journal).map_err(|error| error.to_string())?;
+        (self.run.store)(Some(&text))
+    }
+
+    /// The object without secrets. One whose id is a secret is found again by its marker.
+    fn record_of(&self, index: usize) -> Object {
+        let mut object = self.object(index);
+        // A proven id needs no protection from the objects that existed before.
+        object.census.take_if(|_| !object.ids.is_empty());
+        (object.ids).retain(|id| id.values().all(|value| self.mask(value) == *value));
+        for text in object.parents.values_mut().chain([&mut object.created_at]) {
+            *text = self.mask(text);
+        }
+        object
+    }
+
+    /// Changes an object and the journal. A journal that cannot be written stops the run.
+    pub fn update(&self, index: usize, change: impl FnOnce(&mut Object)) {
+        change(&mut self.state().objects[index]);
+        if let Err(why) = self.save() {
+            self.stop(&why);
+        }
+    }
+}

@@ -1,0 +1,411 @@
+//! Finding and reading the run's objects by raw requests.
+
+use super::route::{decoded, split_link};
+use super::{Exchange, Object, Parameters, Route, Server, Stage};
+use crate::body::{self, elements, members};
+use crate::marks;
+use serde_json::Value as Json;
+
+const MOST_GUESSES: usize = 10;
+const MOST_PAGES: usize = 50;
+/// The smallest page size that servers commonly apply without saying so.
+const SMALLEST_PAGE: usize = 10;
+
+/// The result of looking for an object.
+#[derive(Clone, Debug)]
+pub enum Lookup {
+    Found(Json),
+    Missing,
+    /// Nothing reads it, or the server did not say.
+    Unknown,
+}
+
+impl Lookup {
+    pub fn found(self) -> Option<Json> {
+        match self {
+            Self::Found(body) => Some(body),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn has_content(read: &Exchange) -> bool {
+    read.is_success() && (read.status == 204 || !body::is_empty(&read.body))
+}
+
+/// Whether the response says that there is no such object, by its status or in words.
+pub(super) fn is_absence(read: &Exchange) -> bool {
+    let phrases = [
+        "not found",
+        "notfound",
+        "not_found",
+        "not exist",
+        "no such",
+        "unknown",
+    ];
+    match read.status {
+        404 | 410 | 400 | 422 => true,
+        200..300 => !has_content(read),
+        0 | 401 | 429 => false,
+        _ => phrases
+            .iter()
+            .any(|phrase| body::mentions(&read.body, phrase)),
+    }
+}
+
+impl Server {
+    /// Whether `id` addresses the object, which is then remembered.
+    pub async fn prove(&self, index: usize, id: Parameters) -> bool {
+        let object = self.object(index);
+        if object.read.is_some() {
+            return self.read(index, &id).await.found().is_some();
+        }
+        let is_proved = object.list.is_none() && object.is_named_by(&id)
+            || self.prove_without_read(index, &id).await;
+        if is_proved {
+            self.remember(index, &id, None);
+        }
+        is_proved
+    }
+
+    /// Reads the object, and first searches for it if its id is not known.
+    pub async fn look(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        if object.read.is_none() {
+            return self.look_in_list(index).await;
+        }
+        if object.is_created_in_place() || !object.ids.is_empty() {
+            return self.read(index, object.id()).await;
+        }
+        self.search(index).await
+    }
+
+    /// For an object without a read, the list keeps its history.
+    pub(super) async fn look_in_list(&self, index: usize) -> Lookup {
+        let found = self.find_listed(&self.object(index)).await;
+        let object = &mut self.state().objects[index];
+        match &found {
+            _ if object.read.is_some() || object.history.deletion.is_some() => {}
+            Lookup::Found(element) => object.see(element),
+            Lookup::Missing => object.history.interrupt(),
+            Lookup::Unknown => {}
+        }
+        found
+    }
+
+    pub(super) async fn read(&self, index: usize, id: &Parameters) -> Lookup {
+        let object = self.object(index);
+        match self.read_raw(&object, id).await {
+            Some(read) if read.status == 403 && !self.explains_denial(&object).await => {
+                Lookup::Unknown
+            }
+            Some(read) => self.judge(index, id, &read),
+            None => Lookup::Unknown,
+        }
+    }
+
+    /// Whether a 403 for the object is about it, and not about credentials that are wrong or have expired.
+    async fn explains_denial(&self, object: &Object) -> bool {
+        let owner = object.owner.as_ref().and_then(|marker| self.latest(marker));
+        let is_deleted = |one: &Object| one.history.deletion.is_some() || one.stage == Stage::Gone;
+        if is_deleted(object) || owner.is_some_and(|owner| is_deleted(&self.object(owner))) {
+            return true;
+        }
+        match (self.list(object).await, owner) {
+            (Some((all, _)), _) => !all.iter().any(|one| marks::is_marked(one, &object.marker)),
+            (None, Some(owner)) => !matches!(Box::pin(self.look(owner)).await, Lookup::Unknown),
+            (None, None) => false,
+        }
+    }
+
+    pub(super) async fn read_raw(&self, object: &Object, id: &Parameters) -> Option<Exchange> {
+        self.fetch(&object.read.as_ref()?.request(id)?).await
+    }
+
+    /// Tries the ids that the create and the list suggest.
+    pub async fn search(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        let Some(read) = &object.read else {
+            return Lookup::Unknown;
+        };
+        let created = object.creation.iter().flat_map(|one| {
+            let location = one.header("location").map(Json::from);
+            location
+                .into_iter()
+                .chain([one.body.clone(), one.sent.clone()])
+        });
+        let mut by_name = Lookup::Unknown;
+        if let Some(id) = object.id_by_name() {
+            by_name = self.read(index, &id).await;
+            if let Lookup::Found(_) = by_name {
+                return by_name;
+            }
+        }
+        let sources = created.chain([object.task.clone()]).collect();
+        if let Some(found) = self.first_proved(index, read, sources).await {
+            return found;
+        }
+        match self.find_listed(&object).await {
+            Lookup::Found(element) => self
+                .first_proved(index, read, vec![element])
+                .await
+                .unwrap_or(Lookup::Unknown),
+            // A server that has confirmed the create may have respelled the name.
+            Lookup::Unknown if object.stage == Stage::Uncertain => by_name,
+            other => other,
+        }
+    }
+
+    /// Whether the server reads the deleted object as an empty one, and no longer lists it.
+    pub async fn is_phantom(&self, object: &Object, found: &Lookup) -> bool {
+        let Lookup::Found(found) = found else {
+            return false;
+        };
+        members(found).iter().any(|one| body::is_empty(one.value))
+            && matches!(self.find_listed(object).await, Lookup::Missing)
+    }
+
+    async fn first_proved(&self, index: usize, read: &Route, sources: Vec<Json>) -> Option<Lookup> {
+        let object = self.object(index);
+        let mut tried = Vec::new();
+        for id in sources
+            .iter()
+            .flat_map(|source| self.guesses(&object, read, source))
+        {
+            if tried.contains(&id) || tried.len() == MOST_GUESSES {
+                continue;
+            }
+            if let found @ Lookup::Found(_) = self.read(index, &id).await {
+                return Some(found);
+            }
+            tried.push(id);
+        }
+        None
+    }
+
+    /// Ids that `source` may hold: links first, then properties that are named like ids.
+    pub(super) fn guesses(&self, object: &Object, route: &Route, source: &Json) -> Vec<Parameters> {
+        let own = object.own_attributes(route);
+        let Some((last, others)) = own.split_last() else {
+            return vec![object.parents.clone()];
+        };
+        let mut values: Vec<_> = members(source)
+            .into_iter()
+            .filter_map(|one| Some((one.keys.len(), one.key(), body::text(one.value)?)))
+            .collect();
+        values.extend(body::text(source).map(|text| (0, "id".to_owned(), text)));
+        let rank = |key: &str, text: &str| match () {
+            () if key == body::normalised(last.rsplit('.').next().unwrap_or(last)) => Some(0),
+            () if key == "id" || text.to_lowercase().contains(&object.marker) => Some(1),
+            () => [
+                "id", "key", "name", "slug", "number", "pk", "href", "self", "url", "code", "ref",
+                "handle",
+            ]
+            .iter()
+            .any(|end| key.ends_with(end))
+            .then_some(2),
+        };
+        values.retain(|(_, key, text)| rank(key, text).is_some());
+        values.sort_by_key(|(depth, key, text)| (*depth, rank(key, text)));
+        let mut base = object.parents.clone();
+        for name in others {
+            // A parent that the read names differently, as `{owner}` for the create's `{org}`.
+            let named = values
+                .iter()
+                .find(|(_, key, _)| *key == body::normalised(name));
+            let value = named
+                .map(|(_, _, text)| text)
+                .or(object.parents.values().next_back());
+            base.extend(value.map(|value| ((*name).to_owned(), value.clone())));
+        }
+        let guess = |(_, _, text): &(usize, String, String)| {
+            let mut id = base.clone();
+            let path = split_link(text).map_or(text.as_str(), |(path, _)| path);
+            match route.matches_path(&self.relative(path)) {
+                Some(found) if path.contains('/') => id.extend(found),
+                _ => drop(
+                    id.insert(
+                        (*last).to_owned(),
+                        decoded(
+                            path.trim_end_matches('/')
+                                .rsplit('/')
+                                .next()
+                                .unwrap_or(path),
+                        ),
+                    ),
+                ),
+            }
+            id
+        };
+        values.iter().map(guess).collect()
+    }
+
+    /// An absolute path without the endpoint's base path.
+    pub fn relative(&self, path: &str) -> String {
+        let client = self.lane().client.clone();
+        client
+            .and_then(|client| client.below_endpoint(path))
+            .unwrap_or(path)
+            .to_owned()
+    }
+
+    pub(super) async fn find_listed(&self, object: &Object) -> Lookup {
+        let Some((mut elements, is_complete)) = self.list(object).await else {
+            return Lookup::Unknown;
+        };
+        elements.retain(|one| !object.existed(one));
+        let has_parameters = |one: &&Json| {
+            let last = object.create.attributes().pop().filter(|_| {
+                object.create.path.ends_with('}') && object.name.is_none() && object.was_checked
+            });
+            let key = last.and_then(|name| object.parents.get(name));
+            key.is_some_and(|key| {
+                members(one)
+                    .iter()
+                    .any(|member| body::text(member.value).as_ref() == Some(key))
+            })
+        };
+        let marked = elements
+            .iter()
+            .find(|one| marks::is_marked(one, &object.marker));
+        let mut alike = elements.iter().filter(|one| {
+            object
+                .is_listed_as(one)
+                .unwrap_or_else(|| object.is(one) || has_parameters(one))
+        });
+        match (marked, alike.next(), alike.next()) {
+            (Some(one), ..) | (None, Some(one), None) => Lookup::Found(one.clone()),
+            (None, None, _) if is_complete => Lookup::Missing,
+            _ => Lookup::Unknown,
+        }
+    }
+
+    /// The elements of the object's collection, and whether they are certainly all.
+    pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
+        let mut request = object.list.as_ref()?.request(object.id())?;
+        if request.method != tfsdk_rest::declaration::Method::Get && request.body.is_empty() {
+            request.body = object.search.as_deref().unwrap_or("{}").into();
+        }
+        let mut all: Vec<Json> = Vec::new();
+        // A short first page is the whole list, unless it lacks the object and a second page has more.
+        let is_expected = object.history.has_seen() && object.history.deletion.is_none();
+        let mut is_short = false;
+        for number in 2..MOST_PAGES {
+            // A web interface returns its page for any path, which is no empty list.
+            let is_list = |page: &Exchange| page.is_success() && !page.body.is_string();
+            let page = self.fetch(&request).await.filter(is_list);
+            let Some(page) = page else {
+                return (number > 2).then_some((all, is_short));
+            };
+            let place = object.list.as_ref().filter(|_| object.is_searched);
+            let mut found = match place.and_then(|list| list.unwrapped(&page.body)) {
+                Some(Json::Array(all)) => all.iter().collect(),
+                Some(one) => vec![one],
+                None => own_elements(object, &page.body),
+            };
+            if found.is_empty()
+                && let Some(entries) = page.body.as_object()
+            {
+                found = entries
+                    .values()
+                    .filter(|one| one.is_object() && !body::is_empty(one))
+                    .collect();
+            }
+            let known = all.len();
+            all.extend(
+                found
+                    .iter()
+                    .map(|&one| one.clone())
+                    .filter(|one| !all.contains(one))
+                    .collect::<Vec<_>>(),
+            );
+            let count = all.len() - known;
+            let is_found = all[known..]
+                .iter()
+                .any(|one| body::is_marked(one, &object.marker));
+            is_short = match number {
+                2 => {
+                    count < SMALLEST_PAGE && !has_more(&page, count) && next_query(&page).is_none()
+                }
+                _ => is_short && count == 0,
+            };
+            request.query = match next_query(&page) {
+                _ if is_found => return Some((all, false)),
+                Some(query) if count > 0 => query,
+                // A server that ignores `page` repeats its elements, which may be one page of a round size.
+                _ if count == 0 => {
+                    let is_round = known.is_multiple_of(5) || known.is_power_of_two();
+                    return Some((
+                        all,
+                        found.is_empty() || is_short || !is_round && !has_more(&page, known),
+                    ));
+                }
+                _ if is_short && !is_expected => return Some((all, true)),
+                _ => {
+                    let others = request.query.into_iter().filter(|(name, _)| name != "page");
+                    others
+                        .chain([("page".to_owned(), number.to_string())])
+                        .collect()
+                }
+            };
+        }
+        Some((all, false))
+    }
+}
+
+/// A page may have related objects in further arrays. Its own are those with the most of the resource's properties.
+fn own_elements<'a>(object: &Object, page: &'a Json) -> Vec<&'a Json> {
+    if page.is_array() {
+        return elements(page);
+    }
+    let arrays: Vec<_> = members(page)
+        .iter()
+        .filter_map(|one| one.value.as_array())
+        .collect();
+    let likeness = |array: &[Json]| {
+        let keys = object.possible_keys.iter();
+        keys.filter(|key| array.iter().any(|one| key.is_in(one)))
+            .count()
+    };
+    let best = arrays.iter().map(|array| likeness(array)).max();
+    let is_objects = |array: &[Json]| array.iter().all(Json::is_object);
+    let own = arrays
+        .into_iter()
+        .filter(|array| !is_objects(array) || Some(likeness(array)) == best);
+    own.flatten().collect()
+}
+
+/// The query of the next page's URL, from the `Link` header or the body.
+fn next_query(page: &Exchange) -> Option<Vec<(String, String)>> {
+    let in_header = page
+        .header("link")
+        .into_iter()
+        .flat_map(|links| links.split(','));
+    let in_header = in_header
+        .filter(|link| link.contains("\"next\""))
+        .filter_map(|link| link.split(['<', '>']).nth(1));
+    let in_body = members(&page.body)
+        .into_iter()
+        .filter(|one| one.pointer().to_lowercase().contains("next"));
+    let (_, query) = in_header
+        .chain(in_body.filter_map(|one| one.value.as_str()))
+        .find_map(|link| link.split_once('?'))?;
+    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    Some(
+        pairs
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
+}
+
+fn has_more(page: &Exchange, count: usize) -> bool {
+    members(&page.body).iter().any(|one| {
+        let key = one.key();
+        let is_total = key.starts_with("total") || key == "count";
+        is_total && one.value.as_u64().is_some_and(|total| total > count as u64)
+            || ["next", "cursor", "more", "continu"]
+                .iter()
+                .any(|word| key.contains(word))
+                && !body::is_empty(one.value)
+    })
+}

@@ -1,0 +1,456 @@
+//! The only way to the real server: bounds, guards, journals and records every request.
+//!
+//! `guard` sends a create to `creation`, and any other write to `ownership`, which decides by the evidence in `object`:
+//! its marks, the `census` before it and its `history`. `locate` finds objects by raw requests, `journal` persists
+//! them, and `cleanup` deletes them.
+
+mod census;
+mod cleanup;
+mod collision;
+mod creation;
+mod exchange;
+mod form;
+mod guard;
+mod history;
+mod journal;
+mod keys;
+mod locate;
+mod object;
+mod ownership;
+mod restore;
+mod route;
+mod secrets;
+
+pub use cleanup::deletion_mark;
+pub use exchange::Exchange;
+pub use journal::{Journal, Store};
+pub use locate::Lookup;
+pub use object::{Object, Stage};
+pub use route::{Parameters, Route, decoded, split_link};
+pub use secrets::MASK;
+
+use async_trait::async_trait;
+use gen_model::model::{Provider, Resource};
+use secrets::Secrets;
+use serde_json::Value as Json;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use tfsdk_rest::Client;
+use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tokio::sync::RwLock;
+
+/// So many denials without an accepted write in between mean bad credentials. A 403 counts once for each path,
+/// because some servers return it for a body that they dislike.
+const MOST_DENIALS: usize = 3;
+
+/// The server as one lane sees it. A lane runs one test at a time, concurrently with other lanes.
+pub struct Server {
+    /// Unique to the run, and part of every marker.
+    pub token: String,
+    run: Arc<Run>,
+    lane: Mutex<Lane>,
+}
+
+struct Run {
+    url: String,
+    most_requests: u32,
+    store: Store,
+    state: Mutex<State>,
+    /// A create has it alone, and other writes share it. A busy server's error would leave a create in doubt.
+    turn: Arc<RwLock<()>>,
+}
+
+/// What all lanes share.
+#[derive(Default)]
+struct State {
+    objects: Vec<Object>,
+    secrets: Secrets,
+    lanes: usize,
+    requests: u32,
+    denials: Vec<String>,
+    has_response: bool,
+    has_written: bool,
+    /// Why nothing but cleanup is sent any more.
+    stopped: Option<String>,
+}
+
+#[derive(Default)]
+struct Lane {
+    number: usize,
+    client: Option<Arc<Client>>,
+    /// The create that may be sent next.
+    intent: Option<Intent>,
+    /// The object whose create request is in flight.
+    creating: Option<usize>,
+    /// The object whose update or delete is in flight.
+    target: Option<ownership::Target>,
+    /// The object and id that the latest exchange has proven.
+    proof: Option<(usize, Parameters)>,
+    /// Operations that read although their method is not `GET`.
+    searches: Vec<Route>,
+    traffic: Vec<Exchange>,
+    is_cleaning: bool,
+    /// The guard of `Run::turn`, while a write is in flight.
+    turn: Option<Box<dyn Send>>,
+    requests: u32,
+}
+
+/// Permission for one create.
+#[derive(Clone, Debug)]
+pub struct Intent {
+    pub object: Object,
+    /// The object's name, unless it has the marker.
+    pub plain_name: Option<Json>,
+    pub has_unique_name: bool,
+    /// Whether the user named this singleton, so that it may be changed although it exists.
+    pub may_exist: bool,
+}
+
+impl std::fmt::Debug for Server {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Server").finish_non_exhaustive()
+    }
+}
+
+impl Server {
+    pub fn new(journal: Journal, most_requests: u32, store: Store) -> Arc<Self> {
+        let run = Run {
+            url: journal.url,
+            most_requests,
+            store,
+            turn: Arc::default(),
+            state: Mutex::new(State {
+                objects: journal.objects,
+                ..State::default()
+            }),
+        };
+        Arc::new(Self {
+            token: journal.token,
+            run: Arc::new(run),
+            lane: Mutex::default(),
+        })
+    }
+
+    /// Another lane of the same run. It uses this lane's client until it has a provider of its own.
+    pub fn new_lane(&self) -> Arc<Self> {
+        let mut state = self.state();
+        state.lanes += 1;
+        let own = self.lane();
+        Arc::new(Self {
+            token: self.token.clone(),
+            run: self.run.clone(),
+            lane: Mutex::new(Lane {
+                number: state.lanes,
+                client: own.client.clone(),
+                searches: own.searches.clone(),
+                ..Lane::default()
+            }),
+        })
+    }
+
+    /// Shows a provider's requests to this lane.
+    pub fn observer(self: &Arc<Self>) -> Arc<dyn Observer> {
+        Arc::new(LaneObserver(Arc::downgrade(self)))
+    }
+
+    fn lane(&self) -> MutexGuard<'_, Lane> {
+        self.lane.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.run
+            .state
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Learns the secrets and the read operations of the provider under test.
+    pub fn prepare(&self, model: &Provider) {
+        let mut state = self.state();
+        for resource in model.resources.values() {
+            state.secrets.add_attributes(&resource.attributes);
+        }
+        let reads = |resource: &'_ Resource| {
+            let operations = &resource.operations;
+            let all = operations
+                .read
+                .iter()
+                .chain(&operations.list)
+                .chain(&resource.find);
+            let own = all.filter(|one| {
+                (one.method, &one.path) != (operations.create.method, &operations.create.path)
+            });
+            own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
+        };
+        self.lane().searches = model.resources.values().flat_map(reads).collect();
+    }
+
+    /// Lets the requests of `route` pass as reads, until the next provider is prepared.
+    pub fn allow_read(&self, route: Route) {
+        self.lane().searches.push(route);
+    }
+
+    pub fn expect_create(&self, intent: Option<Intent>) {
+        self.lane().intent = intent;
+    }
+
+    pub fn object(&self, index: usize) -> Object {
+        self.state().objects[index].clone()
+    }
+
+    pub fn object_count(&self) -> usize {
+        self.state().objects.len()
+    }
+
+    pub fn object_count_in_lane(&self) -> usize {
+        let lane = self.lane().number;
+        self.state()
+            .objects
+            .iter()
+            .filter(|one| one.lane == lane)
+            .count()
+    }
+
+    /// The index of the latest object with `marker`.
+    pub fn latest(&self, marker: &str) -> Option<usize> {
+        self.state()
+            .objects
+            .iter()
+            .rposition(|one| one.marker == marker)
+    }
+
+    /// The index of the object that this lane created last.
+    fn newest(&self) -> Option<usize> {
+        let lane = self.lane().number;
+        self.state()
+            .objects
+            .iter()
+            .rposition(|one| one.lane == lane)
+    }
+
+    /// The lane's exchanges since the last call.
+    pub fn take_traffic(&self) -> Vec<Exchange> {
+        let mut lane = self.lane();
+        // A request that timed out has no response to end its turn.
+        lane.turn = None;
+        std::mem::take(&mut lane.traffic)
+    }
+
+    pub fn traffic(&self) -> Vec<Exchange> {
+        self.lane().traffic.clone()
+    }
+
+    pub fn requests(&self) -> u32 {
+        self.state().requests
+    }
+
+    pub fn requests_in_lane(&self) -> u32 {
+        self.lane().requests
+    }
+
+    pub fn stop(&self, reason: &str) {
+        self.state()
+            .stopped
+            .get_or_insert_with(|| reason.to_owned());
+    }
+
+    pub fn stopped(&self) -> Option<String> {
+        self.state().stopped.clone()
+    }
+
+    pub fn learn_secrets(&self, configuration: &Json) {
+        self.state().secrets.learn(configuration, &self.token);
+    }
+
+    pub fn is_hidden(&self, name: &str, value: &Json) -> bool {
+        self.state().secrets.is_hidden(name, value)
+    }
+
+    pub fn mask(&self, text: &str) -> String {
+        self.state().secrets.mask(text)
+    }
+
+    /// The value with a pseudonym for each secret.
+    pub fn disguise(&self, mut value: Json) -> Json {
+        (self.state().secrets).disguise(&mut value, false, &self.token, &mut Vec::new());
+        value
+    }
+
+    /// A body as text for the report.
+    pub fn show(&self, body: &Json) -> String {
+        let redacted = self.state().secrets.redact(body, &self.token);
+        self.mask(&redacted.to_string())
+    }
+
+    /// Sends a request of the test's own, which passes the same guard as the provider's.
+    pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        self.admit(request).await?;
+        let sent = self.send_unguarded(request).await;
+        let exchange = sent.inspect_err(|_| self.lane().turn = None)?;
+        self.conclude(&exchange);
+        Ok(exchange)
+    }
+
+    async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
+        // A request that timed out has no response to wait for.
+        self.lane().creating = None;
+        self.lane().target = None;
+        self.lane().turn = None;
+        self.count()?;
+        let turn = self.await_turn(request).await;
+        Box::pin(self.authorise(request)).await?;
+        self.lane().turn = turn;
+        Ok(())
+    }
+
+    async fn await_turn(&self, request: &HttpRequest) -> Option<Box<dyn Send>> {
+        let (turn, is_create) = (self.run.turn.clone(), self.lane().intent.is_some());
+        match is_create {
+            _ if self.is_read(request) => None,
+            true => Some(Box::new(turn.write_owned().await)),
+            false => Some(Box::new(turn.read_owned().await)),
+        }
+    }
+
+    /// Notes what an admitted request has done to the run's objects.
+    fn conclude(&self, exchange: &Exchange) {
+        self.lane().turn = None;
+        self.finish_create(exchange);
+        let target = self.lane().target.take();
+        if let Some(target) = target {
+            self.note_write(&target, exchange);
+        }
+        self.recognise(exchange);
+    }
+
+    /// Sends a read.
+    async fn fetch(&self, request: &HttpRequest) -> Option<Exchange> {
+        self.count().ok().filter(|()| self.is_read(request))?;
+        self.send_unguarded(request).await.ok()
+    }
+
+    async fn send_unguarded(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        let client = self
+            .lane()
+            .client
+            .clone()
+            .ok_or("The provider is not configured.")?;
+        let response = client.send_raw(request).await;
+        let exchange = Exchange::new(request, response.as_ref().map_err(String::as_str), true);
+        self.record(exchange.clone());
+        Ok(exchange)
+    }
+
+    fn count(&self) -> Result<(), String> {
+        let is_cleaning = self.lane().is_cleaning;
+        let mut state = self.state();
+        if state.requests >= self.run.most_requests && !is_cleaning {
+            let reason = format!(
+                "the limit of {} requests was reached; raise `--max-requests`",
+                self.run.most_requests
+            );
+            state.stopped.get_or_insert(reason);
+        }
+        if let Some(reason) = state.stopped.as_ref().filter(|_| !is_cleaning) {
+            return Err(format!("The live test has stopped: {reason}."));
+        }
+        state.requests += 1;
+        Ok(())
+    }
+
+    fn record(&self, exchange: Exchange) {
+        let newest = self.newest();
+        let mut state = self.state();
+        state.secrets.learn(&exchange.sent, &self.token);
+        // The text of an error is no secret, and neither are the ids of a whole list.
+        if exchange.is_success() && !exchange.body.is_array() {
+            state.secrets.learn(&exchange.body, &self.token);
+        }
+        state.secrets.learn_pairs(&exchange.body, &self.token);
+        if let Some(reason) = state.access_failure(&exchange) {
+            state.stopped.get_or_insert(reason);
+        }
+        let creator = newest.map(|index| &mut state.objects[index]);
+        if let Some(object) =
+            creator.filter(|one| exchange.is_success() && one.is_polled_by(&exchange))
+        {
+            object.task = exchange.body.clone();
+        }
+        let mut lane = self.lane();
+        lane.requests += 1;
+        lane.proof = None;
+        lane.traffic.push(exchange);
+    }
+}
+
+impl State {
+    /// Why the run cannot go on after this exchange.
+    fn access_failure(&mut self, exchange: &Exchange) -> Option<String> {
+        let had_response = self.has_response;
+        self.has_response |= exchange.status != 0;
+        if exchange.is_success() && exchange.is_write() {
+            (self.has_written, self.denials) = (true, Vec::new());
+        }
+        let names_credentials = || {
+            [
+                "invalid token",
+                "invalid api",
+                "credential",
+                "authenticat",
+                "expired",
+            ]
+            .iter()
+            .any(|word| crate::body::mentions(&exchange.body, word))
+        };
+        let is_denied = match exchange.status {
+            0 if !had_response => {
+                return exchange
+                    .body
+                    .as_str()
+                    .map(|why| why.trim_end_matches('.').to_owned());
+            }
+            401 => true,
+            403 => !self.has_written && (exchange.is_write() || names_credentials()),
+            _ => false,
+        };
+        let path = &exchange.request.path;
+        if is_denied && (exchange.status == 401 || !self.denials.contains(path)) {
+            self.denials.push(path.clone());
+        }
+        let is_certain = !self.has_written && (exchange.status == 401 || names_credentials());
+        (is_denied && (is_certain || self.denials.len() >= MOST_DENIALS)).then(|| {
+            format!(
+                "the server rejects the credentials: {} returned {}; correct the provider's \
+                 environment variables and run again",
+                exchange.line(),
+                exchange.status
+            )
+        })
+    }
+}
+
+/// Weak, because the lane owns the client that owns its observer.
+#[derive(Debug)]
+struct LaneObserver(Weak<Server>);
+
+#[async_trait]
+impl Observer for LaneObserver {
+    fn configured(&self, client: &Arc<Client>) {
+        if let Some(server) = self.0.upgrade() {
+            server.state().secrets.credentials.add(client);
+            server.lane().client = Some(client.clone());
+        }
+    }
+
+    async fn before(&self, request: &HttpRequest) -> Result<(), String> {
+        let server = self.0.upgrade().ok_or("The live test has ended.")?;
+        server.admit(request).await
+    }
+
+    fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {
+        if let Some(server) = self.0.upgrade() {
+            let exchange = Exchange::new(request, response, false);
+            server.record(exchange.clone());
+            server.conclude(&exchange);
+        }
+    }
+}

@@ -1,0 +1,444 @@
+//! An object that the run created, and the evidence by which it is recognised.
+
+use super::census::{self, Census};
+use super::collision::PossibleKey;
+use super::exchange::Exchange;
+use super::history::History;
+use super::restore::Original;
+use super::route::{Parameters, Route};
+use crate::body::{self, covers, members};
+use crate::marks::{has_mark, is_mark, is_marked};
+use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete};
+use gen_search::tree;
+use serde::{Deserialize, Serialize};
+use serde_json::Value as Json;
+
+/// How far the create request got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Stage {
+    /// No response, a server error or a 202: the object may or may not exist.
+    Uncertain,
+    Rejected,
+    Created,
+    /// A singleton that existed before. It is restored, never deleted.
+    Borrowed,
+    Gone,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Object {
+    pub type_name: String,
+    /// Unique to this object, and part of its name wherever the API allows that.
+    pub marker: String,
+    pub stage: Stage,
+    /// The attribute and the value of its name, if that has the marker.
+    #[serde(default)]
+    pub name: Option<(String, String)>,
+    /// The path of the create request.
+    pub created_at: String,
+    /// The parameters of that request.
+    pub parents: Parameters,
+    /// The parameters under which it has been recognised, the latest last.
+    pub ids: Vec<Parameters>,
+    pub create: Route,
+    pub read: Option<Route>,
+    pub list: Option<Route>,
+    /// The fixed body of `list`, where older journals have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub search: Option<String>,
+    pub delete: Option<Route>,
+    /// Every operation that changes it.
+    pub writes: Vec<Route>,
+    pub soft_delete: Option<SoftDelete>,
+    /// Whether its routes are those that a search has found.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_searched: bool,
+    /// The responses by which the mapping knows that it is gone.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub gone: Vec<Gone>,
+    /// The lane that created it.
+    #[serde(skip)]
+    pub lane: usize,
+    #[serde(skip)]
+    pub creation: Option<Exchange>,
+    /// The latest response for the task that its create has started.
+    #[serde(skip)]
+    pub task: Json,
+    /// The marker of the object below whose URL it was created.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
+    /// The collection before the create.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub census: Option<Census>,
+    #[serde(default)]
+    pub history: History,
+    /// The indexes of its owner, and of the run's objects whose ids its create sent.
+    #[serde(skip)]
+    pub references: Vec<usize>,
+    /// Whether this process has checked its create, which a journal cannot replace.
+    #[serde(skip)]
+    pub was_checked: bool,
+    /// A name without the marker, by which a read found nothing just before the create.
+    #[serde(skip)]
+    pub free_name: Option<String>,
+    #[serde(skip)]
+    pub name_attribute: Option<String>,
+    #[serde(skip)]
+    pub possible_keys: Vec<PossibleKey>,
+    /// Not journaled, because it may have secrets.
+    #[serde(skip)]
+    pub original: Option<Original>,
+}
+
+impl Object {
+    pub fn new(type_name: &str, resource: &Resource, marker: &str) -> Self {
+        let operations = &resource.operations;
+        let route = |operation| Route::to_object(operation, resource);
+        let (direct, listed): (Vec<_>, Vec<_>) = operations
+            .read
+            .iter()
+            .partition(|read| read.among.is_empty() && resource.element.is_none());
+        let deletes = resource.on_destroy == OnDestroy::Delete && resource.element.is_none();
+        let follow_ups = operations.then.iter().map(|then| &then.call);
+        let writes = operations
+            .update
+            .iter()
+            .chain(&operations.delete)
+            .chain(follow_ups);
+        // The model has no list where the document does not describe the elements.
+        let collection = direct.iter().find_map(|read| {
+            let (create, (start, _)) = (&operations.create, read.path.rsplit_once("/{")?);
+            (create.path.trim_end_matches('/') == start).then(|| gen_model::model::Operation {
+                method: read.method,
+                path: create.path.clone(),
+                path_parameters: create.path_parameters.clone(),
+                ..(*read).clone()
+            })
+        });
+        let list = listed
+            .into_iter()
+            .chain(&operations.list)
+            .chain(&resource.find)
+            .chain(
+                collection
+                    .iter()
+                    .filter(|one| one.method == gen_model::model::Method::Get),
+            )
+            .next();
+        Self {
+            type_name: type_name.to_owned(),
+            marker: marker.to_owned(),
+            stage: Stage::Uncertain,
+            name: None,
+            created_at: String::new(),
+            parents: Parameters::new(),
+            ids: Vec::new(),
+            create: Route::to_create(resource),
+            read: direct.into_iter().next().map(route),
+            list: list.map(|list| Route::to_list(list, resource)),
+            search: None,
+            delete: operations.delete.as_ref().filter(|_| deletes).map(route),
+            writes: writes.map(route).collect(),
+            soft_delete: resource.soft_delete.clone(),
+            is_searched: false,
+            gone: operations
+                .read
+                .iter()
+                .flat_map(|read| read.gone.clone())
+                .collect(),
+            lane: 0,
+            creation: None,
+            task: Json::Null,
+            owner: None,
+            census: None,
+            history: History::default(),
+            references: Vec::new(),
+            was_checked: false,
+            free_name: None,
+            original: None,
+            name_attribute: crate::plan::name_attribute(resource),
+            possible_keys: PossibleKey::all_of(resource),
+        }
+    }
+
+    /// The attributes of `route` that the create request did not determine.
+    pub fn own_attributes<'a>(&self, route: &'a Route) -> Vec<&'a str> {
+        let mut names = route.attributes();
+        names.retain(|name| !self.parents.contains_key(*name));
+        names
+    }
+
+    /// Whether the create request went to the object's own URL.
+    pub fn is_created_in_place(&self) -> bool {
+        self.read
+            .as_ref()
+            .is_some_and(|read| self.own_attributes(read).is_empty())
+    }
+
+    /// Whether its URL has no id of its own, so that a delete only resets it.
+    pub fn is_singleton(&self) -> bool {
+        let has_id = |read: &Route| {
+            let in_path = read.path.matches('{').count();
+            read.path.trim_end_matches('/').ends_with('}') || read.attributes().len() > in_path
+        };
+        self.is_created_in_place() && !self.read.as_ref().is_some_and(has_id)
+    }
+
+    /// Its latest known parameters.
+    pub fn id(&self) -> &Parameters {
+        self.ids.last().unwrap_or(&self.parents)
+    }
+
+    /// The paths at which it has been read.
+    pub fn paths(&self) -> impl Iterator<Item = String> {
+        let requests = self
+            .ids
+            .iter()
+            .filter_map(|id| self.read.as_ref()?.request(id));
+        requests.map(|request| request.path)
+    }
+
+    /// Whether it may still exist.
+    pub fn is_alive(&self) -> bool {
+        !matches!(self.stage, Stage::Gone | Stage::Rejected)
+    }
+
+    /// The attribute that distinguishes it from its siblings, if a single one does.
+    pub fn own_key(&self) -> Option<&str> {
+        match self.own_attributes(self.read.as_ref().or(self.delete.as_ref())?)[..] {
+            [only] => Some(only),
+            _ => None,
+        }
+    }
+
+    pub fn is_named_by(&self, id: &Parameters) -> bool {
+        id.values()
+            .any(|value| value.to_lowercase().contains(&self.marker))
+    }
+
+    /// Whether the mapping takes the response for that of a missing object.
+    pub fn is_gone_in(&self, read: &Exchange) -> bool {
+        let has = |sign: &Json| match sign {
+            Json::String(text) => body::mentions(&read.body, &text.to_lowercase()),
+            _ => {
+                let leaves = tree::leaves(sign);
+                !leaves.is_empty()
+                    && leaves
+                        .iter()
+                        .all(|(steps, one)| tree::get(&read.body, steps) == *one)
+            }
+        };
+        // A 403 may also be about the credentials.
+        let mut signs = self
+            .gone
+            .iter()
+            .filter(|one| one.status == read.status && one.status != 403);
+        signs.any(|one| {
+            one.body.is_empty() && !read.is_success()
+                || serde_json::from_str(&one.body).is_ok_and(|sign| has(&sign))
+        })
+    }
+
+    /// Notes a response that is proven to show it.
+    pub fn see(&mut self, found: &Json) {
+        let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
+        self.history.see(found, &self.marker, created);
+    }
+
+    /// Whether the list showed `found` before the create.
+    pub fn existed(&self, found: &Json) -> bool {
+        self.census.as_ref().is_some_and(|one| one.shows(found))
+    }
+
+    /// Whether a response to a read by `id` is this object.
+    pub fn is_read_by(&self, id: &Parameters, body: &Json) -> bool {
+        let key = self.own_key().and_then(|key| Some((key, id.get(key)?)));
+        let is_listed = (self.census.as_ref().zip(key))
+            .is_some_and(|(all, (key, value))| all.shows_id(key, value));
+        let is_placed = self.is_created_in_place() && *id == self.parents;
+        match () {
+            () if self.is_named_by(id) => true,
+            () if is_listed || self.existed(body) => false,
+            () if self.is_created_in_place() && !is_placed => {
+                is_marked(body, &self.marker) && !self.is_singleton()
+            }
+            () if is_marked(body, &self.marker) => true,
+            () if has_mark(body, &self.marker)
+                && key.is_some_and(|(_, id)| self.was_returned(id)) =>
+            {
+                true
+            }
+            () if is_placed && (self.owner.is_some() || self.stage == Stage::Borrowed) => true,
+            () if self.ids.contains(id) && self.history.proves(body) => true,
+            // What follows holds only for the first sight after the create.
+            () if self.history.has_seen() && self.ids.contains(id) => false,
+            () if !self.was_checked || self.history.deletion.is_some() => false,
+            () if is_placed
+                || key.is_some_and(|(_, value)| Some(value) == self.free_name.as_ref()) =>
+            {
+                true
+            }
+            () => self.is(body) || self.is_announced(id, body) || self.is_result_of_task(id),
+        }
+    }
+
+    /// Whether `found` is this object: it has the marker, or it is new and agrees with the create.
+    pub fn is(&self, found: &Json) -> bool {
+        let is_candidate = self.is_new(found) || has_mark(found, &self.marker);
+        !self.existed(found)
+            && (is_marked(found, &self.marker)
+                || is_candidate && self.history.deletion.is_none() && self.agrees_with(found))
+    }
+
+    /// Whether the element of a list is this object; `None` unless only a list has shown it, with its id.
+    pub fn is_listed_as(&self, element: &Json) -> Option<bool> {
+        let key = self
+            .own_key()
+            .filter(|_| self.read.is_none() && self.history.has_seen())?;
+        let is_same = self.history.proves(element) || self.history.is_remnant(element);
+        Some(census::has_id(element, key, self.ids.last()?.get(key)?) && is_same)
+    }
+
+    /// Whether a request body has its id or its name.
+    pub fn is_referenced_by(&self, sent: &Json) -> bool {
+        let noun = self.type_name.rsplit('_').next().unwrap_or_default();
+        let own = self.own_key().and_then(|key| self.ids.last()?.get(key));
+        let refers = |key: &str, text: &String| {
+            // A small number may be anything, or the id of an object of another type.
+            let is_distinctive = text.len() > 8 || key.contains(noun);
+            is_mark(text, &self.marker) || Some(text) == own && is_distinctive
+        };
+        members(sent).iter().any(|one| {
+            let values = one
+                .value
+                .as_array()
+                .map_or(std::slice::from_ref(one.value), Vec::as_slice);
+            let key = body::normalised(&one.keys.concat());
+            values
+                .iter()
+                .filter_map(body::text)
+                .any(|text| refers(&key, &text))
+        })
+    }
+
+    /// Whether the create has returned an object with the marker and this id.
+    fn was_returned(&self, id: &str) -> bool {
+        let mut responses = self.creation.iter().map(|one| &one.body);
+        responses.any(|body| is_marked(body, &self.marker) && census::has_id(body, "id", id))
+    }
+
+    /// Whether a create without the marker, such as the first of two steps, returned `id` as its `Location`.
+    fn is_announced(&self, id: &Parameters, found: &Json) -> bool {
+        let creation = self
+            .creation
+            .as_ref()
+            .filter(|one| !body::mentions(&one.sent, &self.marker));
+        let location = creation
+            .and_then(|one| one.header("location"))
+            .unwrap_or_default();
+        let is_end = |(name, value): (&String, &String)| {
+            !self.parents.contains_key(name)
+                && location
+                    .trim_end_matches('/')
+                    .ends_with(&format!("/{value}"))
+        };
+        id.iter().any(is_end) && self.is_new(found)
+    }
+
+    /// Whether the create's task has succeeded, and names `id` although the request did not.
+    fn is_result_of_task(&self, id: &Parameters) -> bool {
+        let sent = self
+            .creation
+            .as_ref()
+            .map(|one| one.sent.to_string())
+            .unwrap_or_default();
+        let is_named = |(name, value): (&String, &String)| {
+            !self.parents.contains_key(name)
+                && !sent.contains(value)
+                && members(&self.task).iter().any(|one| {
+                    // A plain `id` is the task's own.
+                    !is_id(&one.key()) && one.key() == body::normalised(name) && one.value == value
+                })
+        };
+        !body::mentions(&self.task, "\"fail") && id.iter().any(is_named)
+    }
+
+    /// Whether `read` polls the task of its create.
+    pub fn is_polled_by(&self, read: &Exchange) -> bool {
+        let accepted = self
+            .creation
+            .iter()
+            .filter(|one| one.status == 202 && self.ids.is_empty());
+        let ids = accepted
+            .flat_map(|one| members(&one.body))
+            .filter(|one| one.key().ends_with("id"));
+        let is_own_read = self
+            .read
+            .as_ref()
+            .is_some_and(|own| own.matches(&read.request).is_some());
+        !is_own_read
+            && ids
+                .filter_map(|one| body::text(one.value))
+                .any(|id| read.request.path.split('/').any(|segment| segment == id))
+    }
+
+    /// Its id, if the read finds it by its unique name.
+    pub fn id_by_name(&self) -> Option<Parameters> {
+        let plain = || self.name_attribute.clone().zip(self.free_name.clone());
+        let (attribute, name) = self.name.clone().or_else(plain)?;
+        let mut id = self.parents.clone();
+        (self.own_attributes(self.read.as_ref()?) == [attribute.as_str()]).then(|| {
+            id.insert(attribute, name);
+            id
+        })
+    }
+
+    /// A 201 proves nothing: a get-or-create returns it for somebody else's object too.
+    fn is_new(&self, found: &Json) -> bool {
+        (self.census.as_ref()).is_some_and(|one| one.is_complete && !one.shows(found))
+    }
+
+    fn agrees_with(&self, found: &Json) -> bool {
+        let Some(creation) = self.creation.as_ref().filter(|one| one.is_success()) else {
+            return false;
+        };
+        let found = members(found);
+        let mut ids = members(&creation.body);
+        ids.retain(|one| one.key().ends_with("id") || is_id(&one.key()));
+        let only = ids.first().filter(|_| ids.len() == 1);
+        let id = ids.iter().find(|one| is_id(&one.key())).or(only).cloned();
+        let id = id.filter(|_| creation.status != 202);
+        let compare = |one: &body::Member| {
+            let other = found.iter().find(|other| other.key() == one.key())?;
+            body::text(one.value).map(|_| covers(other.value, one.value))
+        };
+        let sent = members(&creation.sent);
+        let contradicts_marker = sent
+            .iter()
+            .any(|one| has_mark(one.value, &self.marker) && compare(one) == Some(false));
+        let verdicts: Vec<_> = sent.iter().filter_map(compare).collect();
+        match id.as_ref().and_then(compare) {
+            Some(is_same) => is_same && !contradicts_marker,
+            None => !verdicts.is_empty() && !verdicts.contains(&false),
+        }
+    }
+
+    /// The delete request, if it can address nothing but this object.
+    pub fn delete_request(&self, id: &Parameters) -> Option<tfsdk_rest::observe::HttpRequest> {
+        let delete = self.delete.as_ref()?;
+        let is_specific = !self.own_attributes(delete).is_empty()
+            || self.is_created_in_place()
+            || delete.method == Method::Delete
+                && delete.path == self.create.path
+                && delete.path.ends_with('}');
+        let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
+        delete
+            .request_like(id, created)
+            .filter(|_| is_specific && self.stage != Stage::Borrowed)
+    }
+}
+
+pub(super) fn is_id(key: &str) -> bool {
+    tfsdk_conventions::id::OPAQUE.contains(&key)
+}

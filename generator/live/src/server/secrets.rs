@@ -1,0 +1,287 @@
+//! Keeps secrets out of the report, the journal and the mapping.
+
+use super::form;
+use crate::body::normalised;
+use gen_lower::lower::is_unmarked_secret;
+use gen_model::model::AttributeMap;
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+use tfsdk_conventions::secret;
+use tfsdk_rest::observe::CredentialMask;
+
+pub const MASK: &str = "(sensitive)";
+
+/// Shorter values of responses are masked by name only: as text, they would match ordinary words.
+const SHORTEST_LEARNED: usize = 8;
+const SHORTEST_TOKEN: usize = 16;
+
+/// Properties that say that the `value` beside them is a secret.
+const SECRET_FLAGS: [&str; 6] = [
+    "secret",
+    "sensitive",
+    "masked",
+    "secure",
+    "secured",
+    "encrypted",
+];
+
+#[derive(Debug, Default)]
+pub struct Secrets {
+    /// Normalised property names of attributes that are or may be secrets.
+    names: BTreeSet<String>,
+    values: BTreeSet<String>,
+    /// Of every provider that the run has configured, because each obtains its own tokens.
+    pub credentials: CredentialMask,
+}
+
+impl Secrets {
+    pub fn add_attributes(&mut self, attributes: &AttributeMap) {
+        for (name, attribute) in attributes {
+            if attribute.sensitive || attribute.write_only || is_unmarked_secret(name, attribute) {
+                let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
+                let sent = attribute.request_path().pop().unwrap_or_default();
+                self.names
+                    .extend([name.as_str(), wire, &sent].map(normalised));
+            } else if let Some(members) = attribute.kind.object() {
+                self.add_attributes(members);
+            }
+        }
+    }
+
+    fn is_secret_name(&self, name: &str) -> bool {
+        let folded = normalised(name);
+        self.names.contains(&folded) || folded.ends_with("key") || secret::is_masked(name)
+    }
+
+    /// Flags, empty values and settings such as `token_ttl` are worth showing.
+    pub fn is_hidden(&self, name: &str, value: &Json) -> bool {
+        match value {
+            _ if value.is_boolean() || crate::body::is_empty(value) => false,
+            Json::Number(_) => self.names.contains(&normalised(name)),
+            _ => self.is_secret_name(name),
+        }
+    }
+
+    /// Remembers the secrets in a body or a configuration. Values with the run's `token` are its own names.
+    pub fn learn(&mut self, value: &Json, token: &str) {
+        self.learn_below(value, false, token);
+        self.learn_pairs(value, token);
+    }
+
+    /// Remembers the secrets whose name is data, which errors and lists have too.
+    pub fn learn_pairs(&mut self, value: &Json, token: &str) {
+        let mut found: Vec<_> = self
+            .paired(value)
+            .filter_map(Json::as_str)
+            .map(str::to_owned)
+            .collect();
+        match value {
+            Json::Array(all) => all.iter().for_each(|one| self.learn_pairs(one, token)),
+            Json::Object(all) => all.values().for_each(|one| self.learn_pairs(one, token)),
+            Json::String(text) => match embedded(text) {
+                Some(inner) => self.learn(&inner, token),
+                None => found.extend(
+                    self.assigned(text)
+                        .flat_map(|one| [one.to_owned(), form::value(one)]),
+                ),
+            },
+            _ => {}
+        }
+        for text in found
+            .into_iter()
+            .filter(|text| !text.to_lowercase().contains(token))
+        {
+            match text.len() >= SHORTEST_LEARNED {
+                true => self.learn_below(&text.into(), true, token),
+                false => self
+                    .values
+                    .extend((!text.is_empty()).then(|| format!("\"{text}\""))),
+            }
+        }
+    }
+
+    /// The secret values of `{"name": "DB_PASSWORD", "value": …}`, `{"secret": true, "value": …}` and `["token", …]`.
+    fn paired<'a>(&self, pair: &'a Json) -> impl Iterator<Item = &'a Json> + use<'a> {
+        let names_secret = |name: &Json| {
+            name.as_str()
+                .is_some_and(|name| !name.contains(' ') && self.is_secret_name(name))
+        };
+        let is_value = |key: &str| {
+            ["value", "values", "val", "content", "data"]
+                .iter()
+                .any(|end| normalised(key).ends_with(end))
+        };
+        let says_secret = |(key, one): (&String, &Json)| match one {
+            Json::Bool(is_set) => {
+                *is_set
+                    && SECRET_FLAGS
+                        .iter()
+                        .any(|flag| normalised(key).ends_with(flag))
+            }
+            _ => !is_value(key) && names_secret(one),
+        };
+        let values = match pair {
+            Json::Object(all) if all.iter().any(says_secret) => all
+                .iter()
+                .filter(|(key, _)| is_value(key))
+                .map(|(_, one)| one)
+                .collect(),
+            Json::Array(all)
+                if all.len() == 2 && names_secret(&all[0]) && !names_secret(&all[1]) =>
+            {
+                vec![&all[1]]
+            }
+            _ => Vec::new(),
+        };
+        values
+            .into_iter()
+            .filter(|one| !one.is_boolean() && !crate::body::is_empty(one))
+    }
+
+    /// The secret values of a form, or of any `name=value` in the text.
+    fn assigned<'a>(&self, text: &'a str) -> impl Iterator<Item = &'a str> {
+        let pairs = form::pairs(text).into_iter();
+        let secret =
+            pairs.filter(|(name, value)| self.is_secret_name(name) && !value.starts_with(MASK));
+        secret.map(|(_, value)| value)
+    }
+
+    fn learn_below(&mut self, value: &Json, is_secret: bool, token: &str) {
+        match value {
+            Json::String(text) if text.to_lowercase().contains(token) => {}
+            Json::String(text)
+                if is_secret && text.len() >= SHORTEST_LEARNED
+                    || is_token(text) && !is_uuid(text) =>
+            {
+                self.values.insert(text.clone());
+                // As it appears inside JSON text.
+                self.values
+                    .insert(value.to_string().trim_matches('"').to_owned());
+            }
+            Json::Array(all) => all
+                .iter()
+                .for_each(|one| self.learn_below(one, is_secret, token)),
+            Json::Object(all) => {
+                // Ids often look like tokens, and the journal needs them.
+                let is_id = |name: &str| normalised(name).ends_with("id");
+                for (name, one) in all {
+                    if is_id(name) && one.is_string() && !self.is_secret_name(name) {
+                        continue;
+                    }
+                    let is_secret = is_secret || self.is_secret_name(name);
+                    self.learn_below(one, is_secret, token);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub fn mask(&self, text: &str) -> String {
+        let text = self.credentials.apply(text);
+        let text = self.assigned(&text).fold(text.clone(), |text, secret| {
+            (text.replace(&format!("={secret}"), &format!("={MASK}")))
+                .replace(&format!("\n{secret}\r"), &format!("\n{MASK}\r"))
+        });
+        let mut found: Vec<_> = self
+            .values
+            .iter()
+            .filter(|one| text.contains(*one))
+            .collect();
+        found.sort_by_key(|one| std::cmp::Reverse(one.len()));
+        found
+            .into_iter()
+            .fold(text, |text, secret| match secret.starts_with('"') {
+                true => text.replace(secret, &format!("\"{MASK}\"")),
+                false => text.replace(secret, MASK),
+            })
+    }
+
+    /// Gives each secret string a pseudonym, so that equal values stay equal. `known` has the secrets so far.
+    pub fn disguise(
+        &self,
+        value: &mut Json,
+        is_secret: bool,
+        token: &str,
+        known: &mut Vec<String>,
+    ) {
+        let paired: Vec<_> = self.paired(value).cloned().collect();
+        match value {
+            Json::String(text) if text.to_lowercase().contains(token) => *text = self.mask(text),
+            Json::String(text)
+                if !text.is_empty()
+                    && (is_secret || self.redact(&text.as_str().into(), token) != **text) =>
+            {
+                if !known.contains(text) {
+                    known.push(text.clone());
+                }
+                let number = known.iter().position(|one| one == text).unwrap_or_default();
+                *text = format!("sensitive-{number:04}");
+            }
+            Json::Array(all) => {
+                for one in all {
+                    self.disguise(one, is_secret || paired.contains(one), token, known);
+                }
+            }
+            Json::Object(all) => {
+                for (name, one) in all {
+                    let is_hidden = self.is_hidden(name, one) || paired.contains(one);
+                    if is_hidden && one.is_number() {
+                        *one = 0.into();
+                    }
+                    self.disguise(one, is_secret || is_hidden, token, known);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// A body without the values of secret properties, and without anything that looks like a token.
+    pub fn redact(&self, value: &Json, token: &str) -> Json {
+        let paired: Vec<_> = self.paired(value).collect();
+        let redacted = |one: &Json, is_hidden: bool| match is_hidden
+            || paired.iter().any(|own| std::ptr::eq(*own, one))
+        {
+            true => MASK.into(),
+            false => self.redact(one, token),
+        };
+        match value {
+            Json::String(text) if is_token(text) && !text.to_lowercase().contains(token) => {
+                MASK.into()
+            }
+            Json::String(text) => match embedded(text) {
+                Some(inner) => self.redact(&inner, token).to_string().into(),
+                None => self.mask(text).into(),
+            },
+            Json::Array(all) => all.iter().map(|one| redacted(one, false)).collect(),
+            Json::Object(all) => (all.iter())
+                .map(|(name, one)| (name.clone(), redacted(one, self.is_hidden(name, one))))
+                .collect(),
+            other => other.clone(),
+        }
+    }
+}
+
+/// The object or list that a string holds as JSON.
+fn embedded(text: &str) -> Option<Json> {
+    serde_json::from_str(text)
+        .ok()
+        .filter(|_| text.starts_with(['{', '[']))
+}
+
+fn is_token(text: &str) -> bool {
+    let is_mixed = text.contains(|c: char| c.is_ascii_digit())
+        && text.contains(|c: char| c.is_ascii_alphabetic());
+    let is_opaque = text
+        .chars()
+        .all(|c| c.is_ascii_alphanumeric() || "-_+/=.".contains(c));
+    let has_password = text.split_once("://").is_some_and(|(_, rest)| {
+        rest.split('/')
+            .next()
+            .is_some_and(|authority| authority.contains('@'))
+    });
+    has_password || text.len() >= SHORTEST_TOKEN && is_mixed && is_opaque && !text.starts_with('/')
+}
+
+fn is_uuid(text: &str) -> bool {
+    text.split('-').map(str::len).eq([8, 4, 4, 4, 12])
+}

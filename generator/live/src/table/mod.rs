@@ -1,0 +1,213 @@
+//! What the experiment observed of one resource. It holds responses as they were, and no conclusions.
+
+mod removal;
+pub mod trace;
+mod wire_form;
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Table {
+    /// Part of every value that is unique to the run.
+    pub token: String,
+    /// Optional arguments without which the server rejected the create, whatever else it had.
+    pub demanded: Vec<String>,
+    /// An id that the create succeeded only without.
+    pub refused_id: Option<String>,
+    /// The property around the object, if the create succeeded only with one.
+    pub create_wrap: Option<String>,
+    /// The object with only what is required.
+    pub created: Option<Created>,
+    /// Whether that object is a singleton that existed before, so that its values are not defaults.
+    pub is_borrowed: bool,
+    /// The read of a second such object. What differs from the first is generated.
+    pub twin: Option<Json>,
+    pub task: Option<Task>,
+    /// The object while the server was at work after a write, and when it had finished.
+    pub settling: Option<[Json; 2]>,
+    pub listing: Option<Listing>,
+    /// An object after each write that stored a new value.
+    pub listed: Vec<Listed>,
+    /// The comparison of the list with reads was given up.
+    pub is_list_incomparable: bool,
+    pub dialect: Dialect,
+    /// The body of an update's response.
+    pub updated: Option<Json>,
+    /// Whether an update gave the object another id.
+    pub moves_id: bool,
+    /// By attribute path.
+    pub arguments: BTreeMap<String, Argument>,
+    /// The response to a deliberately invalid write of an object that exists.
+    pub invalid: Option<Response>,
+    pub deletion: Option<Deletion>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Response {
+    pub status: u16,
+    #[serde(default)]
+    pub body: Json,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Created {
+    /// By attribute name.
+    pub config: Json,
+    pub response: Response,
+    pub headers: BTreeMap<String, String>,
+    /// The value under which a read found it, unless the request's URL had that.
+    pub id: Option<String>,
+    /// Null if no read found it.
+    pub read: Json,
+    /// How many seconds passed before a read found it.
+    pub lag: u64,
+}
+
+/// A task that a write has started.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Task {
+    /// Its path, with the write's response property in braces.
+    pub url: String,
+    pub id: Json,
+    /// The response when it had ended.
+    pub last: Json,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Listing {
+    pub first_page: Json,
+    /// The mapping's `pagination` that led to another page.
+    pub pagination: Option<Json>,
+}
+
+/// One object as its read returned it, and as the list did right afterwards.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Listed {
+    pub read: Json,
+    /// Null if the list lacked it.
+    pub element: Json,
+    /// Only then does it show that the list does not lag.
+    pub follows_update: bool,
+}
+
+/// How updates had to differ from the model's.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Dialect {
+    pub style: Option<Style>,
+    pub mask: Option<String>,
+    pub wrap: Option<String>,
+    pub needs_etag: bool,
+    /// An argument of updates alone that must repeat the object's name.
+    pub name_in: Option<String>,
+    /// What the model's own update did, as in "returns 422".
+    pub because: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Style {
+    Full,
+    Changed,
+    Echo,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Argument {
+    /// The tracer, as a configuration has it.
+    pub value: Json,
+    pub update: Option<Write>,
+    /// The operation of `update`, if the model's own did not store the tracer and this one did.
+    pub call: Option<String>,
+    /// A create with the tracer. Its `before` is the object with only what is required.
+    pub create: Option<Write>,
+    pub removals: BTreeMap<Removal, Write>,
+    /// Each of its few values with the read after it, if responses do not show the tracer as it was sent.
+    pub series: Vec<(Json, Json)>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum Write {
+    Accepted { before: Json, after: Json },
+    Rejected(Response),
+}
+
+/// What an update sends for an argument that is no longer configured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Removal {
+    /// Nothing in a full body, and null or an empty array in a partial one.
+    Plain,
+    Null,
+    Empty,
+    /// The value that a new object has.
+    Initial,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Deletion {
+    pub before: Json,
+    /// The last read after the delete.
+    pub after: Response,
+    /// Whether the first read after the delete still had the object.
+    pub was_slow: bool,
+    /// Whether the list worked, and lacked the object.
+    pub is_unlisted: bool,
+}
+
+impl Write {
+    /// The reads before and after it.
+    pub fn reads(&self) -> Option<(&Json, &Json)> {
+        match self {
+            Self::Accepted { before, after } => Some((before, after)),
+            Self::Rejected(_) => None,
+        }
+    }
+
+    pub fn rejection(&self) -> Option<&Response> {
+        match self {
+            Self::Accepted { .. } => None,
+            Self::Rejected(response) => Some(response),
+        }
+    }
+}
+
+impl Argument {
+    pub fn updates(&self) -> impl Iterator<Item = &Write> {
+        self.update.iter().chain(self.removals.values())
+    }
+
+    pub fn writes(&self) -> impl Iterator<Item = &Write> {
+        self.updates().chain(&self.create)
+    }
+}
+
+impl Table {
+    /// The read of the object with only what is required.
+    pub fn first_read(&self) -> Option<&Json> {
+        let read = self.created.as_ref().map(|one| &one.read);
+        read.filter(|read| !read.is_null())
+    }
+
+    /// All reads of objects that existed.
+    pub fn reads(&self) -> impl Iterator<Item = &Json> {
+        let writes = self.arguments.values().flat_map(Argument::writes);
+        let later = writes.filter_map(|one| Some(one.reads()?.1));
+        self.first_read().into_iter().chain(&self.twin).chain(later)
+    }
+
+    /// All errors that were not about a missing object.
+    pub fn errors(&self) -> impl Iterator<Item = &Response> {
+        let writes = self.arguments.values().flat_map(Argument::writes);
+        writes.filter_map(Write::rejection).chain(&self.invalid)
+    }
+}

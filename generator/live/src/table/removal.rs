@@ -1,0 +1,61 @@
+//! The ways of removing an argument: which one the provider tries first, and whether one has worked.
+
+use crate::body;
+use crate::plan::{Recipe, fits};
+use crate::table::trace::select;
+use crate::table::{Removal, Style, Write};
+use gen_model::model::{Clear, Kind, Presence};
+use serde_json::Value as Json;
+
+impl Removal {
+    /// What the provider sends first when the argument at `path` is removed; `None` if it keeps the value.
+    pub fn usual(recipe: &Recipe, path: &str, style: Option<Style>) -> Option<Self> {
+        let attribute = recipe.attribute(path)?;
+        let resets = attribute.effective_reset().is_some();
+        let is_merge_patch = recipe
+            .resource
+            .operations
+            .update
+            .iter()
+            .any(|one| one.media_type.contains("merge-patch"));
+        let may_be_merged = style == Some(Style::Changed) && !is_merge_patch;
+        let prefers_empty = match attribute.kind {
+            Kind::Map(_) => !is_merge_patch,
+            Kind::String => {
+                may_be_merged && attribute.presence == Presence::Optional && fits(attribute, "")
+            }
+            Kind::List(_) | Kind::Set(_) => may_be_merged,
+            _ => false,
+        };
+        let is_emptied = matches!(attribute.effective_reset(), Some(gen_model::model::Reset::To(value)) if **value == gen_model::model::Literal::String(String::new()));
+        match attribute.effective_clear() {
+            _ if is_emptied => Some(Self::Empty),
+            _ if attribute.default.is_some()
+                || attribute.is_enforced() && attribute.presence == Presence::OptionalComputed =>
+            {
+                Some(Self::Initial)
+            }
+            _ if attribute.presence == Presence::OptionalComputed && !resets => None,
+            Clear::Null | Clear::AlwaysNull => Some(Self::Null),
+            Clear::Empty => Some(Self::Empty),
+            Clear::ByBody if resets && prefers_empty && !path.contains('.') => Some(Self::Empty),
+            Clear::ByBody | Clear::Omit => Some(Self::Plain),
+        }
+    }
+}
+
+impl Write {
+    /// Whether the property at `keys` is back at its `initial` value, or has changed if that is unknown.
+    pub fn restores(&self, keys: &[String], initial: Option<&Json>) -> bool {
+        let Some((before, after)) = self.reads().filter(|(_, after)| !after.is_null()) else {
+            return false;
+        };
+        let now = select(after, keys);
+        match initial {
+            None => now != select(before, keys),
+            // Null is not false to the server's other clients.
+            Some(initial) if initial.is_boolean() => now == *initial,
+            Some(initial) => now == *initial || body::is_blank(&now) && body::is_blank(initial),
+        }
+    }
+}
