@@ -1,10 +1,11 @@
 //! Watching an object whose status shows that the server is still at work.
 
 use super::{Bench, Instance};
-use crate::body::{self, Member, members};
+use crate::body;
+use crate::table::status::{is_busy, status, word};
 use serde_json::Value as Json;
 use std::time::Duration;
-use tfsdk_conventions::status::{is_queued, is_succeeded, is_working};
+use tfsdk_conventions::status::is_working;
 use tokio::time::{Instant, sleep};
 
 /// How long an object is watched whose status, such as `pending`, may also be a lasting one.
@@ -31,32 +32,6 @@ impl Pauses {
         self.pause = (self.pause * 2).min(Duration::from_secs(1));
         !left.is_zero()
     }
-}
-
-pub fn status(object: &Json) -> Option<Member<'_>> {
-    let is_status = |key: &str| {
-        ["status", "state", "phase"]
-            .iter()
-            .any(|end| key.ends_with(end))
-    };
-    members(object)
-        .into_iter()
-        .find(|one| one.keys.len() <= 3 && one.value.is_string() && is_status(&one.key()))
-}
-
-pub fn word(status: &Member) -> String {
-    body::normalised(status.value.as_str().unwrap_or_default())
-}
-
-pub fn is_busy(status: &Member) -> bool {
-    is_queued(&word(status)) || is_working(&word(status))
-}
-
-/// The status of a settled object, unless it is the end of a job. How soon a job ends depends on what it was given to
-/// do, and the object is usable before.
-pub fn readiness(settled: &Json) -> Option<Member<'_>> {
-    let is_of_provisioning = |one: &Member| one.key().contains("provision");
-    status(settled).filter(|one| !is_succeeded(&word(one)) || is_of_provisioning(one))
 }
 
 impl Bench<'_> {

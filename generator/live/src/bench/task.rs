@@ -1,10 +1,11 @@
 //! Following the task that a 202 names.
 
 use super::Bench;
-use super::status::{Pauses, is_busy, status, word};
+use super::status::Pauses;
 use crate::body::{self, Member, members};
 use crate::server::{Exchange, Route};
 use crate::table::Task;
+use crate::table::status::{is_busy, status, word};
 use gen_model::model::Method;
 use serde_json::Value as Json;
 use tfsdk_conventions::status::{TASK_NOUNS, is_failed, is_pending};

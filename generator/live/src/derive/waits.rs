@@ -1,9 +1,9 @@
 //! What the provider has to wait for after a write.
 
 use super::{Facts, Fix, Need, overlay};
-use crate::bench::status::{readiness, status, word};
 use crate::body::{self, Member, members};
 use crate::table::Task;
+use crate::table::status::{readiness, status, word};
 use gen_model::model::{LifeStep, Sign, Validator};
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::status::{FAILURES, is_failed};

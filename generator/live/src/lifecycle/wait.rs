@@ -1,8 +1,8 @@
 //! Whether the provider returned before the server had finished.
 
 use super::Lifecycle;
-use crate::bench::status::{readiness, status};
 use crate::outcome::{Cause, Checked, Failure};
+use crate::table::status::{readiness, status};
 
 impl Lifecycle<'_> {
     pub(super) async fn expect_awaited(&self) -> Checked {

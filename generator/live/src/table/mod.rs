@@ -1,6 +1,7 @@
 //! What the experiment observed of one resource. It holds responses as they were, and no conclusions.
 
 mod removal;
+pub mod status;
 pub mod trace;
 mod wire_form;
 

@@ -1,0 +1,31 @@
+//! The status by which an object shows whether the server is still at work.
+
+use crate::body::{self, Member, members};
+use serde_json::Value as Json;
+use tfsdk_conventions::status::{is_queued, is_succeeded, is_working};
+
+pub fn status(object: &Json) -> Option<Member<'_>> {
+    let is_status = |key: &str| {
+        ["status", "state", "phase"]
+            .iter()
+            .any(|end| key.ends_with(end))
+    };
+    members(object)
+        .into_iter()
+        .find(|one| one.keys.len() <= 3 && one.value.is_string() && is_status(&one.key()))
+}
+
+pub fn word(status: &Member) -> String {
+    body::normalised(status.value.as_str().unwrap_or_default())
+}
+
+pub fn is_busy(status: &Member) -> bool {
+    is_queued(&word(status)) || is_working(&word(status))
+}
+
+/// The status of a settled object, unless it is the end of a job. How soon a job ends depends on what it was given to
+/// do, and the object is usable before.
+pub fn readiness(settled: &Json) -> Option<Member<'_>> {
+    let is_of_provisioning = |one: &Member| one.key().contains("provision");
+    status(settled).filter(|one| !is_succeeded(&word(one)) || is_of_provisioning(one))
+}
