@@ -127,20 +127,11 @@ async fn test(
     type_name: &str,
 ) -> Result<Tested, String> {
     let miss = Box::pin(search::run(context, fixer, type_name)).await?;
-    let analysis = fixer.borrow().analysis.clone();
-    let (recipes, may_fix) = (
-        context.recipes(&analysis, type_name)?,
-        fixer.borrow().may_write(),
-    );
-    let table = experiment::run(context, &analysis, &recipes, may_fix).await?;
-    // What fails after the run has stopped says nothing about the server.
-    let suggestions = match context.server.stopped() {
-        None => {
-            context.note(type_name, || Observed::Experiment(table.clone().into()));
-            fixer.borrow_mut().fix(type_name, &table)
-        }
-        Some(_) => Vec::new(),
-    };
+    let may_switch = fixer.borrow().may_write();
+    let (mut table, mut suggestions) = measure(context, fixer, type_name, may_switch).await?;
+    if may_switch && table.needs_put.is_some() {
+        (table, suggestions) = measure(context, fixer, type_name, false).await?;
+    }
     let mut outcome = verify(context, fixer, type_name, &table).await?;
     let is_rejected = |(step, _, failure): (Step, &str, &Failure)| {
         step == Step::Create && failure.cause == Cause::Rejected
@@ -191,6 +182,31 @@ async fn test(
         suggestions,
         requests: context.server.requests_in_lane(),
     })
+}
+
+/// Runs the experiment, and writes the entries that it calls for. Also returns those that are left to the user.
+async fn measure(
+    context: &Context<'_>,
+    fixer: &RefCell<Fixer<'_>>,
+    type_name: &str,
+    may_switch: bool,
+) -> Result<(Table, Vec<Suggestion>), String> {
+    let analysis = fixer.borrow().analysis.clone();
+    let (recipes, may_fix) = (
+        context.recipes(&analysis, type_name)?,
+        fixer.borrow().may_write(),
+    );
+    let table = Box::pin(experiment::run(
+        context, &analysis, &recipes, may_fix, may_switch,
+    ))
+    .await?;
+    // What fails after the run has stopped says nothing about the server.
+    if context.server.stopped().is_some() {
+        return Ok((table, Vec::new()));
+    }
+    context.note(type_name, || Observed::Experiment(table.clone().into()));
+    let suggestions = fixer.borrow_mut().fix(type_name, &table);
+    Ok((table, suggestions))
 }
 
 /// Whether the provider cannot find or delete what it creates.

@@ -8,7 +8,7 @@ pub mod task;
 mod terraform;
 
 pub use create::intent;
-pub use rejection::{Lesson, is_demanded, named_arguments};
+pub use rejection::{Lesson, asked_for, is_demanded};
 pub use terraform::Terraform;
 
 use crate::context::Context;

@@ -4,6 +4,7 @@ use super::{Bench, Instance};
 use crate::body::{self, normalised};
 use crate::plan::{Recipe, STYLES, arguments};
 use crate::table::Response;
+use crate::table::blame::named_arguments;
 use gen_model::model::{Attribute, Kind, Presence, Sent};
 use serde_json::Value as Json;
 
@@ -49,7 +50,7 @@ impl Bench<'_> {
             .copied()
             .chain(nested.iter().map(|(path, one)| (path, *one)))
             .find(|(path, one)| {
-                one.presence != Presence::Required
+                (one.presence != Presence::Required || path.contains('.'))
                     && body::get(&instance.config, path).is_null()
                     && !adjustments.added.contains(path)
                     && (!blames_marker || says_required(&rejected.body))
@@ -98,22 +99,13 @@ impl Bench<'_> {
     }
 }
 
-/// The top-level arguments whose request property an error body names.
-pub fn named_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(&'r String, &'r Attribute)> {
-    let words = body::words(error);
-    let mut keys = Vec::new();
-    structural_keys(error, &mut keys);
-    let is_named = |attribute: &Attribute| {
-        let name = normalised(&attribute.request_path().pop().unwrap_or_default());
-        let count = |all: &[String]| all.iter().filter(|word| **word == name).count();
-        let is_compound = |word: &String| word.starts_with(&name) && word.ends_with("required");
-        !name.is_empty() && (count(&words) > count(&keys) || words.iter().any(is_compound))
-    };
-    let all = recipe.resource.attributes.iter();
-    all.filter(|(_, one)| {
-        !matches!(one.presence, Presence::Computed | Presence::Constant) && is_named(one)
-    })
-    .collect()
+/// The value that an error asks for in place of the made-up string at `path`.
+pub fn asked_for(recipe: &Recipe, path: &str, error: &Json) -> Option<Json> {
+    let mut named = named_arguments(recipe, error).into_iter();
+    named.find(|(name, one)| *name == path && one.kind == Kind::String)?;
+    allowed_value(error)
+        .filter(|_| !recipe.is_overridden(path))
+        .map(Json::from)
 }
 
 /// The members of object arguments that an error names as missing.
@@ -128,18 +120,6 @@ fn nested_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(String, &'r At
             && !recipe.is_overridden(path)
     });
     all
-}
-
-/// Keys such as `message`, `type` and `url`, which belong to the error itself. A key with a list of texts names a property.
-fn structural_keys(error: &Json, all: &mut Vec<String>) {
-    for (key, value) in error.as_object().into_iter().flatten() {
-        let names_property = value.get(0).is_some_and(Json::is_string);
-        all.extend((!names_property).then(|| normalised(key)));
-        structural_keys(value, all);
-    }
-    for element in error.as_array().into_iter().flatten() {
-        structural_keys(element, all);
-    }
 }
 
 fn says_required(error: &Json) -> bool {

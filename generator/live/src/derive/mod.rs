@@ -39,6 +39,7 @@ const STAGES: [&[Rule]; 4] = [
         address::documented_wrap,
         update::dialect,
         update::operations,
+        update::put,
         address::list,
     ],
     &[

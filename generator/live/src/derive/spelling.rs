@@ -143,6 +143,12 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
             {
                 Some(one.fix("equal", "subset", "the server adds members of its own"))
             }
+            (Kind::String, Json::String(sent), Json::String(text))
+                if is_exact
+                    && serde_json::from_str(text).is_ok_and(|all| has_more_members(&all, sent)) =>
+            {
+                Some(one.fix("equal", "subset", "the server adds members of its own"))
+            }
             (Kind::String, Json::String(sent), _) if is_exact && !attribute.sensitive => {
                 match equality(sent, &stored) {
                     Some(equal) => Some(one.fix(

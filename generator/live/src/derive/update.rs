@@ -2,9 +2,10 @@
 
 use super::{Facts, Fix, Need};
 use crate::body;
+use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Style};
-use gen_model::model::{Body, IfMatch, Operation, Presence, Sent};
+use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -30,12 +31,37 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
             &format!("without `{mask}`"),
         ));
     }
+    let is_unsent = |name: &&String| {
+        facts
+            .recipe
+            .attribute(name)
+            .is_some_and(|one| one.sent == Sent::OnCreate)
+    };
+    if let Some(name) = dialect.with.as_ref().filter(is_unsent) {
+        fixes.push(fix(
+            &["attributes", name, "replace"],
+            false.into(),
+            "without it",
+        ));
+    }
+    if let Some(name) = dialect
+        .without
+        .as_ref()
+        .filter(|_| !matches!(update.body, Body::Only(_)))
+    {
+        let all = facts.resource.attributes.iter();
+        let others = all.filter(|(own, one)| *own != name && is_in_update(one));
+        let others = Json::from_iter(others.map(|(own, _)| own.as_str()));
+        let evidence = format!("the server ignores an update that repeats `{name}`");
+        fixes.push(Fix::new(&["update", "body"], others, &evidence));
+    }
     let body = match (
         &dialect.name_in,
         dialect
             .style
             .filter(|style| Some(*style) != Style::of(update)),
     ) {
+        _ if dialect.without.is_some() => None,
         (Some(other), _) => {
             with_name(facts, update, other).map(|body| (body, "the name in another property"))
         }
@@ -54,6 +80,26 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
     fixes.into_iter().map(Need::from).collect()
 }
 
+fn is_in_update(attribute: &Attribute) -> bool {
+    attribute.presence != Presence::Computed
+        && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
+}
+
+pub fn put(facts: &Facts) -> Vec<Need> {
+    let update = facts.resource.operations.update.iter();
+    let update = update.filter(|one| one.method == Method::Patch);
+    let need = |(update, path): (&Operation, &String)| {
+        let evidence = format!("PATCH leaves a removed value of `{path}`, and PUT does not");
+        Fix::new(
+            &["update", "call"],
+            format!("PUT {}", update.path),
+            &evidence,
+        )
+        .into()
+    };
+    update.zip(&facts.table.needs_put).map(need).collect()
+}
+
 /// A body with all arguments, and the object's name in the property of `other`.
 fn with_name(facts: &Facts, update: &Operation, other: &str) -> Option<Json> {
     let name = facts
@@ -61,9 +107,11 @@ fn with_name(facts: &Facts, update: &Operation, other: &str) -> Option<Json> {
         .name
         .as_ref()
         .filter(|_| !matches!(update.body, Body::Fixed(_)))?;
-    let sent = facts.resource.attributes.iter().filter(|(_, one)| {
-        one.presence != Presence::Computed && matches!(one.sent, Sent::Always | Sent::OnUpdate)
-    });
+    let sent = facts
+        .resource
+        .attributes
+        .iter()
+        .filter(|(_, one)| is_in_update(one));
     let source = |own: &String| {
         if own == other {
             name.clone()
@@ -181,6 +229,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
             {
                 return None;
             }
+            Some(rejected) if blames_another(facts, path, &rejected.body) => return None,
             Some(rejected) => format!(
                 "an update of it returns {}, and a create takes it",
                 rejected.status
@@ -212,4 +261,11 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .filter_map(replacement)
         .chain(demanded)
         .collect()
+}
+
+/// Whether an error names other arguments and not this one, so that the update may fail for their sake.
+fn blames_another(facts: &Facts, path: &str, error: &Json) -> bool {
+    let named = named_arguments(facts.recipe, error);
+    let is_own = |(name, _): &(&String, &Attribute)| path.split('.').next() == Some(name);
+    !named.is_empty() && !named.iter().any(is_own) && !body::says_immutable(error)
 }

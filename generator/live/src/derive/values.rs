@@ -154,9 +154,20 @@ fn before_tracer(facts: &Facts, path: &str) -> Json {
         .get(path)
         .and_then(|one| one.update.as_ref());
     let before = update.and_then(|write| Some(facts.decoded(write.reads()?.0)));
-    before
-        .map(|read| body::get(&read, path).clone())
-        .unwrap_or_default()
+    let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
+    let siblings = facts.table.arguments.iter().filter(|(other, _)| {
+        *other != path && other.rsplit_once('.').is_some_and(|(own, _)| own == parent)
+    });
+    let created =
+        siblings.filter_map(|(_, one)| Some(facts.decoded(one.create.as_ref()?.reads()?.1)));
+    let is_untraced = facts
+        .table
+        .arguments
+        .get(path)
+        .is_none_or(|one| one.create.is_none());
+    let reads = before.into_iter().chain(created.filter(|_| is_untraced));
+    let mut values = reads.map(|read| body::get(&read, path).clone());
+    values.find(|one| !one.is_null()).unwrap_or_default()
 }
 
 fn has_writable_member(facts: &Facts, path: &str) -> bool {
@@ -304,7 +315,6 @@ impl Optional<'_> {
             && self.attribute.plan == PlanRule::KeepsPriorValue;
         // The provider cannot tell what its removal has left from what the server has filled in.
         let is_partly_emptied = self.attribute.effective_reset().is_some()
-            && self.is_constant
             && members
                 .values()
                 .any(|one| one.presence == Presence::Optional);

@@ -1,12 +1,13 @@
-//! Changes each argument in turn, and then omits, nulls and empties it.
+//! Changes each argument in turn.
 
 use super::Experiment;
 use super::requests::Variant;
+use crate::bench::asked_for;
 use crate::body;
 use crate::plan::{candidates, choices, renamed};
-use crate::table::trace::{Trace, holds, select};
-use crate::table::{Argument, Removal, Style, Write};
-use gen_model::model::{Attribute, Fact, Kind, Operation, Presence};
+use crate::table::trace::{Trace, select};
+use crate::table::{Argument, Style, Write};
+use gen_model::model::{Kind, Operation};
 use serde_json::Value as Json;
 
 /// Without `--attributes`.
@@ -79,7 +80,7 @@ impl Experiment<'_> {
     }
 
     /// A value that the subject does not have.
-    fn sample(&self, path: &str) -> Option<Json> {
+    pub(super) fn sample(&self, path: &str) -> Option<Json> {
         let instance = &self.subject.instance;
         let probe = self
             .bench
@@ -97,7 +98,7 @@ impl Experiment<'_> {
 
     /// `None` if no object is left to go on with.
     async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
-        if self.is_stopped() {
+        if self.is_stopped() || self.is_switching() {
             return None;
         }
         let is_elsewhere = |then: &gen_model::model::Then| {
@@ -122,7 +123,7 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
-        if let Some((write, operation)) = self.set_shown(path, &mut argument).await {
+        if let Some((write, operation)) = self.set_accepted(path, &mut argument).await {
             let is_stored =
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             let is_new = |other: &&Operation| {
@@ -140,14 +141,20 @@ impl Experiment<'_> {
             argument.update = Some(write);
             if is_stored {
                 self.compare_with_list(&self.subject.clone(), true).await;
+                if operation.is_none() && !self.has_updated() {
+                    self.update_again(path, &argument.value).await;
+                }
                 let variant = Variant {
                     operation,
                     ..self.variant()
                 };
+                self.replace_key(path, &argument).await;
                 self.compare_opposite(&variant, path, &argument.value).await;
                 self.measure_removals(path, &configured, &mut argument, &variant)
                     .await;
-                if !configured.is_null() {
+                if configured.is_null() {
+                    self.remove_by_put(path, &argument).await;
+                } else {
                     self.update(&variant, path, &configured).await;
                 }
             }
@@ -159,6 +166,31 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// Sets the tracer, or else the value that the server's error asks for.
+    async fn set_accepted(
+        &mut self,
+        path: &str,
+        argument: &mut Argument,
+    ) -> Option<(Write, Option<Operation>)> {
+        let first = self.set_shown(path, argument).await?;
+        let rejection = first.0.rejection();
+        let Some(value) = rejection.and_then(|one| asked_for(self.recipe, path, &one.body)) else {
+            return Some(first);
+        };
+        let tracer = std::mem::replace(&mut argument.value, value);
+        let second = self.set_shown(path, argument).await?;
+        if second.0.rejection().is_some() {
+            argument.value = tracer;
+            return Some(first);
+        }
+        let mut adjustments = self.context.adjustments(&self.recipe.type_name);
+        adjustments
+            .samples
+            .insert(path.to_owned(), argument.value.clone());
+        self.context.adjust(&self.recipe.type_name, adjustments);
+        Some(second)
     }
 
     /// Sets the tracer. If responses do not show it and the argument has few values, it tries each of them.
@@ -239,97 +271,6 @@ impl Experiment<'_> {
         }
     }
 
-    /// Tries the provider's own way first, and the others only if that leaves something.
-    async fn measure_removals(
-        &mut self,
-        path: &str,
-        configured: &Json,
-        argument: &mut Argument,
-        variant: &Variant,
-    ) {
-        let trace = argument.trace(&self.tracer(path, &argument.value));
-        let (Some(keys), Some(attribute)) = (
-            trace.as_ref().and_then(|one| one.keys()),
-            self.recipe.attribute(path),
-        ) else {
-            return;
-        };
-        let reads = argument.update.as_ref().and_then(Write::reads);
-        let Some((before, after)) =
-            reads.filter(|_| self.is_removable(path, attribute, configured))
-        else {
-            return;
-        };
-        let (initial, stored) = (
-            configured.is_null().then(|| select(before, keys)),
-            select(after, keys),
-        );
-        let usual = Removal::usual(self.recipe, path, self.style());
-        let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
-        let natural = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
-        let default = initial.as_ref().and_then(natural).or(initial.clone());
-        for removal in removals(attribute, usual, default.as_ref(), self.style()) {
-            let variant = Variant {
-                removal: Some(removal),
-                ..variant.clone()
-            };
-            let value = default
-                .clone()
-                .filter(|_| removal == Removal::Initial)
-                .unwrap_or_default();
-            if select(&self.subject.read, keys) != stored {
-                body::set(&mut self.subject.instance.config, path, Json::Null);
-                self.update(
-                    &Variant {
-                        removal: None,
-                        ..variant.clone()
-                    },
-                    path,
-                    &argument.value,
-                )
-                .await;
-            }
-            body::set(
-                &mut self.subject.instance.config,
-                path,
-                argument.value.clone(),
-            );
-            let Ok(request) = self.request(&variant, path, &value) else {
-                continue;
-            };
-            let write = match tried.iter().find(|(sent, _)| *sent == request.body) {
-                Some((_, same)) => same.clone(),
-                None => self.update(&variant, path, &value).await,
-            };
-            tried.push((request.body, write.clone()));
-            let is_restored = write.restores(keys, initial.as_ref());
-            argument.removals.insert(removal, write);
-            if is_restored || self.subject.read.is_null() {
-                break;
-            }
-        }
-        let now = select(&self.subject.read, keys);
-        let remains = holds(&now, &argument.value) || now == stored && !now.is_null();
-        let value = if remains {
-            argument.value.clone()
-        } else {
-            Json::Null
-        };
-        body::set(&mut self.subject.instance.config, path, value);
-    }
-
-    fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
-        let added = self.context.adjustments(&self.recipe.type_name).added;
-        let is_given = self.recipe.overrides["create"].get(path).is_some()
-            && (configured.is_string() || configured.is_object());
-        attribute.presence != Presence::Required
-            && !self.table.is_borrowed
-            && !attribute.sensitive
-            && !attribute.is(Fact::Needed)
-            && !is_given
-            && !added.iter().any(|name| name == path)
-    }
-
     /// A partial update may erase what it lacks, which only shows while two optional arguments are set.
     async fn check_merging(&mut self) {
         let stored = self.table.arguments.iter().filter(|(path, one)| {
@@ -404,40 +345,4 @@ impl Experiment<'_> {
             self.compare_with_list(&self.subject.clone(), true).await;
         }
     }
-}
-
-/// The ways that apply, `usual` first.
-fn removals(
-    attribute: &Attribute,
-    usual: Option<Removal>,
-    initial: Option<&Json>,
-    style: Option<Style>,
-) -> Vec<Removal> {
-    let has_empty = matches!(
-        attribute.kind,
-        Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
-    );
-    let is_plain = |value: &Json| match attribute.kind {
-        Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
-        Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
-        _ => false,
-    };
-    let mut all = vec![
-        Removal::Plain,
-        Removal::Null,
-        Removal::Empty,
-        Removal::Initial,
-    ];
-    all.retain(|removal| match removal {
-        Removal::Initial => initial.is_some_and(is_plain),
-        _ if attribute.default.is_some() => false,
-        Removal::Empty => has_empty,
-        Removal::Plain | Removal::Null => true,
-    });
-    // A partial update clears an optional boolean with `false`, so the mapping must name a null that works.
-    let prefers_null = attribute.kind == Kind::Boolean
-        && style == Some(Style::Changed)
-        && initial.is_some_and(Json::is_null);
-    all.sort_by_key(|one| (Some(*one) != usual, prefers_null && *one != Removal::Null));
-    all
 }

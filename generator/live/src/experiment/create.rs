@@ -6,9 +6,11 @@ use crate::bench::status::Pauses;
 use crate::bench::{self, Bench, Instance, Lesson};
 use crate::body;
 use crate::server::{Exchange, Lookup, Parameters, Stage};
+use crate::table::blame::named_arguments;
 use crate::table::{Created, Response, Write};
 use gen_model::model::{Sent, Told};
 use serde_json::Value as Json;
+use std::collections::BTreeSet;
 use std::time::Duration;
 use tfsdk_conventions::{envelope, id};
 use tokio::time::Instant;
@@ -155,7 +157,7 @@ impl Experiment<'_> {
         let name = names.find(|name| {
             says(name) && rejected.body.get(name).is_none() && !attributes.contains_key(*name)
         });
-        let blames_argument = !bench::named_arguments(self.recipe, &rejected.body).is_empty();
+        let blames_argument = !named_arguments(self.recipe, &rejected.body).is_empty();
         let applies = is_missing && !blames_argument && matches!(rejected.status, 400 | 422);
         name.filter(|_| applies).map(str::to_owned)
     }
@@ -314,6 +316,7 @@ impl Experiment<'_> {
         let pending: Vec<_> = pending
             .map(|(path, one)| (path.clone(), one.value.clone()))
             .collect();
+        let pending = [self.members_of_unset_objects(&pending), pending].concat();
         let mut groups = std::collections::VecDeque::from([pending]);
         for _ in 0..MOST_TRACED_CREATES {
             let Some(group) = groups.pop_front().filter(|group| !group.is_empty()) else {
@@ -341,13 +344,41 @@ impl Experiment<'_> {
         }
     }
 
+    /// One member of each object that no create has had, because a create may fill in the others.
+    fn members_of_unset_objects(&self, pending: &[(String, Json)]) -> Vec<(String, Json)> {
+        let first = self
+            .table
+            .created
+            .as_ref()
+            .map_or(&Json::Null, |one| &one.config);
+        let root = |path: &str| path.split('.').next().unwrap_or(path).to_owned();
+        let mut known: BTreeSet<_> = pending.iter().map(|(path, _)| root(path)).collect();
+        let members = self.table.arguments.iter().filter(|(path, one)| {
+            let in_create = |path: &str| {
+                self.recipe
+                    .attribute(path)
+                    .is_some_and(|own| own.sent == Sent::Always)
+            };
+            let is_text = one.value.is_string() && body::mentions(&one.value, &self.table.token);
+            let is_open = path.contains('.') && first[root(path)].is_null();
+            is_open
+                && is_text
+                && in_create(path)
+                && in_create(&root(path))
+                && known.insert(root(path))
+        });
+        members
+            .map(|(path, one)| (path.clone(), one.value.clone()))
+            .collect()
+    }
+
     /// The arguments that the error does not name and those that it names, or else two halves.
     fn split(
         &self,
         mut group: Vec<(String, Json)>,
         rejected: &Response,
     ) -> [Vec<(String, Json)>; 2] {
-        let named = bench::named_arguments(self.recipe, &rejected.body);
+        let named = named_arguments(self.recipe, &rejected.body);
         let is_named = |(path, _): &(String, Json)| {
             named
                 .iter()

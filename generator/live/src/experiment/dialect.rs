@@ -2,8 +2,8 @@
 
 use super::Experiment;
 use super::requests::Variant;
-use crate::bench::named_arguments;
 use crate::body;
+use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
 use crate::table::{Dialect, Style, Write};
 use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
@@ -33,7 +33,8 @@ impl Experiment<'_> {
             operation: carrier.clone(),
             ..self.variant()
         };
-        let updates = carrier.is_some() || self.recipe.is_updated(path);
+        let is_needed = own.dialect.with.as_deref() == Some(path);
+        let updates = carrier.is_some() || is_needed || self.recipe.is_updated(path);
         let mut first = None;
         if updates {
             let write = self.update(&own, path, value).await;
@@ -95,6 +96,32 @@ impl Experiment<'_> {
         Some((first?, carrier))
     }
 
+    /// A server that has seen a request's token carries out only the first update with it. The subject has `value`.
+    pub(super) async fn update_again(&mut self, path: &str, value: &Json) -> Option<()> {
+        let config = self.subject.instance.config.clone();
+        let is_unseen = |(name, own): &(&String, &Json)| {
+            let trace = self
+                .tracer(name, own)
+                .in_object(&Json::Null, &self.subject.read);
+            own.is_string() && self.recipe.is_updated(name) && trace.keys().is_none()
+        };
+        let unseen = Vec::from_iter(config.as_object()?.iter().filter(is_unseen));
+        let other = self.sample(path).filter(|_| !unseen.is_empty())?;
+        let names = unseen.into_iter().map(|(name, _)| Some(name.clone()));
+        for without in [None].into_iter().chain(names) {
+            let mut variant = self.variant();
+            variant.dialect.without = without;
+            self.subject.instance.config = config.clone();
+            let write = self.update(&variant, path, &other).await;
+            if self.is_stored(path, &other, &write) {
+                self.table.dialect = variant.dialect;
+                break;
+            }
+        }
+        self.update(&self.variant(), path, value).await;
+        Some(())
+    }
+
     /// The follow-up request that the model has for the argument.
     fn carrier(&self, path: &str) -> Option<Operation> {
         let root = path.split('.').next().unwrap_or(path);
@@ -108,7 +135,12 @@ impl Experiment<'_> {
     }
 
     /// Another argument of `config` that the write has erased.
-    fn erased<'c>(&self, config: &'c Json, path: &str, write: &Write) -> Option<&'c String> {
+    pub(super) fn erased<'c>(
+        &self,
+        config: &'c Json,
+        path: &str,
+        write: &Write,
+    ) -> Option<&'c String> {
         let (before, after) = write.reads()?;
         let mut others = config
             .as_object()?
@@ -163,6 +195,10 @@ impl Experiment<'_> {
         }
         let mut all = Vec::new();
         if !self.has_updated() {
+            all.extend(self.lacking(write).map(|name| Dialect {
+                with: Some(name),
+                ..base.clone()
+            }));
             all.extend(self.mask(update).map(|mask| Dialect {
                 mask: Some(mask),
                 ..base.clone()
@@ -196,7 +232,7 @@ impl Experiment<'_> {
         self.table.dialect.style.or(Style::of(update))
     }
 
-    fn has_updated(&self) -> bool {
+    pub(super) fn has_updated(&self) -> bool {
         let mut all = self
             .table
             .arguments
@@ -222,6 +258,16 @@ impl Experiment<'_> {
         let wrap = self.table.create_wrap.as_ref().or(of_create).cloned();
         wrap.or_else(|| self.missing_wrap(write.rejection()?))
             .filter(|_| update.wraps.is_empty())
+    }
+
+    /// A configured argument that the error names, and that the document has only in the create.
+    pub(super) fn lacking(&self, write: &Write) -> Option<String> {
+        let mut named = named_arguments(self.recipe, &write.rejection()?.body).into_iter();
+        let (name, _) = named.find(|(name, one)| {
+            let is_key = self.recipe.resource.import.contains(name);
+            one.sent == Sent::OnCreate && !is_key && !self.subject.instance.config[name].is_null()
+        })?;
+        Some(name.clone())
     }
 
     /// A string of updates alone that the error names, such as `pool` for `name`.

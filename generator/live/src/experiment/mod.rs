@@ -7,6 +7,8 @@ mod create;
 mod delete;
 mod dialect;
 mod list;
+mod removal;
+mod replacing;
 mod requests;
 mod update;
 
@@ -46,6 +48,8 @@ struct Experiment<'a> {
     is_bare: bool,
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
+    /// Whether it ends as soon as it has found that the resource needs another update.
+    may_switch: bool,
     /// How long a read may take to show an update.
     patience: Duration,
     /// All objects that it has tried to create.
@@ -53,7 +57,8 @@ struct Experiment<'a> {
     table: Table,
 }
 
-/// Measures the last of `recipes`, and removes what it created.
+/// Measures the last of `recipes`, and removes what it created. With `may_switch`, a table that calls for the `PUT` has
+/// nothing else, because all else would be about the `PATCH`.
 ///
 /// # Errors
 /// The provider cannot be configured.
@@ -62,6 +67,7 @@ pub async fn run(
     analysis: &Analysis,
     recipes: &[Recipe],
     may_fix: bool,
+    may_switch: bool,
 ) -> Result<Table, String> {
     let bench = Bench::start(context, analysis, recipes).await?;
     let mut experiment = Experiment {
@@ -73,6 +79,7 @@ pub async fn run(
         compares_list: bench.recipe.resource.why_read_singly().is_none()
             && (may_fix || Fact::RefreshesFromList.is_among(&bench.recipe.resource.reasons)),
         bench,
+        may_switch,
         subject: Subject::default(),
         patience: update::FIRST_PATIENCE,
         instances: Vec::new(),
@@ -106,6 +113,14 @@ impl Experiment<'_> {
         self.spare_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.update_arguments().await;
+        if self.is_switching() {
+            self.table = Table {
+                token: std::mem::take(&mut self.table.token),
+                needs_put: self.table.needs_put.take(),
+                ..Table::default()
+            };
+            return;
+        }
         self.write_invalid().await;
         if can_delete != Some(false) {
             self.create_with_tracers().await;
@@ -114,6 +129,10 @@ impl Experiment<'_> {
         if can_delete.is_none() {
             self.delete(self.subject.clone()).await;
         }
+    }
+
+    fn is_switching(&self) -> bool {
+        self.may_switch && self.table.needs_put.is_some()
     }
 
     fn is_stopped(&self) -> bool {

@@ -7,7 +7,7 @@ use crate::table::trace;
 use crate::table::{Dialect, Removal, Style};
 use gen_declared as declared;
 use gen_model::model::{
-    AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource,
+    AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource, Sent,
 };
 use gen_search::tree;
 use serde_json::Value as Json;
@@ -139,6 +139,17 @@ impl Variant {
             (Some(other), update) => *update = Some(other.clone()),
             (None, Some(update)) => self.dialect.apply_to(update),
             (None, None) => {}
+        }
+        for (name, sent) in [
+            (&self.dialect.with, Sent::Always),
+            (&self.dialect.without, Sent::OnCreate),
+        ] {
+            if let Some(attribute) = name
+                .as_ref()
+                .and_then(|name| resource.attributes.get_mut(name))
+            {
+                attribute.sent = sent;
+            }
         }
         for name in &self.strings {
             if let Some(attribute) = resource.attributes.get_mut(name) {

@@ -191,7 +191,14 @@ impl Lifecycle<'_> {
         match keys.iter().all(String::is_empty) {
             true if object.is_null() => Stored::Absent,
             true => Stored::Named(object.clone()),
-            false => Stored::find(object, &keys, value, &self.context.server.token),
+            false => {
+                // What stands beside the envelope may have the same names, as a table of labels does.
+                let find = |within| Stored::find(within, &keys, value, &self.context.server.token);
+                let inside = object.pointer(&self.recipe.envelope()).map(find);
+                inside
+                    .filter(|one| *one != Stored::Absent)
+                    .unwrap_or_else(|| find(object))
+            }
         }
     }
 

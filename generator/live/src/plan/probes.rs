@@ -289,7 +289,9 @@ impl Sampler<'_> {
         let second = second.map(|value| Sampler { marker, ..*self }.expand(value));
         let second = second.filter(|value| !values.contains(value));
         values.extend(second);
-        if is_given && matches!(class, Class::Flag | Class::Text)
+        if let Some(sample) = self.adjustments.samples.get(path) {
+            values.push(sample.clone());
+        } else if is_given && matches!(class, Class::Flag | Class::Text)
             || !is_given
                 && is_safe(self.recipe, path, attribute)
                 && !self.adjustments.exclusive.iter().any(|one| one == path)

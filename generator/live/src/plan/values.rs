@@ -26,6 +26,8 @@ pub struct Adjustments {
     pub added: Vec<String>,
     /// Values that the server listed as allowed, by argument.
     pub values: BTreeMap<String, Json>,
+    /// The same for updates.
+    pub samples: BTreeMap<String, Json>,
     /// Whether optional texts are left out of the create.
     pub is_bare: bool,
     /// Whether no optional argument is added for the marker alone.

@@ -1,7 +1,6 @@
 //! The result of a live run as data, free of secrets. `text` and `junit` print it.
 
 mod junit;
-mod replacing;
 mod text;
 
 use crate::body;
@@ -339,11 +338,7 @@ impl Writer<'_> {
                 .as_ref()
                 .is_none_or(|path| failure.attribute.is_empty() || *path == failure.attribute)
         });
-        let mut suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
-        let put = replacing::instead_of_patch(&self.fixer.analysis, self.type_name, step, failure);
-        if suggestion.is_empty() {
-            suggestion.extend(&put);
-        }
+        let suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
         let status = failure.rejection().map_or(0, |one| one.status);
         let fault = match (failure.cause, status) {
             (Cause::Parent, _) => Fault::Parent,

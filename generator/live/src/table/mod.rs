@@ -1,5 +1,6 @@
 //! What the experiment observed of one resource. It holds responses as they were, and no conclusions.
 
+pub mod blame;
 mod removal;
 pub mod status;
 pub mod trace;
@@ -35,6 +36,8 @@ pub struct Table {
     /// The comparison of the list with reads was given up.
     pub is_list_incomparable: bool,
     pub dialect: Dialect,
+    /// An argument of which the `PATCH` leaves something, and the `PUT` at its URL does not.
+    pub needs_put: Option<String>,
     /// The body of an update's response.
     pub updated: Option<Json>,
     /// Whether an update gave the object another id.
@@ -107,6 +110,10 @@ pub struct Dialect {
     pub needs_etag: bool,
     /// An argument of updates alone that must repeat the object's name.
     pub name_in: Option<String>,
+    /// A create-only argument without which the server rejects an update.
+    pub with: Option<String>,
+    /// An argument that no response has, and with which the server takes an update for a repetition.
+    pub without: Option<String>,
     /// What the model's own update did, as in "returns 422".
     pub because: String,
 }

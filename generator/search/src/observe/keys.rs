@@ -28,7 +28,12 @@ impl Subject<'_> {
         }
         all.extend(self.header_keys());
         for reading in &readings {
-            all.extend(self.keys_in(reading.sighting.object, |_| Origin::Shown));
+            let shown = self.keys_in(reading.sighting.object, |_| Origin::Shown);
+            all.extend(
+                shown
+                    .into_iter()
+                    .map(|key| self.with_place_in_creation(key)),
+            );
         }
         let mut distinct = Vec::<Key>::new();
         for mut key in all {
@@ -46,6 +51,14 @@ impl Subject<'_> {
             }
         }
         distinct
+    }
+
+    /// A key that a read shows may lie anywhere in the create's response.
+    fn with_place_in_creation(&self, mut key: Key) -> Key {
+        let mut all = tree::leaves(&self.creation.response.body).into_iter();
+        let same = all.find(|(steps, one)| **one == key.value && tree::name(steps) == key.name);
+        key.origin = same.map_or(key.origin, |(steps, _)| Origin::Told(steps));
+        key
     }
 
     /// Where an object has a key. A small number counts only under the name of an id.

@@ -1,0 +1,121 @@
+//! Tries the documented `PUT` on a value that the `PATCH` leaves behind.
+
+use super::Experiment;
+use super::requests::Variant;
+use crate::body;
+use crate::table::trace::select;
+use crate::table::{Argument, Write};
+use gen_model::model::{Body, Method, Operation};
+use serde_json::Value as Json;
+
+impl Experiment<'_> {
+    /// The `PUT` at the URL of the `PATCH`, unless it might take objects below that URL with it.
+    fn put(&self) -> Option<Variant> {
+        let analysis = self.bench.analysis;
+        let update = self.recipe.resource.operations.update.as_ref();
+        let update = update.filter(|one| one.method == Method::Patch)?;
+        let all = Vec::from_iter(
+            analysis
+                .api
+                .operations
+                .iter()
+                .map(gen_lower::lower::spelled),
+        );
+        let below = format!("{}/", update.path.trim_end_matches('/'));
+        let has_children = all.iter().any(|(method, path)| {
+            *method == Method::Delete && path.len() > below.len() && path.starts_with(&below)
+        });
+        let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
+        let applies = is_open && !has_children && all.contains(&(Method::Put, update.path.clone()));
+        applies.then(|| Variant {
+            operation: Some(Operation {
+                method: Method::Put,
+                body: Body::Full,
+                media_type: self.recipe.resource.operations.create.media_type.clone(),
+                ..update.clone()
+            }),
+            ..self.variant()
+        })
+    }
+
+    /// While the subject has the tracer of a map or a JSON document: whether another key takes the place of its own.
+    pub(super) async fn replace_key(&mut self, path: &str, argument: &Argument) -> Option<()> {
+        let (put, keys) = (self.put()?, self.place(path, argument)?);
+        let (key, other) = rekeyed(&argument.value)?;
+        let is_replaced = |write: &Write| Some(select(write.reads()?.1, &keys).get(&key).is_none());
+        let patch = self.variant();
+        if is_replaced(&self.update(&patch, path, &other).await) == Some(false) {
+            self.try_put(put, path, &other, |write| is_replaced(write) == Some(true))
+                .await;
+        }
+        self.update(&patch, path, &argument.value).await;
+        Some(())
+    }
+
+    /// After all other ways of removing the argument.
+    pub(super) async fn remove_by_put(&mut self, path: &str, argument: &Argument) -> Option<()> {
+        let (put, keys) = (self.put()?, self.place(path, argument)?);
+        let initial = select(argument.update.as_ref()?.reads()?.0, &keys);
+        let token = self.table.token.clone();
+        let is_removed = |write: &Write| {
+            let lacks_tracer = |(_, after)| !body::mentions(&select(after, &keys), &token);
+            write.restores(&keys, Some(&initial))
+                || body::mentions(&argument.value, &token)
+                    && write.reads().is_some_and(lacks_tracer)
+        };
+        if !argument.removals.is_empty() && !argument.removals.values().any(is_removed) {
+            body::set(
+                &mut self.subject.instance.config,
+                path,
+                argument.value.clone(),
+            );
+            self.try_put(put, path, &Json::Null, is_removed).await;
+        }
+        Some(())
+    }
+
+    fn place(&self, path: &str, argument: &Argument) -> Option<Vec<String>> {
+        let trace = argument.trace(&self.tracer(path, &argument.value))?;
+        trace
+            .keys()
+            .filter(|_| argument.call.is_none())
+            .map(<[String]>::to_vec)
+    }
+
+    async fn try_put(
+        &mut self,
+        mut put: Variant,
+        path: &str,
+        value: &Json,
+        has_worked: impl Fn(&Write) -> bool,
+    ) {
+        let mut write = self.update(&put, path, value).await;
+        if let Some(name) = self.lacking(&write) {
+            put.dialect.with = Some(name);
+            write = self.update(&put, path, value).await;
+        }
+        let config = &self.subject.instance.config;
+        let is_sound = !self.subject.read.is_null() && self.erased(config, path, &write).is_none();
+        if has_worked(&write) && is_sound {
+            self.table.needs_put = Some(path.to_owned());
+        }
+    }
+}
+
+/// The only key of a map or a JSON document, and the same with another key.
+fn rekeyed(value: &Json) -> Option<(String, Json)> {
+    if let Some(text) = value.as_str() {
+        let (key, other) = rekeyed(
+            &serde_json::from_str::<Json>(text)
+                .ok()
+                .filter(Json::is_object)?,
+        )?;
+        return Some((key, other.to_string().into()));
+    }
+    let (key, member) = value
+        .as_object()
+        .filter(|all| all.len() == 1)?
+        .iter()
+        .next()?;
+    Some((key.clone(), serde_json::json!({format!("{key}b"): member})))
+}
