@@ -240,10 +240,16 @@ async fn verify(
         .last()
         .map(|own| derive::unread(table, &analysis, own));
     for (path, place) in unread.unwrap_or_default() {
+        let reason = format!("responses have it at `{place}`, which the provider does not read");
         if outcome.unreturned.remove(&path) {
-            let reason =
-                format!("responses have it at `{place}`, which the provider does not read");
             outcome.unverified.insert(path, reason);
+        } else if outcome.has_passed(Step::Reference, &path) {
+            // The lifecycle lets no reference drift.
+            let failure = Failure::new(
+                Cause::NotRead,
+                format!("`{path}` would drift unnoticed: {reason}"),
+            );
+            outcome.record(Step::Drift, &path, Err(failure.of(&path)));
         }
     }
     let note = |own| derive::note_on_refresh(table, &analysis, own);

@@ -9,6 +9,7 @@ mod report;
 mod safety;
 mod search;
 pub(crate) mod shop;
+mod updates;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};

@@ -255,6 +255,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
     // Any other sample may have been dropped as invalid, or for want of another argument.
     let is_valid = facts.recipe.is_overridden(path)
         || attribute.presence == Presence::Required
+        || facts.table.demanded.contains(path)
         || sighting
             .value
             .as_str()

@@ -63,6 +63,9 @@ const STAGES: [&[Rule]; 4] = [
     ],
 ];
 
+/// Stages are repeated, because an entry for one attribute may end a convention that has served the others.
+const ORDER: [usize; 11] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3];
+
 /// Mapping entries of one resource that belong together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fix {
@@ -152,20 +155,21 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         refused: Vec::new(),
         analysis,
     };
-    for rules in STAGES {
+    let mut tried: [Vec<Need>; STAGES.len()] = Default::default();
+    let mut counts = [None; STAGES.len()];
+    for at in ORDER {
+        if counts[at].replace(derived.fixes.len()) == Some(derived.fixes.len()) {
+            continue;
+        }
         let stage = Stage {
             table,
-            rules,
+            rules: STAGES[at],
             drafts,
         };
-        let (first, count) = (stage.needs(&derived.analysis), derived.fixes.len());
-        stage.meet(&first, &mut derived);
-        // An entry for one attribute may end a convention that has served the others.
-        if derived.fixes.len() > count {
-            let mut second = stage.needs(&derived.analysis);
-            second.retain(|need| !first.iter().any(|one| one.is_about_the_same(need)));
-            stage.meet(&second, &mut derived);
-        }
+        let mut needs = stage.needs(&derived.analysis);
+        needs.retain(|need| !tried[at].iter().any(|one| one.is_about_the_same(need)));
+        stage.meet(&needs, &mut derived);
+        tried[at].extend(needs);
     }
     derived
 }

@@ -1,9 +1,9 @@
 //! What the table says of each argument under one model, which tells the lifecycle what is left to verify.
 
-use super::Facts;
 use super::location::{is_listed_for_others, sighting, sightings};
 use super::update::{in_create, in_update, updates_anything};
 use super::values::{side_effects, usual_removal, working_removals};
+use super::{Facts, is_stated};
 use crate::plan::Recipe;
 use crate::table::trace::Trace;
 use crate::table::{Argument, Table, Write};
@@ -42,7 +42,7 @@ pub fn unread(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Vec<(Strin
     let unread = sightings(&facts)
         .into_iter()
         .filter_map(|one| match &one.trace {
-            Trace::At(keys) if !one.is_read(&facts) => {
+            Trace::At(keys) if !one.is_read(&facts) && !is_stated(one.attribute, &["read"]) => {
                 Some((one.path.clone(), tree::pointer(keys)))
             }
             _ => None,

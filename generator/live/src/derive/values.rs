@@ -468,8 +468,25 @@ pub fn computed(facts: &Facts) -> Vec<Need> {
                 && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
         })
     });
-    changed
-        .iter()
-        .map(|path| Fix::attribute(path, "volatile", true, "an update changes it").into())
-        .collect()
+    let need = |path: &String| {
+        let volatile = Fix::attribute(path, "volatile", true, "an update changes it");
+        Need(Vec::from_iter(
+            as_source(facts, path).into_iter().chain([volatile]),
+        ))
+    };
+    changed.iter().map(need).collect()
+}
+
+/// Gives a computed attribute's property to the argument that is read from it, so that it exists once.
+fn as_source(facts: &Facts, path: &str) -> Option<Fix> {
+    let keys = facts.recipe.wire_keys(path);
+    let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();
+    let (name, _) = all.find(|(name, _)| name != path && facts.recipe.wire_keys(name) == keys)?;
+    let evidence = format!("responses have the value in `{}`", keys.join("."));
+    Some(Fix::attribute(
+        &name,
+        "from",
+        gen_search::tree::spelled(&keys),
+        &evidence,
+    ))
 }

@@ -21,9 +21,10 @@ impl Experiment<'_> {
                 .iter()
                 .map(gen_lower::lower::spelled),
         );
-        let below = format!("{}/", update.path.trim_end_matches('/'));
+        let own = Vec::from_iter(segments(&update.path));
         let has_children = all.iter().any(|(method, path)| {
-            *method == Method::Delete && path.len() > below.len() && path.starts_with(&below)
+            let other = Vec::from_iter(segments(path));
+            *method == Method::Delete && other.len() > own.len() && other.starts_with(&own)
         });
         let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
         let applies = is_open && !has_children && all.contains(&(Method::Put, update.path.clone()));
@@ -44,6 +45,15 @@ impl Experiment<'_> {
         let (key, other) = rekeyed(&argument.value)?;
         let is_replaced = |write: &Write| Some(select(write.reads()?.1, &keys).get(&key).is_none());
         let patch = self.variant();
+        // Beside members of the server's own, the provider cannot tell which keys to send as null.
+        if select(&self.subject.read, &keys).as_object()?.len() > 1 {
+            let empty = if other.is_string() {
+                "{}".into()
+            } else {
+                serde_json::json!({})
+            };
+            body::set(&mut self.subject.instance.config, path, empty);
+        }
         if is_replaced(&self.update(&patch, path, &other).await) == Some(false) {
             self.try_put(put, path, &other, |write| is_replaced(write) == Some(true))
                 .await;
@@ -100,6 +110,12 @@ impl Experiment<'_> {
             self.table.needs_put = Some(path.to_owned());
         }
     }
+}
+
+/// Those of a path, without the names of its parameters.
+fn segments(path: &str) -> impl Iterator<Item = &str> {
+    let all = path.split('/').filter(|one| !one.is_empty());
+    all.map(|one| if one.starts_with('{') { "{}" } else { one })
 }
 
 /// The only key of a map or a JSON document, and the same with another key.

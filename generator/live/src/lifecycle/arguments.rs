@@ -5,7 +5,7 @@ use crate::body::{self, Stored};
 use crate::derive::Standing;
 use crate::outcome::{Cause, Failure, Step};
 use crate::plan::{Probe, Quotas, arguments, candidates};
-use gen_model::model::{Kind, Sent};
+use gen_model::model::{Body, Kind, Sent};
 use serde_json::Value as Json;
 
 /// A method that returns `bool` says whether a sound object is left for the following steps.
@@ -196,6 +196,52 @@ impl Lifecycle<'_> {
                 None => "a made-up value may be invalid, or affect other objects".to_owned(),
             };
             self.outcome.unverified.insert(path, reason);
+        }
+        let lacking = self.lacking_properties().into_iter();
+        let reason = "the create takes it, and the provider has no argument for it";
+        self.outcome
+            .unverified
+            .extend(lacking.map(|name| (name, reason.to_owned())));
+        self.note_replacements();
+    }
+
+    /// The writable properties of the create's object that no attribute stands for.
+    fn lacking_properties(&self) -> Vec<String> {
+        let (analysis, resource) = (self.bench.analysis, &self.recipe.resource);
+        let create = &resource.operations.create;
+        let object = || {
+            let body = analysis.documented(create)?.body()?.schema.as_ref()?;
+            let wraps = body::as_pointer(&create.wraps);
+            wraps
+                .split('/')
+                .skip(1)
+                .try_fold(analysis.api.schema(body), |schema, key| {
+                    Some(analysis.api.schema(&schema.property(key)?.schema))
+                })
+        };
+        let is_open = resource
+            .attributes
+            .values()
+            .any(|one| one.whole || one.is_form());
+        let object = object().filter(|_| create.body == Body::ByMethod && !is_open);
+        let has_attribute = |name: &String| {
+            let mut all = resource.attributes.values();
+            all.any(|one| one.request_path().first() == Some(name) || one.wire == *name)
+        };
+        let all = object.iter().flat_map(|one| one.properties());
+        all.filter(|one| !analysis.api.schema(&one.schema).read_only && !has_attribute(&one.name))
+            .map(|one| one.name.clone())
+            .collect()
+    }
+
+    /// An update step also passes by a replacement, which its `ok` does not show.
+    fn note_replacements(&mut self) {
+        let mut all = arguments(&self.recipe.resource.attributes, 1);
+        all.retain(|(path, one)| one.replaces && self.outcome.has_passed(Step::Update, path));
+        let names = Vec::from_iter(all.iter().map(|(path, _)| format!("`{path}`"))).join(", ");
+        if !names.is_empty() {
+            let note = format!("a change of {names} destroys the object and creates another");
+            self.outcome.notes.push(note);
         }
     }
 }

@@ -36,6 +36,12 @@ impl Comparison<'_> {
         if let Some(sent) = self.normalised_from(node) {
             return Verdict::Normalised(sent);
         }
+        if node.equality == Equality::Subset
+            && node.role != Role::OneSidedEntry
+            && let Some(part) = json_text::stated_part(node.kind, node.expected, node.stored)
+        {
+            return Verdict::Subset(part);
+        }
         if let Some(part) = self.without_added_nulls(node) {
             return Verdict::Subset(part);
         }
@@ -44,11 +50,6 @@ impl Comparison<'_> {
         }
         if node.role == Role::OneSidedEntry {
             return Verdict::Drift;
-        }
-        if node.equality == Equality::Subset
-            && let Some(part) = json_text::stated_part(node.kind, node.expected, node.stored)
-        {
-            return Verdict::Subset(part);
         }
         let has_parts = has_parts(node);
         let parts_have_facts = has_parts && node.keys.is_some() && has_keyed_parts(node.kind);

@@ -1,0 +1,243 @@
+//! `--fix` finds the update that the server carries out, and the values that it takes.
+
+use super::shop::{Call, Response, Shop};
+use serde_json::{Value as Json, json};
+
+const LABELS: &str = "labels: {type: object, additionalProperties: {type: string}}";
+
+/// A shop whose vans and shelves also have `properties`, and a `PUT` beside their `PATCH` if `has_put`.
+fn shop(
+    properties: &str,
+    has_put: bool,
+    behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
+) -> Shop {
+    let shop = Shop::start(behaviour);
+    let mut document: Json = serde_yaml::from_str(include_str!("shop.yaml")).unwrap();
+    let more: Json = serde_yaml::from_str(&format!("{{{properties}}}")).unwrap();
+    for (name, schema) in more.as_object().unwrap() {
+        document["components"]["schemas"]["Shelf"]["properties"][name] = schema.clone();
+    }
+    for path in ["/vans/{id}", "/shelves/{id}"].iter().filter(|_| has_put) {
+        let item = &mut document["paths"][path];
+        item["put"] = item["patch"].clone();
+    }
+    shop.project.write("openapi.yaml", &document.to_string());
+    shop
+}
+
+/// Makes inference take the `PATCH`.
+fn with_merge_patch(shop: &Shop) {
+    let mut document: Json =
+        serde_json::from_str(&shop.project.read("openapi.yaml").unwrap()).unwrap();
+    for path in ["/vans/{id}", "/shelves/{id}"] {
+        let schema = json!({"schema": {"$ref": "#/components/schemas/Shelf"}});
+        document["paths"][path]["patch"]["requestBody"] =
+            json!({"content": {"application/merge-patch+json": schema}});
+    }
+    shop.project.write("openapi.yaml", &document.to_string());
+}
+
+fn entry(shop: &Shop, resource: &str) -> Json {
+    let mapping = shop.project.read("mapping.yaml").unwrap_or_default();
+    serde_yaml::from_str::<Json>(&mapping).unwrap_or_default()["resources"][resource].clone()
+}
+
+/// A `PATCH` only adds labels, and a `PUT` replaces the object.
+fn adding_labels(call: &mut Call) -> Response {
+    match (call.method, call.objects.get_mut(call.path)) {
+        ("PATCH", Some(object)) if call.body.get("labels").is_some() => {
+            let mut all = object["labels"].as_object().cloned().unwrap_or_default();
+            let sent = call.body["labels"].as_object().into_iter().flatten();
+            all.extend(
+                sent.filter(|(_, one)| !one.is_null())
+                    .map(|(key, one)| (key.clone(), one.clone())),
+            );
+            call.body["labels"] = all.into();
+        }
+        ("PUT", Some(object)) => {
+            *object = json!({"id": object["id"], "description": "", "admin": false})
+        }
+        _ => {}
+    }
+    call.usual()
+}
+
+#[test]
+fn a_put_takes_the_place_of_a_patch_that_leaves_keys() {
+    let shop = shop(LABELS, true, adding_labels);
+    with_merge_patch(&shop);
+    let report = shop.project.json("van", 1).to_string();
+    assert!(
+        report.contains("PATCH leaves a removed value of `labels`"),
+        "{report}"
+    );
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["update"],
+        json!({"call": "PUT /vans/{id}"})
+    );
+    assert_eq!(shop.project.json("van --fix", 0)["fixes"], json!([]));
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_put_is_not_written_for_an_object_with_children() {
+    let shop = shop(LABELS, true, adding_labels);
+    with_merge_patch(&shop);
+    shop.project.json("shelf --fix", 1);
+    assert_eq!(entry(&shop, "shelf")["update"], Json::Null);
+}
+
+#[test]
+fn an_update_leaves_out_a_token_that_makes_it_a_repetition() {
+    let mut seen = Vec::new();
+    let shop = shop("", false, move |call| {
+        let token = call
+            .body
+            .as_object_mut()
+            .and_then(|all| all.remove("ticket"));
+        match (call.method, token) {
+            ("POST", None) => (400, json!({"message": "ticket is required"})),
+            ("PUT", Some(token)) if seen.contains(&token) => (200, call.objects[call.path].clone()),
+            (method, token) => {
+                seen.extend(token.filter(|_| method == "PUT"));
+                call.usual()
+            }
+        }
+    });
+    let document = shop.project.read("openapi.yaml").unwrap();
+    let document = document
+        .replace("\"patch\"", "\"put\"")
+        .replace("\"admin\":", "\"ticket\":{\"type\":\"string\"},\"admin\":");
+    shop.project.write("openapi.yaml", &document);
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["update"],
+        json!({"body": ["admin", "description", "name"]})
+    );
+}
+
+#[test]
+fn an_update_gets_a_create_only_argument_that_its_error_names() {
+    let shop = shop("", false, |call| match call.method {
+        "PUT" if call.body["zone"].is_null() => (400, json!({"message": "zone is missing"})),
+        _ => call.usual(),
+    });
+    let mut document: Json = serde_json::from_str(
+        &shop
+            .project
+            .read("openapi.yaml")
+            .unwrap()
+            .replace("\"patch\"", "\"put\""),
+    )
+    .unwrap();
+    let zone =
+        json!({"type": "object", "required": ["zone"], "properties": {"zone": {"type": "string"}}});
+    let schema = json!({"allOf": [{"$ref": "#/components/schemas/Shelf"}, zone]});
+    document["paths"]["/vans"]["post"]["requestBody"] =
+        json!({"content": {"application/json": {"schema": schema}}});
+    shop.project.write("openapi.yaml", &document.to_string());
+    shop.project.json("van --fix", 0);
+    assert_eq!(entry(&shop, "van")["attributes"]["zone"]["replace"], false);
+}
+
+#[test]
+fn an_error_about_another_argument_makes_no_replacement() {
+    let shop = shop("motto: {type: string}", false, |call| match call.method {
+        "PATCH" if !call.body["motto"].is_null() => {
+            (422, json!({"message": "admin must be set with it"}))
+        }
+        _ => call.usual(),
+    });
+    let report = shop.project.json("van --fix", 1);
+    assert_eq!(
+        entry(&shop, "van")["attributes"]["motto"]["replace"],
+        Json::Null,
+        "{report}"
+    );
+}
+
+#[test]
+fn an_error_that_asks_for_json_gives_the_sample() {
+    let shop = shop("layout: {type: string}", false, |call| {
+        if let Some(text) = call.body["layout"].as_str().filter(|text| !text.is_empty()) {
+            let Ok(mut layout @ Json::Object(_)) = serde_json::from_str(text) else {
+                return (400, json!({"layout": ["JSON not valid"]}));
+            };
+            layout["revision"] = 1.into();
+            call.body["layout"] = layout.to_string().into();
+        }
+        call.usual()
+    });
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["attributes"]["layout"]["equal"],
+        "subset"
+    );
+}
+
+#[test]
+fn a_member_that_only_a_create_fills_in_is_left_to_the_server() {
+    let look = "look: {type: object, properties: {motto: {type: string}, rank: {type: integer, nullable: true}}}";
+    let shop = shop(look, false, |call| {
+        if call.method == "POST"
+            && call.body["look"].is_object()
+            && call.body["look"]["rank"].is_null()
+        {
+            call.body["look"]["rank"] = 7.into();
+        }
+        call.usual()
+    });
+    shop.project.json("van --fix", 0);
+    let rank = &entry(&shop, "van")["attributes"]["look.rank"];
+    assert!(
+        rank["clear"] == "reset" || rank["default"] == "server",
+        "{rank}"
+    );
+}
+
+#[test]
+fn a_record_with_a_stamp_is_equal_by_its_subset() {
+    let shop = shop("record: {}", false, |call| {
+        if call.body["record"].is_object() {
+            call.body["record"]["id"] = "r1".into();
+            call.body["record"]["last_modified"] = 1_700_000_000_000_u64.into();
+        }
+        call.usual()
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "resources: {van: {attributes: {record: {equal: subset}}}}\n",
+    );
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_van: {update: {record: '{\"a\": 1}'}}}\n",
+    );
+    let output = shop
+        .project
+        .command("van --yes --format json --overrides overrides.yaml")
+        .output()
+        .unwrap();
+    let report: Json = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(
+        report["resources"]["shop_van"]["steps"]["update"], "passed",
+        "{report}"
+    );
+}
+
+#[test]
+fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
+    let shop = shop("motto: {type: string}", false, |call| call.usual());
+    let mapping =
+        "resources: {van: {attributes: {motto: {ignore: true}, description: {replace: true}}}}\n";
+    shop.project.write("mapping.yaml", mapping);
+    let van = shop.project.json("van", 0)["resources"]["shop_van"].take();
+    assert_eq!(
+        van["unverified"],
+        json!({"motto": "the create takes it, and the provider has no argument for it"})
+    );
+    assert_eq!(
+        van["notes"],
+        json!(["a change of `description` destroys the object and creates another"])
+    );
+}
