@@ -9,11 +9,13 @@ mod conclude;
 mod document;
 mod log;
 mod observe;
+mod paper;
 mod probe;
 pub mod tree;
 
 pub use call::{Call, Key, Origin};
-pub use conclude::{Absence, Miss, Step, Structure, conclude, guess};
+pub use conclude::{Absence, Entries, Miss, Step, Structure, conclude, guess};
 pub use document::{BODY, Family, Operation, PATH, QUERY, families};
 pub use log::{Entry, Log, Response};
+pub use paper::rehearse;
 pub use probe::{Creation, Proof, Sample, Server, probe};

@@ -27,7 +27,9 @@ pub fn put(target: &mut Json, steps: &[String], value: Json) {
         return *target = value;
     };
     match target {
-        Json::Object(all) => put(all.entry(step).or_insert(Json::Null), rest, value),
+        Json::Object(all) if step != FIRST || !all.is_empty() => {
+            put(all.entry(step).or_insert(Json::Null), rest, value)
+        }
         Json::Array(all) if step == FIRST => {
             all.resize(1, Json::Null);
             put(&mut all[0], rest, value);

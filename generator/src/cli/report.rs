@@ -150,7 +150,7 @@ pub fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
     if input.strict && !complete {
         let refusal = Problem {
             sentence: "with `--strict`, warnings and anything left out are errors".to_owned(),
-            help: "resolve each reported item (list unwanted operations under `ignore` in the \
+            help: "resolve each item that this run or `gen coverage` reports (list unwanted operations under `ignore` in the \
                 mapping), or run without `--strict`"
                 .to_owned(),
         };

@@ -10,9 +10,8 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
     (
         "generator/lower/src/",
         &[
-            &["infer"],
+            &["infer", "check"],
             &["lower"],
-            &["check"],
             &["replay"],
             &["evolve", "report"],
             &["inputs"],
@@ -27,6 +26,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["log"],
             &["observe"],
             &["probe", "conclude"],
+            &["paper"],
         ],
     ),
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),

@@ -80,6 +80,16 @@ pub enum Rule {
     OmittedInFullBodies,
     /// A mapping line without effect fails `--strict`.
     StrictLines,
+    /// Where conventions leave a resource incomplete, each body is searched for its fields and its key.
+    PairedBodies,
+    /// A read and a write of one schema are settings, whatever their paths.
+    SettingsBySchema,
+    /// A credential that is a parameter of every operation is an attribute of the provider.
+    CredentialParameters,
+    /// Only resources and plain catalogues have data sources, and a list lets them find an object by its name.
+    LeanDataSources,
+    /// Links are left out, a reference ends in `_id`, and audit values are computed.
+    PublishableAttributes,
 }
 
 impl Rule {
@@ -114,7 +124,12 @@ impl Rule {
             Self::StatedRequests
             | Self::StatedPlaces
             | Self::OmittedInFullBodies
-            | Self::StrictLines => Version::Four,
+            | Self::StrictLines
+            | Self::PairedBodies
+            | Self::SettingsBySchema
+            | Self::CredentialParameters
+            | Self::LeanDataSources
+            | Self::PublishableAttributes => Version::Four,
         }
     }
 }

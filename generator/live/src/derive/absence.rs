@@ -53,9 +53,11 @@ pub fn gone(facts: &Facts) -> Vec<Need> {
     fix.into_iter().map(Need::from).collect()
 }
 
-/// Whether a read has no other reason for this status: it sends no body and no condition.
+/// Whether a read has no other reason for this status: it sends no body and no condition. The provider checks a
+/// 403 against the list.
 fn is_telling(status: u16, deletion: &Deletion) -> bool {
-    matches!(status, 409 | 412 | 417 | 424) && !deletion.was_slow
+    let is_checked = status == 403 && deletion.is_unlisted;
+    (is_checked || matches!(status, 409 | 412 | 417 | 424)) && !deletion.was_slow
 }
 
 /// The part of an error that says that the object is missing.

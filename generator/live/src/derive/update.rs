@@ -214,7 +214,13 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
 
 /// Arguments whose tracer a create stores and an update does not, and those that a create needs.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
-    let is_update_sound = updates_anything(facts);
+    let operations = &facts.resource.operations;
+    // The request that has created the object is no broken update.
+    let is_upsert = operations
+        .update
+        .iter()
+        .any(|one| (one.method, &one.path) == (operations.create.method, &operations.create.path));
+    let is_update_sound = is_upsert || updates_anything(facts);
     let replacement = |(path, argument): (&String, &Argument)| {
         facts.recipe.attribute(path).filter(|one| !one.replaces)?;
         in_create(facts, path, argument).filter(|trace| matches!(trace, Trace::At(_)))?;
@@ -225,6 +231,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
             }
             Some(rejected)
                 if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
+                    && !(rejected.status == 500 && names(facts, path, &rejected.body))
                     && !body::says_immutable(&rejected.body) =>
             {
                 return None;
@@ -265,7 +272,12 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
 
 /// Whether an error names other arguments and not this one, so that the update may fail for their sake.
 fn blames_another(facts: &Facts, path: &str, error: &Json) -> bool {
-    let named = named_arguments(facts.recipe, error);
-    let is_own = |(name, _): &(&String, &Attribute)| path.split('.').next() == Some(name);
-    !named.is_empty() && !named.iter().any(is_own) && !body::says_immutable(error)
+    !named_arguments(facts.recipe, error).is_empty()
+        && !names(facts, path, error)
+        && !body::says_immutable(error)
+}
+
+fn names(facts: &Facts, path: &str, error: &Json) -> bool {
+    let mut named = named_arguments(facts.recipe, error).into_iter();
+    named.any(|(name, _)| path.split('.').next() == Some(name))
 }

@@ -12,7 +12,18 @@ use serde_json::Value as Json;
 impl Lifecycle<'_> {
     pub(super) async fn change_arguments(&mut self) -> bool {
         let mut quotas = Quotas::default();
+        let is_marked =
+            body::mentions(&self.subject.config, &self.subject.marker) && self.can_renew();
         for path in candidates(self.recipe) {
+            // A removal may have taken the marker, which the object of a replacement needs.
+            let replaces = self.recipe.attribute(&path).is_some_and(|one| one.replaces);
+            if replaces
+                && is_marked
+                && !body::mentions(&self.subject.config, &self.subject.marker)
+                && !self.renew().await
+            {
+                return false;
+            }
             // The values contain the marker, which changes when the object is renewed.
             let probe =
                 self.bench

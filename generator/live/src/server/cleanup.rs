@@ -232,6 +232,7 @@ impl Server {
             });
         let request = object
             .delete_request(object.id())
+            .or_else(|| object.delete_request(&object.listed_id(found)?))
             .or_else(|| object.delete_request(&guessed?));
         let mut request = request.ok_or("its delete request needs more than its URL")?;
         // The first delete stands if the guard no longer allows a second.

@@ -47,6 +47,9 @@ pub struct Object {
     /// The fixed body of `list`, where older journals have it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub search: Option<String>,
+    /// Where an element of `list` has each attribute of the id, as a JSON pointer, if the mapping says so.
+    #[serde(default, skip_serializing_if = "Parameters::is_empty")]
+    pub listed_keys: Parameters,
     pub delete: Option<Route>,
     /// Every operation that changes it.
     pub writes: Vec<Route>,
@@ -116,6 +119,10 @@ impl Object {
                 ..(*read).clone()
             })
         });
+        let among = listed.iter().flat_map(|read| &read.among);
+        let listed_keys = among
+            .map(|(place, name)| (name.clone(), body::as_pointer(place)))
+            .collect();
         let list = listed
             .into_iter()
             .chain(&operations.list)
@@ -138,6 +145,7 @@ impl Object {
             read: direct.into_iter().next().map(route),
             list: list.map(|list| Route::to_list(list, resource)),
             search: None,
+            listed_keys,
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
@@ -297,7 +305,32 @@ impl Object {
             .own_key()
             .filter(|_| self.read.is_none() && self.history.has_seen())?;
         let is_same = self.history.proves(element) || self.history.is_remnant(element);
-        Some(census::has_id(element, key, self.ids.last()?.get(key)?) && is_same)
+        Some(self.has_key(element, key, self.ids.last()?.get(key)?) && is_same)
+    }
+
+    /// Whether an element of the list has `value` for the attribute `name` of the id.
+    pub fn has_key(&self, element: &Json, name: &str, value: &str) -> bool {
+        match self.listed_keys.get(name) {
+            Some(pointer) => element
+                .pointer(pointer)
+                .and_then(body::text)
+                .is_some_and(|own| own == value),
+            None => census::has_id(element, name, value),
+        }
+    }
+
+    /// The id of an element of the list, if the mapping says where it is.
+    pub fn listed_id(&self, element: &Json) -> Option<Parameters> {
+        let own = self
+            .listed_keys
+            .iter()
+            .map(|(name, pointer)| Some((name.clone(), body::text(element.pointer(pointer)?)?)));
+        let mut id = self.parents.clone();
+        id.extend(
+            own.collect::<Option<Vec<_>>>()
+                .filter(|all| !all.is_empty())?,
+        );
+        Some(id)
     }
 
     /// Whether a request body has its id or its name.

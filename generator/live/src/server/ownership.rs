@@ -1,6 +1,5 @@
 //! The one check of every write and delete: that its target is, at that moment, an object of this run.
 
-use super::census::has_id;
 use super::form;
 use super::locate::{has_content, is_absence};
 use super::{Exchange, Lookup, Object, Parameters, Server, Stage};
@@ -113,7 +112,7 @@ impl Server {
             let mut own = id
                 .iter()
                 .filter(|(name, _)| !object.parents.contains_key(*name));
-            own.all(|(name, value)| has_id(found, name, value))
+            own.all(|(name, value)| object.has_key(found, name, value))
         };
         if object.list.is_some() {
             let found = self.look_in_list(index).await.found().filter(is_it);

@@ -207,6 +207,22 @@ impl Secrets {
         let paired: Vec<_> = self.paired(value).cloned().collect();
         match value {
             Json::String(text) if text.to_lowercase().contains(token) => *text = self.mask(text),
+            // The id at the end of a link stays recognisable as that of the object.
+            Json::String(text)
+                if !is_secret
+                    && let Some((start, id)) = text.rsplit_once('/')
+                    && text.starts_with(['/', 'h'])
+                    && is_token(id)
+                    && self.mask(text) == *text =>
+            {
+                let mut parts = [start, id].map(Json::from);
+                parts
+                    .iter_mut()
+                    .for_each(|part| self.disguise(part, false, token, known));
+                *text = parts
+                    .map(|part| part.as_str().unwrap_or_default().to_owned())
+                    .join("/");
+            }
             Json::String(text)
                 if !text.is_empty()
                     && (is_secret || self.redact(&text.as_str().into(), token) != **text) =>

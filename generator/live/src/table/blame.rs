@@ -7,7 +7,16 @@ use serde_json::Value as Json;
 
 /// The top-level arguments whose request property an error body names.
 pub fn named_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(&'r String, &'r Attribute)> {
-    let words = body::words(error);
+    let mut words = body::words(error);
+    // Prose has "project name" for `project_name`.
+    for text in body::texts(error) {
+        let own = Vec::from_iter(text.split(' ').map(normalised));
+        words.extend(
+            own.windows(2)
+                .filter(|pair| pair.iter().all(|one| !one.is_empty()))
+                .map(|pair| pair.concat()),
+        );
+    }
     let mut keys = Vec::new();
     structural_keys(error, &mut keys);
     let is_named = |attribute: &Attribute| {

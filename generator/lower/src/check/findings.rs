@@ -38,10 +38,14 @@ pub(super) struct Findings<'a> {
 
 impl<'a> Findings<'a> {
     pub(super) fn new(provider: &Provider, origins: Origins<'a>, sink: &'a mut Sink) -> Self {
+        Self::named(&provider.name, origins, sink)
+    }
+
+    pub(super) fn named(provider: &str, origins: Origins<'a>, sink: &'a mut Sink) -> Self {
         Self {
             sink,
             origins,
-            prefix: format!("{}_", provider.name),
+            prefix: format!("{provider}_"),
             file: None,
             section: "name",
             home: None,
@@ -65,6 +69,14 @@ impl<'a> Findings<'a> {
     /// Nothing is wrong with this, whatever is added later.
     pub(super) fn excuse(&mut self, subject: &str, key: &str) {
         self.told.insert((subject.to_owned(), key.to_owned()));
+    }
+
+    pub(super) fn has_entry(&self, type_name: &str) -> bool {
+        let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        let mut entries = self.origins.mapping.resources.iter();
+        // The resources of an entry's variants begin with its name.
+        entries
+            .any(|(name, entry)| name == own || entry.variants.is_some() && own.starts_with(name))
     }
 
     /// Whether the mapping gives the attribute the one value that it has.

@@ -5,6 +5,7 @@ mod action;
 mod attribute;
 mod change;
 mod findings;
+mod harm;
 mod layout;
 mod located;
 mod operation;
@@ -47,6 +48,21 @@ pub fn check_file(provider: &Provider, number: usize, tree: &Tree, sink: &mut Si
     check_all(provider, findings);
 }
 
+/// Whether a resource on trial keeps the invariants.
+pub(crate) fn is_sound(resource: &Resource) -> bool {
+    let (mapping, mut sink) = (Default::default(), Sink::default());
+    let origins = Origins {
+        mapping: &mapping,
+        document: 0,
+    };
+    check_resource(
+        "trial",
+        resource,
+        &mut Findings::named("", origins, &mut sink),
+    );
+    !sink.has_errors()
+}
+
 fn check_all(provider: &Provider, mut findings: Findings) {
     if !naming::is_type_name(&provider.name) {
         findings.add(
@@ -59,6 +75,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
         findings.about("resources", &resource.operations.create);
         type_name(provider, name, &mut findings);
         check_resource(name, resource, &mut findings);
+        harm::check(name, resource, &mut findings);
         state::check(name, resource, &mut findings);
     }
     for (name, data_source) in &provider.data_sources {

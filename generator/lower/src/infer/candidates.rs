@@ -43,21 +43,6 @@ const JOBS: [&str; 12] = [
     "sync",
     "task",
 ];
-/// Verbs at the start of a summary that name an action, not a create.
-const ACTIONS: [&str; 12] = [
-    "acknowledge",
-    "approve",
-    "cancel",
-    "execute",
-    "move",
-    "restart",
-    "review",
-    "rollback",
-    "run",
-    "send",
-    "trigger",
-    "validate",
-];
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
 const ESTABLISHED: usize = 8;
 
@@ -171,11 +156,10 @@ impl Document<'_> {
 
     fn is_action(&self, proposal: &Proposal, create: usize) -> bool {
         let create = &self.api.operations[create];
-        let verb = create.summary.split(' ').next().unwrap_or_default();
         let updates_others = proposal.form == Form::Item
             && create.path != path(self.api, proposal)
             && wording::only_updates(create);
-        proposal.delete.is_none() && (updates_others || wording::mentions(verb, &ACTIONS))
+        proposal.delete.is_none() && updates_others
     }
 
     fn is_record(&self, proposal: &Proposal) -> bool {

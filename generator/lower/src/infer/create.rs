@@ -2,10 +2,11 @@
 
 use super::operations::{Around, Group, takes_list, takes_object};
 use super::request_fields::Taken;
+use super::safety::is_search;
 use super::score::{self, Scored};
 use super::wording::{self, CREATING, mentions, only_updates};
 use super::{Proposal, bulk, fixed_segments, key, names, parameters};
-use crate::model::{Confidence, Doubt, Fact};
+use crate::model::{Confidence, Doubt, Fact, crosses_parents};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
@@ -49,6 +50,10 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     if replaces_bulk {
         (search.around.post, search.around.create_verb) = (None, None);
     }
+    search.around.post = search
+        .around
+        .post
+        .filter(|post| !is_search(api, &api.operations[*post]));
     let mut all = search.usual();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
         let because = "a request without a body that a DELETE reverses";
@@ -61,6 +66,14 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
         all.extend(search.bare_post());
         all.extend(search.elsewhere(read));
     }
+    all.retain(|one| {
+        let create = &api.operations[one.index];
+        !is_search(api, create)
+            && !item.iter().any(|(method, other)| {
+                *method != Method::Get
+                    && crosses_parents(&create.path, &api.operations[*other].path)
+            })
+    });
     score::ranked(all.into_iter().map(|one| {
         let id = api.operations[one.index].id.as_deref().unwrap_or_default();
         let same = search.returns_object(one.index);

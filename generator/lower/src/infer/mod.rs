@@ -26,6 +26,7 @@ pub(crate) mod receipt;
 mod request_fields;
 pub(crate) mod responses;
 pub(crate) mod roles;
+pub(crate) mod safety;
 mod score;
 pub(crate) mod server_fields;
 mod settings;
@@ -38,6 +39,7 @@ pub(crate) mod whole_set;
 pub(crate) mod wording;
 
 pub use actions::actions;
+pub(crate) use candidates::is_candidate;
 pub(crate) use create::names_owner;
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
@@ -156,6 +158,44 @@ pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> 
         }
     }
     all
+}
+
+/// Names and doubts the proposals with the `added` creates, which take their operations from what is no resource.
+pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], provider: &str) {
+    let is_added = |one: &Proposal| one.create.is_some_and(|create| added.contains(&create));
+    let claimed: HashSet<usize> = proposals
+        .iter()
+        .filter(|one| is_added(one))
+        .flat_map(Proposal::operations)
+        .collect();
+    if claimed.is_empty() {
+        return;
+    }
+    proposals.retain(|one| {
+        let is_resource = one.create.is_some() && !is_candidate(one);
+        is_added(one)
+            || is_resource
+            || !one
+                .read
+                .or(one.list)
+                .is_some_and(|main| claimed.contains(&main))
+    });
+    let mut named = proposals.clone();
+    named
+        .iter_mut()
+        .filter(|one| is_added(one))
+        .for_each(|one| one.at = selector(api, one));
+    candidates::doubt(api, &paths::Paths::of(api, true), &mut named, true);
+    names::assign(api, &mut named, true);
+    polish(api, &mut named, provider);
+    proposals.retain(|one| !is_added(one));
+    for mut proposal in named.into_iter().filter(is_added) {
+        while proposals.iter().any(|one| one.name == proposal.name) {
+            proposal.name = format!("{}_{}", proposal.name, proposal.noun);
+        }
+        proposals.push(proposal);
+    }
+    proposals.sort_by(|a, b| a.name.cmp(&b.name));
 }
 
 /// The path by which a mapping selects it. Without a REST path, only that of the create is its own.

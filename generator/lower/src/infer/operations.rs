@@ -1,5 +1,6 @@
 //! Chooses the operations of a group by score.
 
+use super::evidence::fields::is_same_key;
 use super::request_fields::Taken;
 use super::score::{self, Scored};
 use super::{Form, Proposal, create, reason, wording};
@@ -203,6 +204,7 @@ fn update(
 ) -> Option<usize> {
     let made = Taken::of(api, create);
     let wanted = made.fields();
+    let noun = super::names::noun_of(&api.operations[*item.values().next()?].path);
     let own = |method| item.get(&method).copied();
     let rows = [
         (own(Method::Patch), 9, "PATCH on the item"),
@@ -228,7 +230,20 @@ fn update(
             && operation.method == Method::Post
             && wording::upserts(operation);
         let scored = Scored::new(index, "update.covers_create", points, &because);
-        Some((covered, scored.with(upserts, 4, "described as an upsert")))
+        // The path has the key, so a body is no better for repeating it.
+        let keys = super::parameters(&operation.path);
+        let taken = Taken::of(api, index);
+        let lacks_key = |name: &&String| {
+            !taken.fields().contains(*name) && keys.iter().any(|key| is_same_key(key, name, &noun))
+        };
+        let keys = match covered < wanted.len() && covered > 0 {
+            true => wanted.iter().filter(lacks_key).count(),
+            false => 0,
+        };
+        Some((
+            covered + keys,
+            scored.with(upserts, 4, "described as an upsert"),
+        ))
     });
     let rows: Vec<_> = rows.collect();
     let covered = rows.iter().map(|(covered, _)| *covered).max()?;

@@ -106,8 +106,12 @@ facts! {
     UpdateByEvidence = "update.evidence",
     DeleteByEvidence = "delete.evidence",
     ListByEvidence = "list.evidence",
+    /// The schemas have shown its structure. The explanation is the mapping entry that states it.
+    Paired = "operations.paired",
     /// No operation reads or lists the object.
     Unread = "create.unread",
+    /// A doubt: the create is a search, an action or an update. Only the mapping makes it a resource.
+    Harmful = "create.harmful",
     /// A doubt: the item has a `PUT` or `PATCH`, and the resource no update.
     UpdateUnused = "update.unused",
     /// A list across all parents.

@@ -4,6 +4,7 @@ mod noun;
 mod one_word;
 mod reserved;
 mod rust;
+mod verb;
 mod words;
 
 #[cfg(test)]
@@ -13,6 +14,7 @@ pub use noun::{plural, singular, singular_of_collection};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
 pub use tfsdk_conventions::fold;
+pub use verb::Verb;
 pub use words::{transliterated, words};
 
 /// A spelling of which no Terraform name can be made.

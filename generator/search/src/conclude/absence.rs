@@ -72,11 +72,7 @@ impl Absence {
 fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Option<Absence> {
     let is_argument = |steps: &Steps| {
         let name = tfsdk_conventions::fold(tree::name(steps));
-        subject
-            .family
-            .create
-            .body()
-            .any(|input| input.name() == name)
+        subject.family.create.body().any(|input| input.name == name)
     };
     let both = other
         .iter()

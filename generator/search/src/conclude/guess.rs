@@ -18,7 +18,7 @@ pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option
     let delete = family.deletes.first()?;
     let source = family
         .source_of(delete, &input(delete)?)
-        .filter(|one| !family.names_id(&one.name()));
+        .filter(|one| !family.names_id(&one.name));
     let own = family
         .own_parameter()
         .map(|name| tree::steps(&[crate::PATH, name]));
@@ -32,7 +32,7 @@ pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option
     let mut named = family
         .create
         .body()
-        .filter(|one| lacks_id && one.steps.len() == 2 && family.may_name_key(&one.name()));
+        .filter(|one| lacks_id && one.steps.len() == 2 && family.may_name_key(&one.name));
     let source = own.or(source.or(named.next()).map(|one| one.steps.clone()));
     let name = source.as_deref().map_or_else(|| "id".to_owned(), attribute);
     let key = Key {

@@ -1,10 +1,12 @@
 //! From the log of a search to the structure that it proves.
 
 mod absence;
+mod entries;
 mod guess;
 mod step;
 
 pub use absence::Absence;
+pub use entries::Entries;
 pub use guess::guess;
 pub use step::Step;
 
@@ -169,7 +171,7 @@ fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<S
         return (None, Vec::new());
     };
     let own = main.write.call.operation.body();
-    let mut covered: BTreeSet<_> = own.map(|one| one.name()).collect();
+    let mut covered: BTreeSet<_> = own.map(|one| one.name.clone()).collect();
     let mut setters = Vec::new();
     for effect in all.iter().filter(|one| subject.erased(one) == 0) {
         let (call, stored) = (&effect.write.call, subject.stored(effect));
@@ -178,9 +180,9 @@ fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<S
         inputs
             .retain(|one| !is_key(&one.steps) && family.source_of(&call.operation, one).is_some());
         // An operation that takes the values of the update too would reset them.
-        let is_apart = inputs.iter().all(|one| !covered.contains(&one.name()));
-        if is_apart && inputs.iter().any(|one| stored.contains(&one.name())) {
-            covered.extend(inputs.iter().map(|one| one.name()));
+        let is_apart = inputs.iter().all(|one| !covered.contains(&one.name));
+        if is_apart && inputs.iter().any(|one| stored.contains(&one.name)) {
+            covered.extend(inputs.iter().map(|one| one.name.clone()));
             let places = inputs.iter().map(|one| one.property().to_vec()).collect();
             setters.push((Step::of_write(subject, effect.write, read), places));
         }
@@ -195,7 +197,7 @@ fn ignored_id(subject: &Subject, read: &Reading) -> Option<Steps> {
     let mut ids = family
         .create
         .body()
-        .filter(|one| family.names_id(&one.name()) && one.parent() == home);
+        .filter(|one| family.names_id(&one.name) && one.parent() == home);
     let is_ignored = |input: &&Input| {
         let (sent, shown) = (
             tree::get(subject.sent(), &input.steps),

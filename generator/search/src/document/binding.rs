@@ -18,7 +18,7 @@ impl Family {
         let aligned = all
             .clone()
             .find(|one| place.is_some() && before(&self.create, one) == place);
-        let named = all.filter(|one| one.name() == input.name());
+        let named = all.filter(|one| one.name == input.name);
         aligned.or(named.min_by_key(|one| !one.is_required))
     }
 
@@ -47,7 +47,7 @@ impl Family {
             .filter(|one| !one.is_in(BODY) || !Self::has_fields(operation));
         all.retain(|one| needed.clone().all(|other| other.steps == one.steps));
         all.sort_by_key(|one| {
-            let is_named = self.may_name_key(&one.name());
+            let is_named = self.may_name_key(&one.name);
             (
                 !one.is_in(PATH),
                 !is_named,
@@ -59,11 +59,27 @@ impl Family {
         all
     }
 
+    /// Whether a read or a delete may take a value of this folded name as the key.
+    pub(crate) fn is_key_name(&self, name: &str) -> bool {
+        let stems = self.key_stems.get_or_init(|| {
+            let inputs = self
+                .reads
+                .iter()
+                .chain(&self.deletes)
+                .flat_map(|one| self.key_inputs(one));
+            inputs.map(|one| self.stem(&one.name)).collect()
+        });
+        self.names_id(name) || stems.contains(&self.stem(name))
+    }
+
     /// A write must not be able to run without the key. So an optional input counts only in the body of a document
     /// that marks nothing as required, and an unusual name only in an operation that plainly is about one object.
     fn may_take_key(&self, operation: &Operation, input: &Input, is_open: bool) -> bool {
+        let is_named = self.may_name_key(&input.name);
+        if !is_named && !input.is_required {
+            return false;
+        }
         let source = self.source_of(operation, input);
-        let is_named = self.may_name_key(&input.name());
         let is_plain =
             operation.wording.verb != Some(Verb::End) && self.further_words(operation).is_empty();
         let marks_nothing =
@@ -90,7 +106,7 @@ impl Family {
         let is_own = |one: &Input| {
             let source = self.source_of(operation, one);
             source.is_some_and(|own| {
-                !self.is_scope(own) && (one.is_in(PATH) || self.may_name_key(&one.name()))
+                !self.is_scope(own) && (one.is_in(PATH) || self.may_name_key(&one.name))
             })
         };
         self.open_inputs(operation).is_empty()

@@ -21,6 +21,7 @@ impl Family {
             deletes: Vec::new(),
             topic,
             preferred: Vec::new(),
+            key_stems: Default::default(),
         };
         let mut near = near.to_vec();
         near.sort_by_key(|one| one.path.len());
@@ -30,6 +31,31 @@ impl Family {
             deletes: family.deletes_among(&near),
             ..family
         }
+    }
+
+    /// Without the writes that only a server could show to be an update or a delete.
+    pub(crate) fn plainest(&self) -> Option<Self> {
+        let has_list = |one: &Operation| one.home().iter().any(|step| step == tree::FIRST);
+        let is_whole = |one: &Operation| match one.index == self.create.index {
+            true => one.wording.verb == Some(Verb::Upsert) || one.method == Method::Put,
+            false => self.is_plain_update(one),
+        };
+        let sets_argument = |one: &Operation| {
+            let words = self.further_words(one);
+            one.body().any(|input| self.is_called(input, &words))
+        };
+        let (mut family, has_whole) = (self.clone(), self.updates.iter().any(is_whole));
+        family
+            .updates
+            .retain(|one| has_whole && !has_list(one) && (is_whole(one) || sets_argument(one)));
+        family
+            .deletes
+            .retain(|one| self.further_words(one).is_empty());
+        // It may replace the collection.
+        let is_replacing = self.create.method == Method::Put
+            && has_list(&self.create)
+            && self.own_parameter().is_none();
+        Some(family).filter(|one| one.is_complete() && !is_replacing)
     }
 
     /// The plainest lists and the plainest reads of one object.
@@ -56,6 +82,11 @@ impl Family {
         let mut all = best(near, |one| {
             self.update_rank(one).filter(|_| self.takes_key(one))
         });
+        // A list may stand for the whole collection, so it is the last resort.
+        let is_bulk = |one: &Operation| one.body().any(|input| input.steps[1] == tree::FIRST);
+        if !all.iter().all(is_bulk) {
+            all.retain(|one| !is_bulk(one));
+        }
         let is_setter = |one: &&&Operation| {
             let mut words = self.further_words(one);
             let above = all
@@ -83,10 +114,8 @@ impl Family {
 
     fn update_rank(&self, operation: &Operation) -> Option<u8> {
         let (verb, further) = (operation.wording.verb, self.further_words(operation).len());
-        let own = operation
-            .body()
-            .filter(|one| !self.may_name_key(&one.name()));
-        let is_shared = |one: &&Input| self.create.body().any(|own| own.name() == one.name());
+        let own = operation.body().filter(|one| !self.may_name_key(&one.name));
+        let is_shared = |one: &&Input| self.create.body().any(|own| own.name == one.name);
         let shared = own.clone().filter(is_shared).count();
         let takes_most = shared >= FEWEST_SHARED && 2 * (shared + 1) > self.create.body().count();
         let takes_little_else = shared > 0 && 2 * shared >= own.count();
@@ -127,7 +156,7 @@ impl Family {
 
     /// Whether nothing in its words suggests anything but an update of the whole object.
     pub(crate) fn is_plain_update(&self, operation: &Operation) -> bool {
-        let is_argument = |one: &Input| self.create.body().any(|own| own.name() == one.name());
+        let is_argument = |one: &Input| self.create.body().any(|own| own.name == one.name);
         let is_at_object = operation.method == Method::Post
             && operation.wording.verb.is_none()
             && operation.wording.last_parameter.is_some()
@@ -160,7 +189,7 @@ impl Family {
         let own = Vec::from_iter(own.iter().map(|word| naming::singular(word)));
         !words.is_empty()
             && words.iter().all(|word| own.contains(word))
-            && !self.may_name_key(&input.name())
+            && !self.may_name_key(&input.name)
     }
 }
 

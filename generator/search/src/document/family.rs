@@ -17,13 +17,18 @@ pub struct Family {
     pub topic: Vec<String>,
     /// The indexes of operations that win where others do no better.
     pub(super) preferred: Vec<usize>,
+    pub(super) key_stems: std::sync::OnceLock<Vec<String>>,
 }
 
 /// A folded name in the singular and without the noun before it: `id` for `pet_ids`, and nothing for `pets`.
 pub(super) fn stem(name: &str, noun: &str) -> String {
-    let rest = (name.strip_prefix(&naming::plural(noun)))
-        .or(name.strip_prefix(noun))
-        .unwrap_or(name);
+    // An irregular plural begins like its noun, and is slow to form.
+    let may_have_noun = name.as_bytes().first() == noun.as_bytes().first();
+    let rest = may_have_noun.then(|| {
+        name.strip_prefix(&naming::plural(noun))
+            .or(name.strip_prefix(noun))
+    });
+    let rest = rest.flatten().unwrap_or(name);
     rest.strip_suffix('s').unwrap_or(rest).to_owned()
 }
 

@@ -11,14 +11,18 @@ use tfsdk_conventions::fold;
 pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let indexed = api.operations.iter().enumerate();
     let usable = indexed.filter(|(index, one)| is_plain(one) && is_allowed(*index));
-    let all = Vec::from_iter(usable.map(|(index, one)| Operation {
-        index,
-        method: one.method,
-        path: one.path.clone(),
-        media_type: one.body().map(|body| body.name.clone()),
-        inputs: input::all(api, one),
-        returned: input::returned(api, one),
-        wording: Wording::of(api, one),
+    let all = Vec::from_iter(usable.map(|(index, one)| {
+        let inputs = input::all(api, one);
+        Operation {
+            home: super::home(&inputs),
+            index,
+            method: one.method,
+            path: one.path.clone(),
+            media_type: one.body().map(|body| body.name.clone()),
+            inputs,
+            returned: input::returned(api, one),
+            wording: Wording::of(api, one),
+        }
     }));
     let mut by_topic = BTreeMap::<Topic, Vec<&Operation>>::new();
     for operation in &all {
@@ -95,10 +99,9 @@ fn unknown_create<'a>(
     let size = |candidate: &Operation| {
         let is_known = |input: &&Input| {
             near.iter().any(|other| match other.wording.verb {
-                Some(Verb::Read) => other.returns(&input.name()).is_some(),
+                Some(Verb::Read) => other.returns(&input.name).is_some(),
                 _ => {
-                    other.index != candidate.index
-                        && other.body().any(|one| one.name() == input.name())
+                    other.index != candidate.index && other.body().any(|one| one.name == input.name)
                 }
             })
         };
@@ -138,7 +141,7 @@ fn takes_new_object(operation: &Operation, topic: &Topic) -> bool {
         .iter()
         .rfind(|word| topic.contains(word.as_str()));
     let is_key = |one: &Input| {
-        one.is_required && !one.is_in(PATH) && is_id(&stem(&one.name(), noun.map_or("", |one| one)))
+        one.is_required && !one.is_in(PATH) && is_id(&stem(&one.name, noun.map_or("", |one| one)))
     };
     let names_object = operation
         .path

@@ -14,6 +14,7 @@ pub const QUERY: &str = "query";
 pub const BODY: &str = "body";
 
 const RESPONSE: &str = "response";
+const SHOWN: &str = "shown";
 const DEEPEST: usize = 6;
 const MOST_INPUTS: usize = 400;
 
@@ -22,6 +23,8 @@ const MOST_INPUTS: usize = 400;
 pub struct Input {
     /// From the root of a request.
     pub steps: Steps,
+    /// Its name without case and separators.
+    pub name: String,
     /// Whether it and all objects around it are required.
     pub is_required: bool,
     pub kind: Kind,
@@ -47,11 +50,6 @@ pub enum Kind {
 impl Input {
     pub fn is_in(&self, place: &str) -> bool {
         self.steps[0] == place
-    }
-
-    /// Its name without case and separators.
-    pub fn name(&self) -> String {
-        fold(tree::name(&self.steps[1..]))
     }
 
     /// The path of its property, which for a list is not that of the value.
@@ -113,11 +111,26 @@ pub fn returned(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     values
 }
 
+/// All values in its response.
+pub fn shown(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
+    let mut values = Vec::new();
+    if let Some(schema) = operation.success() {
+        add(
+            api,
+            &api.schema(schema),
+            tree::steps(&[SHOWN]),
+            true,
+            &mut values,
+        );
+    }
+    values
+}
+
 fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Vec<Input>) {
     let below = |step: &str| [&steps[..], &[step.to_owned()]].concat();
     let has_room = steps.len() < DEEPEST && all.len() < MOST_INPUTS;
     match &schema.shape {
-        _ if schema.read_only => {}
+        _ if schema.read_only && steps[0] != SHOWN => {}
         Shape::Array(Some(element)) if has_room => {
             add(api, &api.schema(element), below(FIRST), is_required, all);
         }
@@ -133,7 +146,7 @@ fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Ve
         Shape::Object(Object {
             additional: Additional::Schema(member),
             ..
-        }) if has_room && steps[0] == RESPONSE => {
+        }) if has_room && steps[0] != BODY => {
             add(api, &api.schema(member), below("*"), is_required, all);
         }
         // A body that is one value, or one of several variants, has no inputs of its own.
@@ -162,6 +175,7 @@ fn leaf(schema: &Schema, steps: Steps, is_required: bool) -> Input {
         _ => Kind::Scalar,
     };
     Input {
+        name: fold(tree::name(&steps[1..])),
         steps,
         is_required,
         kind,

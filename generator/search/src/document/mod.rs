@@ -13,10 +13,11 @@ mod wording;
 
 pub use family::Family;
 pub use grouping::families;
-pub use input::{BODY, Input, Kind, PATH, QUERY};
+pub use input::{BODY, Input, Kind, PATH, QUERY, shown};
 
 use crate::tree::Steps;
 use gen_input::openapi::Method;
+use std::collections::BTreeMap;
 use wording::Wording;
 
 /// An operation of the document.
@@ -33,6 +34,7 @@ pub struct Operation {
     /// The values in its response.
     returned: Vec<Input>,
     wording: Wording,
+    home: Steps,
 }
 
 impl Operation {
@@ -53,7 +55,7 @@ impl Operation {
         };
         self.returned
             .iter()
-            .filter(|one| one.name() == name)
+            .filter(|one| one.name == name)
             .max_by_key(beside)
     }
 
@@ -78,14 +80,21 @@ impl Operation {
 
     /// The innermost part of the body that has at least half of its values, which may be an envelope's content.
     pub(crate) fn home(&self) -> Steps {
-        let size = |start: &[String]| {
-            let inside = self.body().filter(|one| one.parent().starts_with(start));
-            inside.count()
-        };
-        let starts =
-            (self.body()).flat_map(|one| (1..=one.parent().len()).map(|end| &one.steps[..end]));
-        let large = starts.filter(|start| 2 * size(start) >= self.body().count());
-        let home = large.max_by_key(|start| start.len());
-        home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
+        self.home.clone()
     }
+}
+
+fn home(inputs: &[Input]) -> Steps {
+    let mut sizes = BTreeMap::<&[String], usize>::new();
+    for one in inputs.iter().filter(|one| one.is_in(BODY)) {
+        for end in 1..=one.parent().len() {
+            *sizes.entry(&one.steps[..end]).or_default() += 1;
+        }
+    }
+    let all = sizes.values().max().copied().unwrap_or_default();
+    let large = sizes.into_iter().filter(|(_, size)| 2 * size >= all);
+    let home = large
+        .map(|(start, _)| start)
+        .max_by_key(|start| start.len());
+    home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
 }

@@ -68,21 +68,18 @@ impl Subject<'_> {
             tree::is_same(one, value)
                 && (is_distinct(one) || self.is_tracer(one) || self.is_own_id(steps))
         });
-        let best = all
-            .into_iter()
-            .min_by_key(|(steps, _)| (steps.len(), !self.is_own_id(steps)));
+        let best = all.into_iter().min_by_key(|(steps, _)| {
+            (
+                steps.len(),
+                !self.is_own_id(steps),
+                tree::name(steps) != "id",
+            )
+        });
         best.map(|(steps, _)| steps)
     }
 
     fn is_own_id(&self, steps: &[String]) -> bool {
-        let [name] = steps else { return false };
-        let (family, name) = (self.family, fold(name));
-        let mut inputs = family
-            .reads
-            .iter()
-            .chain(&family.deletes)
-            .flat_map(|one| family.key_inputs(one));
-        family.names_id(&name) || inputs.any(|one| family.stem(&one.name()) == family.stem(&name))
+        matches!(steps, [name] if self.family.is_key_name(&fold(name)))
     }
 
     /// Whether a write with this key in the input can reach no other object. Another object may have the same short
@@ -100,7 +97,7 @@ impl Subject<'_> {
             ))
         });
         let has_led = |read: &Observation| self.reading(&read.call, &read.response).is_some();
-        let is_alike = |place: &Steps| stem(tree::name(&place[1..])) == stem(&input.name());
+        let is_alike = |place: &Steps| stem(tree::name(&place[1..])) == stem(&input.name);
         let is_refuted = reads.clone().any(|(read, (place, _))| {
             !has_led(read) && (is_alike(place) || read.response.is_success())
         });
@@ -178,7 +175,7 @@ impl Subject<'_> {
     /// Whether the input is named like the key: `pet_name` like `name`, and `pet` like any id.
     pub fn suits(&self, input: &Input, key: &Key) -> bool {
         let family = self.family;
-        let (own, other) = (input.name(), fold(&key.name));
+        let (own, other) = (input.name.clone(), fold(&key.name));
         let is_id = |name: &str| family.names_id(name);
         family.stem(&own) == family.stem(&other)
             || is_id(&own) && is_id(&other) && !matches!(key.origin, Origin::Sent(_))

@@ -108,7 +108,7 @@ impl<'a> Subject<'a> {
                 [0, 1].map(Json::from).contains(value) && [0, 1].map(Json::from).contains(before);
             before != *value
                 && !value.is_null()
-                && (!is_stamp || before.is_null() || before == "" || is_flip)
+                && (!is_stamp || before.is_null() || before == "" || before == 0 || is_flip)
         });
         let is_busy = |(_, value): &(Steps, &Json)| {
             let word = fold(value.as_str().unwrap_or_default());

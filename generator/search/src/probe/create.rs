@@ -66,7 +66,7 @@ impl<S: Server> Prober<'_, S> {
             .family
             .create
             .body()
-            .filter(|one| self.family.names_id(&one.name()))
+            .filter(|one| self.family.names_id(&one.name))
         {
             tree::remove(&mut without_id, &input.steps);
         }
@@ -80,8 +80,7 @@ impl<S: Server> Prober<'_, S> {
 
     /// Whether it is required, or is the object's name.
     fn is_needed(&self, input: &Input) -> bool {
-        let is_name =
-            ["name", "title", "label"].contains(&self.family.stem(&input.name()).as_str());
+        let is_name = ["name", "title", "label"].contains(&self.family.stem(&input.name).as_str());
         is_name && self.family.own_parameter().is_none()
             || input.is_required && self.server.may_set(tree::name(&input.steps))
     }
@@ -111,7 +110,7 @@ impl<S: Server> Prober<'_, S> {
         };
         let stem = self.family.stem(&fold(parameter));
         let is_copy = |one: &&Input| {
-            let own = self.family.stem(&one.name());
+            let own = self.family.stem(&one.name);
             let is_alike = own == stem || stem.is_empty() && id::is_name(&own);
             is_alike && (even_if_unset || !tree::get(&request, &one.steps).is_null())
         };

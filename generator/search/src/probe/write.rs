@@ -89,7 +89,7 @@ impl<S: Server> Prober<'_, S> {
         keys.retain(|key| match &key.origin {
             _ if is_upsert => tree::get(subject.sent(), &input.steps) == &key.value,
             _ if subject.suits(input, key) => true,
-            _ if !input.is_required => self.family.stem(&input.name()).is_empty(),
+            _ if !input.is_required => self.family.stem(&input.name).is_empty(),
             Origin::Sent(_) if !readings.iter().any(|one| one.call.key.is_some()) => true,
             _ => is_read(key) || self.family.names_id(&fold(&key.name)),
         });
@@ -174,6 +174,10 @@ impl<S: Server> Prober<'_, S> {
         if operation.index == self.family.create.index {
             call.request = subject.sent().clone();
         }
+        let (leaves, keys) = (tree::leaves(object), identifying(&subject));
+        let is_identifying = |input: &Input, value: &Json| {
+            keys.contains(value) || self.family.may_name_key(&input.name)
+        };
         let mut has_changed = false;
         for (number, input) in operation
             .body()
@@ -182,10 +186,10 @@ impl<S: Server> Prober<'_, S> {
         {
             let source = self.family.source_of(operation, input);
             let sent = source.map_or(&Json::Null, |own| tree::get(subject.sent(), own.property()));
-            let shown = tree::leaves(object)
-                .into_iter()
-                .find(|(steps, _)| fold(tree::name(steps)) == input.name());
-            let shown = shown.map_or(&Json::Null, |(_, value)| value);
+            let shown = leaves
+                .iter()
+                .find(|(steps, _)| fold(tree::name(steps)) == input.name);
+            let shown = shown.map_or(&Json::Null, |(_, value)| *value);
             match () {
                 () if !sent.is_null()
                     && source.is_some_and(|own| {
@@ -202,7 +206,7 @@ impl<S: Server> Prober<'_, S> {
             let is_near = input.parent() == operation.home() || input.parent() == [BODY];
             let current = tree::get(&call.request, &input.steps);
             let new = match change {
-                _ if source.is_none() || self.is_identifying(&subject, input, current) => None,
+                _ if source.is_none() || is_identifying(input, current) => None,
                 Change::Strings if subject.is_tracer(current) => self.next_tracer(current),
                 _ if !is_near || !self.server.may_set(tree::name(&input.steps)) => None,
                 Change::Strings
@@ -229,18 +233,6 @@ impl<S: Server> Prober<'_, S> {
         (has_changed || is_idle).then_some(call)
     }
 
-    /// Whether a new value for the input may move the object.
-    fn is_identifying(&self, subject: &Subject, input: &Input, value: &Json) -> bool {
-        let is_first = subject
-            .keys()
-            .first()
-            .is_some_and(|key| key.value == *value);
-        let has_led = |one: &Reading| one.call.key().is_some_and(|key| key.value == *value);
-        is_first
-            || self.family.may_name_key(&input.name())
-            || subject.readings().iter().any(has_led)
-    }
-
     /// A tracer in the style of `current` that no update has sent.
     fn next_tracer(&self, current: &Json) -> Option<Json> {
         let (marker, text) = (&self.record.marker, current.as_str()?);
@@ -248,6 +240,21 @@ impl<S: Server> Prober<'_, S> {
         text.contains(marker)
             .then(|| text.replace(marker, &format!("{marker}{letter}")).into())
     }
+}
+
+/// The values whose change may move the object.
+fn identifying(subject: &Subject) -> Vec<Json> {
+    let led = subject
+        .readings()
+        .into_iter()
+        .filter_map(|one| one.call.key().cloned());
+    subject
+        .keys()
+        .into_iter()
+        .take(1)
+        .chain(led)
+        .map(|key| key.value)
+        .collect()
 }
 
 /// Whether the create has returned the key together with the marker.
@@ -276,7 +283,10 @@ fn other_value(input: &Input, current: &Json) -> Option<Json> {
             .iter()
             .rfind(|one| *one != current && **one != false)
             .cloned(),
-        Kind::Integer(least) => Some(least.saturating_add(i64::from(*current == *least)).into()),
+        // A number that the object lacks may be the id of another one.
+        Kind::Integer(least) if current.is_number() => {
+            Some(least.saturating_add(i64::from(*current == *least)).into())
+        }
         _ => None,
     }
 }

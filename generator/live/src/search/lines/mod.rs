@@ -7,7 +7,7 @@ use crate::derive::Fix;
 use gen_declared as declared;
 use gen_lower::report::Analysis;
 use gen_model::model::{Body, Operation, Presence, Resource};
-use gen_search::{Absence, BODY, Key, Origin, PATH, Step, Structure, tree};
+use gen_search::{Absence, BODY, Entries, Key, Origin, PATH, Step, Structure, tree};
 use names::{bound, takes_id};
 use serde_json::{Value as Json, json};
 use tfsdk_rest::observe::Codec;
@@ -84,10 +84,10 @@ impl<'a> Lines<'a> {
         if let Some(shared) = self.shared_envelope(&fixes) {
             fixes = vec![shared];
         }
-        fixes.extend(self.id_source(resource));
+        fixes.extend(self.lacking_id(resource));
         fixes.extend(self.assigned_id(resource));
         fixes.extend(self.setters(analysis, resource));
-        fixes.extend(self.fixed_key(resource));
+        fixes.extend(self.replacing_key(resource));
         fixes.extend(self.absence(resource));
         if !fixes.is_empty() && operations.is_none_or(|all| all.list.is_none()) {
             fixes.extend(self.list());
@@ -137,14 +137,7 @@ impl<'a> Lines<'a> {
 
     fn request(&self, name: &str, step: &Step) -> Fix {
         let call = step.call.operation.call();
-        let mut entry = step.request(&|steps| self.attribute(steps), &|key| self.key(key), None);
-        if let (true, None, Some(place)) =
-            (name == "read", step.call.key(), &self.structure.listed_key)
-        {
-            let list = entry["call"].take();
-            entry["list"] = list;
-            entry["where"][tree::spelled(place)] = self.key(&self.structure.key).into();
-        }
+        let entry = self.request_of(name, step);
         let evidence = match name {
             "create" => format!("{call} has created an object"),
             "read" => format!("{call} has shown the values of a new object"),
@@ -245,7 +238,7 @@ impl<'a> Lines<'a> {
     }
 
     /// Where the provider learns a key that is not in the object that the create returns.
-    fn id_source(&self, resource: Option<&Resource>) -> Option<Fix> {
+    fn lacking_id(&self, resource: Option<&Resource>) -> Option<Fix> {
         let (structure, create) = (self.structure, self.structure.create.call.operation.call());
         let is_known = |resource: &Resource| {
             let object = structure
@@ -258,44 +251,22 @@ impl<'a> Lines<'a> {
                 || resource.operations.create.told.is_some()
                 || tree::is_same(id, &structure.key.value)
         };
-        match &structure.key.origin {
-            _ if resource.is_some_and(is_known) => None,
-            Origin::Told(steps) if !steps.is_empty() => {
-                let evidence = format!("{create} returns the id in `{}`", tree::spelled(steps));
-                Some(Fix::new(&["id"], tree::pointer(steps), &evidence))
-            }
-            Origin::Header(name) if name != "location" => {
-                let evidence = format!("{create} returns the id in the header `{name}`");
-                Some(Fix::new(&["id"], format!("header:{name}"), &evidence))
-            }
-            Origin::Shown => {
-                let (sent, listed) = structure.listed_name.as_ref()?;
-                let mut find = self.listing(structure.list.as_ref().unwrap_or(&structure.read));
-                find["list"] = find.as_object_mut()?.remove("call")?;
-                find["where"][tree::spelled(listed)] = self.attribute(sent).into();
-                Some(Fix::new(
-                    &["find"],
-                    find,
-                    "the create returns no id, and the list has the object",
-                ))
-            }
-            _ => None,
-        }
-    }
-
-    fn listing(&self, step: &Step) -> Json {
-        let mut entry = step.request(&|steps| self.attribute(steps), &|key| self.key(key), None);
-        if let Some(place) = step.unwrap.as_ref().filter(|place| !place.is_empty()) {
-            entry["unwrap"] = tree::spelled(place).into();
-        }
-        entry
+        let (key, value) = self
+            .id_source()
+            .filter(|_| !resource.is_some_and(is_known))?;
+        let evidence = match &structure.key.origin {
+            Origin::Told(steps) => format!("{create} returns the id in `{}`", tree::spelled(steps)),
+            Origin::Header(name) => format!("{create} returns the id in the header `{name}`"),
+            _ => "the create returns no id, and the list has the object".to_owned(),
+        };
+        Some(Fix::new(&[key], value, &evidence))
     }
 
     fn list(&self) -> Option<Fix> {
         let list = self.structure.list.as_ref()?;
         Some(Fix::new(
             &["list"],
-            self.listing(list),
+            self.operation("list", list),
             "it has the new object",
         ))
     }
@@ -315,17 +286,7 @@ impl<'a> Lines<'a> {
             all.any(|one| analysis.index_of(&one.call) == Some(step.call.operation.index))
         };
         let fix = |(step, places): &(Step, Vec<tree::Steps>)| {
-            let own = Vec::from_iter(
-                places
-                    .iter()
-                    .map(|place| (place.clone(), tree::steps(&[BODY, tree::name(place)]))),
-            );
-            let mut entry = step.request(
-                &|steps| self.attribute(steps),
-                &|key| self.key(key),
-                Some(&own),
-            );
-            entry["when"] = "update".into();
+            let entry = self.setter(step, places);
             let evidence = format!(
                 "only {} stores `{}`",
                 step.call.operation.call(),
@@ -341,15 +302,8 @@ impl<'a> Lines<'a> {
     }
 
     /// A setter finds the object by the key in its body, so it cannot change that.
-    fn fixed_key(&self, resource: Option<&Resource>) -> Option<Fix> {
-        let mut keys = self
-            .structure
-            .setters
-            .iter()
-            .filter_map(|(step, _)| step.call.key.as_ref());
-        let (_, key) =
-            keys.find(|(place, key)| place[0] == BODY && matches!(key.origin, Origin::Sent(_)))?;
-        let name = self.key(key);
+    fn replacing_key(&self, resource: Option<&Resource>) -> Option<Fix> {
+        let name = self.fixed_key()?;
         let is_updated = !resource?.attributes.get(&name)?.replaces;
         is_updated.then(|| Fix::attribute(&name, "replace", true, "updates find the object by it"))
     }

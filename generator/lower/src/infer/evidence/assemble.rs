@@ -60,6 +60,7 @@ fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool 
         && !route.noun().is_empty()
         && !families.is_occupied(&route.collection())
         && is_evident()
+        && !infer::safety::is_search(api, create)
 }
 
 impl<'a> Assembly<'a> {

@@ -4,7 +4,9 @@ use super::address::Producer;
 use super::fields::{self, Object};
 use super::meaning::{Meaning, Route};
 use super::verb::Verb;
-use crate::infer::Proposal;
+use crate::infer::{Proposal, fixed_segments};
+use crate::model::crosses_parents;
+use crate::naming;
 use crate::openapi::{Api, Operation};
 use std::collections::{HashMap, HashSet};
 
@@ -133,9 +135,21 @@ impl<'a> Families<'a> {
     /// The operations of other collections with the producer's noun, where one of them has the same object.
     pub fn namesakes(&self, producer: &Producer<'_>, collections: &[String]) -> Vec<Relative<'_>> {
         let all = self.free(self.by_noun.get(&producer.noun), Kinship::Namesake);
+        // Where another create has a parent that ours lacks, the operations below that parent are its own.
+        let creates = all.iter().filter(|one| one.meaning.verb == Verb::Create);
+        let mut creates = Vec::from_iter(creates.map(|one| one.operation.path.as_str()));
+        creates.retain(|path| *path != producer.create.path);
+        let is_foreign = |path: &str| {
+            crosses_parents(&producer.create.path, path)
+                || creates
+                    .iter()
+                    .any(|other| is_nearer(other, &producer.create.path, path))
+        };
         let all = all
-            .into_iter()
-            .map(|one| (one.meaning.route.collection(), one));
+            .iter()
+            .copied()
+            .filter(|one| !is_foreign(&one.operation.path));
+        let all = all.map(|one| (one.meaning.route.collection(), one));
         let all = Vec::from_iter(all.filter(|(collection, _)| {
             !collections.contains(collection) && !self.occupied.contains(collection)
         }));
@@ -165,4 +179,12 @@ fn has_same_object(producer: &Producer<'_>, other: &Relative<'_>) -> bool {
         || is_update
             && fields::request(operation).is_some()
             && has_most(Object::taken(api, operation, noun))
+}
+
+/// Whether `other` has all fixed segments of `path`, and `own` does not.
+fn is_nearer(other: &str, own: &str, path: &str) -> bool {
+    let singulars = |path| Vec::from_iter(fixed_segments(path).into_iter().map(naming::singular));
+    let wanted = singulars(path);
+    let has_all = |create| wanted.iter().all(|one| singulars(create).contains(one));
+    has_all(other) && !has_all(own)
 }

@@ -39,7 +39,7 @@ impl Meaning {
             (Method::Put | Method::Patch, Some(Verb::Delete)) if route.verb.is_none() => {
                 Verb::Other
             }
-            (method, Some(verb)) if verb.suits(method) => verb,
+            (method, Some(verb)) if verb::suits(verb, method) => verb,
             (_, Some(_)) => Verb::Other,
             (Method::Get, None) => Verb::Read,
             (Method::Patch, None) => Verb::Update,
@@ -97,7 +97,7 @@ impl Route {
         };
         let is_possible = |verb: Verb| {
             // A GET at `/delete` must not be taken for a read.
-            verb.suits(method) || method == Method::Get && Verb::certain(&words[0]).is_some()
+            verb::suits(verb, method) || method == Method::Get && Verb::certain(&words[0]).is_some()
         };
         let Some((verb, noun)) = leading.or_else(trailing).filter(|one| is_possible(one.0)) else {
             return false;
@@ -122,7 +122,7 @@ impl Route {
         self.verb = Verb::certain(&self.segments[at].to_lowercase());
         self.verb = self
             .verb
-            .filter(|verb| verb.suits(method) || method == Method::Get);
+            .filter(|verb| verb::suits(*verb, method) || method == Method::Get);
         if self.verb.is_some() {
             self.segments.remove(at);
         }

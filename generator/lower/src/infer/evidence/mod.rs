@@ -214,3 +214,8 @@ fn writes_by_collection(api: &Api) -> HashMap<String, Vec<usize>> {
     }
     all
 }
+
+/// A key that the operations on one collection and its items share.
+pub fn collection(operation: &Operation) -> String {
+    Route::of(operation.method, &operation.path).collection()
+}

@@ -2,87 +2,19 @@
 
 use crate::naming;
 use crate::openapi::{Method, Operation};
-use std::collections::HashMap;
-use std::sync::LazyLock;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verb {
-    Create,
-    /// Creates an object, or links one that exists.
-    Add,
-    /// Creates or replaces.
-    Upsert,
-    Read,
-    List,
-    Update,
-    Delete,
-    Other,
-}
-
-/// For each verb, the words that mean it wherever they stand, and those that may also be nouns.
-const WORDS: [(Verb, &str, &str); 7] = [
-    (Verb::Create, "create", "new insert register store"),
-    (Verb::Add, "add", "assign attach associate grant link"),
-    (Verb::Upsert, "upsert", "set put save write replace"),
-    (
-        Verb::Read,
-        "get retrieve describe",
-        "read show fetch info view detail details find lookup",
-    ),
-    (Verb::List, "", "list index search"),
-    (
-        Verb::Update,
-        "update edit modify",
-        "patch change alter configure rename",
-    ),
-    (
-        Verb::Delete,
-        "delete remove destroy",
-        "del deregister unregister unassign detach disassociate revoke unlink",
-    ),
-];
+pub use crate::naming::Verb;
 
 /// After these, a phrase no longer names the verb or its object.
 const PREPOSITIONS: [&str; 9] = ["by", "for", "from", "if", "in", "of", "on", "to", "with"];
 
-/// The verb of each word, and whether it is certain.
-static BY_WORD: LazyLock<HashMap<&str, (Verb, bool)>> = LazyLock::new(|| {
-    let rows = WORDS
-        .iter()
-        .flat_map(|(verb, sure, other)| [(sure, (*verb, true)), (other, (*verb, false))]);
-    let words =
-        rows.flat_map(|(words, meaning)| words.split_whitespace().map(move |word| (word, meaning)));
-    words.collect()
-});
-
-impl Verb {
-    /// The verb of a word that begins a phrase.
-    pub fn leading(word: &str) -> Option<Self> {
-        BY_WORD.get(word).map(|(verb, _)| *verb)
-    }
-
-    /// The verb of a word that is no noun.
-    pub fn certain(word: &str) -> Option<Self> {
-        let (verb, is_certain) = BY_WORD.get(word)?;
-        is_certain.then_some(*verb)
-    }
-
-    pub fn is_read(self) -> bool {
-        matches!(self, Self::Read | Self::List)
-    }
-
-    pub fn may_create(self) -> bool {
-        matches!(self, Self::Create | Self::Add | Self::Upsert)
-    }
-
-    /// Whether an operation with `method` can do this.
-    pub fn suits(self, method: Method) -> bool {
-        match method {
-            Method::Get => self.is_read(),
-            Method::Delete => self == Self::Delete,
-            Method::Put | Method::Patch => !self.is_read(),
-            Method::Post => true,
-        }
+/// Whether an operation with `method` can do this.
+pub fn suits(verb: Verb, method: Method) -> bool {
+    match method {
+        Method::Get => verb.is_read(),
+        Method::Delete => verb == Verb::Delete,
+        Method::Put | Method::Patch => !verb.is_read(),
+        Method::Post => true,
     }
 }
 

@@ -4,11 +4,13 @@ mod constants_in_braces;
 pub mod custom;
 mod idle_lines;
 pub mod import_lists;
+mod pairing;
 mod proposals;
 mod same_schema;
 mod split;
 
 use crate::diagnostic::Sink;
+use crate::infer::safety;
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
@@ -17,6 +19,7 @@ use crate::lower::overrides::documentation;
 use crate::lower::provider::authentication;
 use crate::lower::reference::{lookup, operation_index};
 use crate::lower::selection::{self, additions, entities, extent, former_names};
+use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
@@ -31,7 +34,11 @@ pub(super) fn add_types(
     let Context { api, mapping, .. } = context;
     let mut decided = vec![None; api.operations.len()];
     let mut proposals = former_names::propose(api, mapping, &provider.name);
+    if mapping.follows(Rule::PairedBodies) {
+        pairing::complete(context, &provider.name, &mut proposals);
+    }
     additions::apply(api, mapping, &mut proposals);
+    safety::screen(api, &mut proposals);
     let proposals = entities::apply(api, mapping, proposals, sink);
     authentication::decide(api, mapping, &mut decided);
     let proposals = context.objects.pinned.proposals(api, mapping, proposals);

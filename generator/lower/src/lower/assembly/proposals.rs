@@ -1,7 +1,7 @@
 //! Turns each proposal into a resource with its data sources, or into data sources alone.
 
 use super::same_schema::{self, Update};
-use super::split;
+use super::{pairing, split};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
 use crate::lower::attribute::tree;
@@ -14,7 +14,7 @@ use crate::lower::provider::path_defaults;
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::selection::extent;
 use crate::mapping::Extent;
-use crate::model::{Candidate, Confidence, Provider, Resource, Skipped};
+use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped};
 
 /// Adds the types of one proposal. Returns the names of resources that were split off by variant.
 pub fn add(
@@ -26,6 +26,8 @@ pub fn add(
 ) -> Vec<String> {
     context.objects.pinned.enter(proposal.operations());
     let own = context.mapping.resources.get(&proposal.name);
+    let paired = pairing::entry::with_paired(context, proposal, own);
+    let own = paired.as_ref().or(own);
     let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, own, sink));
     let own = own.as_ref();
     let stated_list = context
@@ -79,7 +81,7 @@ pub fn add(
 
 /// Whether the mapping's `generate` may keep its types.
 fn is_wanted(subject: Subject<'_>) -> bool {
-    subject.own.is_some() || !extent::takes_only_listed(subject.context.mapping)
+    subject.stated().is_some() || !extent::takes_only_listed(subject.context.mapping)
 }
 
 fn add_resource(
@@ -101,7 +103,7 @@ fn add_resource(
 
 /// Adds the data sources of a proposal that cannot be a resource, and records why it cannot.
 fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, sink: &mut Sink) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
     let steps = [proposal.create, proposal.update, proposal.delete];
     for index in steps {
         let because = format!("`{}` cannot be a resource: {because}", proposal.name);
@@ -149,8 +151,14 @@ pub fn lower_if_confident(
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
-    let threshold = context.mapping.generate.confidence;
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
+    let is_harmful = proposal.doubts.iter().any(|one| one.is(Fact::Harmful));
+    let least = if is_harmful {
+        Confidence::Medium
+    } else {
+        Confidence::Low
+    };
+    let threshold = context.mapping.generate.confidence.max(least);
     // Only for a free-form object can lowering add a doubt below medium.
     let worst = match confidence::is_free_form(context, proposal) {
         true => Confidence::Low,
@@ -158,8 +166,8 @@ pub fn lower_if_confident(
     };
     if own.is_none()
         && worst < threshold
-// What is released stays, whatever doubts the document raises later.
-&& context.objects.pinned.bound(proposal).is_none()
+// What is released stays, whatever doubts the document raises later, unless it does harm.
+&& (is_harmful || context.objects.pinned.bound(proposal).is_none())
         && let Ok(Resource { at, doubts, .. }) =
             resource::lower(subject, None, &mut Sink::default())
         && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)

@@ -96,19 +96,14 @@ pub fn lower(
     };
     let (mut attributes, mut inside) = attempt(usize::MAX, MOST);
     if inside.budget.is_spent() {
-        let own = shapes.all().map(|side| side.properties().len()).max();
-        let mut deepest = match own.is_some_and(|own| own > MOST) {
-            // Alone they are too many, so that no level of objects fits.
-            true => SHALLOWEST + 1,
-            false => kind::DEEPEST,
-        };
-        while inside.budget.is_spent() {
-            deepest -= 1;
-            let most = match deepest {
-                SHALLOWEST => usize::MAX,
-                _ => MOST,
-            };
-            (attributes, inside) = attempt(deepest, most);
+        // Each level multiplies the attributes, so the shallow attempts together cost less than one that fails.
+        (attributes, inside) = attempt(SHALLOWEST, usize::MAX);
+        for deepest in SHALLOWEST + 1..kind::DEEPEST {
+            let deeper = attempt(deepest, MOST);
+            if deeper.1.budget.is_spent() {
+                break;
+            }
+            (attributes, inside) = deeper;
         }
     }
     // What has so many attributes of its own and no objects in it lacks nothing.

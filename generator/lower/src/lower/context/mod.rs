@@ -68,6 +68,14 @@ pub struct Subject<'a> {
 }
 
 impl<'a> Subject<'a> {
+    /// What the user has written. `own` also has what the pairing has found.
+    pub fn stated(self) -> Option<&'a ResourceMapping> {
+        match self.proposal.is(crate::model::Fact::Paired) {
+            true => self.context.mapping.resources.get(&self.proposal.name),
+            false => self.own,
+        }
+    }
+
     /// The mapping of one operation: `subject.step(|own| &own.read)`.
     pub fn step(
         self,

@@ -16,7 +16,7 @@ use tfsdk_conventions::suggestion::Suggestion;
 
 /// Completes the doubts and reasons of a resource.
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
     resource.doubts = confidence::doubts(context, proposal, own, resource);
     if Fact::NoDelete.is_among(&resource.reasons)
         && let Some(delete) = unused_delete::entry(context, proposal, resource)

@@ -1,0 +1,123 @@
+//! Whether anything in the document calls an operation a search or an action.
+
+use crate::infer::{self, fixed_segments, wording};
+use crate::naming::{self, Verb};
+use crate::openapi::{Api, Method, Operation, Shape};
+
+/// Properties by which a request selects a page of objects.
+const PAGING: [&str; 14] = [
+    "cursor",
+    "filter",
+    "filters",
+    "limit",
+    "offset",
+    "orderby",
+    "page",
+    "pagenumber",
+    "pagesize",
+    "pagetoken",
+    "perpage",
+    "query",
+    "sort",
+    "sortby",
+];
+
+/// A `POST` that is named or shaped like a read.
+pub fn is_search(api: &Api, operation: &Operation) -> bool {
+    let is_named = || {
+        let mut verbs = leading_verbs(operation);
+        // The names of some generators are wrong, but not those of an operation that returns 201.
+        verbs.any(|(_, verb)| verb.is_read()) && !wording::has_status(operation, "201")
+    };
+    operation.method == Method::Post && (is_named() || is_shaped_like_search(api, operation))
+}
+
+/// The word that calls it an action. What can be updated or deleted may well be started.
+pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
+    let is_action = |verb| match verb {
+        Verb::Act | Verb::Delete | Verb::End => true,
+        Verb::Start => !is_managed,
+        _ => false,
+    };
+    let (word, _) = leading_verbs(operation).find(|(_, verb)| is_action(*verb))?;
+    Some(word)
+}
+
+fn is_shaped_like_search(api: &Api, operation: &Operation) -> bool {
+    let request = operation.body().and_then(|body| body.schema.as_ref());
+    let Some((request, response)) = request.zip(operation.success()) else {
+        return false;
+    };
+    let request = infer::flat(api, &infer::wrap(api, request, &"".into()).1);
+    let names = request
+        .properties()
+        .iter()
+        .map(|one| naming::fold(&one.name));
+    let paging = names.filter(|name| PAGING.contains(&name.as_str())).count();
+    let lists = || {
+        let element = infer::elements(api, response).map(|(_, one)| infer::flat(api, &one));
+        element.is_some_and(|one| matches!(one.shape, Shape::Object(_)))
+    };
+    paging > 1
+        && 2 * paging >= request.properties().len()
+        && !wording::creates(operation)
+        && lists()
+}
+
+/// The verbs with which its summary, its id and the last segment of its path begin.
+fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> {
+    let words = |text: &str| naming::words(text).unwrap_or_default();
+    let id = operation.id.as_deref().unwrap_or_default();
+    let mut id = words(id.rsplit(['.', '/']).next().unwrap_or(id));
+    // Generated ids repeat the method, and go on with the path.
+    if id
+        .first()
+        .is_some_and(|word| word.eq_ignore_ascii_case(operation.method.as_str()))
+    {
+        id.clear();
+    }
+    // An id may begin with its module, as `test_createSuite` does.
+    let is_module = id.first().and_then(|word| Verb::leading(word)).is_none()
+        && id.iter().any(|word| is_write(word) || word == "put");
+    id.retain(|_| !is_module);
+    let title = match operation.summary.is_empty() {
+        true => &operation.description,
+        false => &operation.summary,
+    };
+    let title = Vec::from_iter(title.split_whitespace().take(8)).join(" ");
+    let path = Vec::from_iter(fixed_segments(&operation.path).into_iter().flat_map(words));
+    let of_text = move |text: Vec<String>| {
+        let (first, rest) = text.split_first()?;
+        let word = naming::singular(first);
+        // "Transfer Create" and `checks_add` begin with their noun, and "find or create" ends in a create.
+        let is_noun = path.iter().any(|own| naming::singular(own) == word)
+            && (path.contains(first) && *first != word || text.iter().any(|one| is_write(one)));
+        let is_alternative = matches!(rest, [or, other, ..] if ["or", "and"].contains(&or.as_str()) && is_write(other));
+        let verb = Verb::of(&word).filter(|_| !is_noun && !is_alternative)?;
+        Some((word, verb))
+    };
+    let texts = [words(&title), id].into_iter().filter_map(of_text);
+    texts.chain(last_segment(operation))
+}
+
+/// `/search`, but not `/searches`, nor a `/search` in which a create is named as one.
+fn last_segment(operation: &Operation) -> Option<(String, Verb)> {
+    let last = operation
+        .path
+        .trim_end_matches('/')
+        .rsplit(['/', ':'])
+        .next()?;
+    let [word] = <[String; 1]>::try_from(naming::words(last)?).ok()?;
+    let is_named = wording::mentions(&wording::title(operation), &wording::CREATING);
+    let is_open = operation.method == Method::Post && !last.contains('{') && !is_named;
+    let verb = Verb::of(&word).filter(|_| is_open)?;
+    Some((word, verb))
+}
+
+fn is_write(word: &str) -> bool {
+    let verb = Verb::of(&naming::singular(word));
+    matches!(
+        verb,
+        Some(Verb::Create | Verb::Add | Verb::Upsert | Verb::Update)
+    ) || word == "post"
+}

@@ -1,0 +1,100 @@
+//! A delete must undo the create: it has the same parents, and the same object.
+
+use crate::infer::evidence::fields::own_key;
+use crate::infer::{self, Form, Proposal, create, wording};
+use crate::model::{Fact, Topic, crosses_parents};
+use crate::naming::{self, Verb};
+use crate::openapi::{Api, Method, Operation};
+
+/// At a path without parameters, these are the caller.
+const CALLERS: [&str; 7] = [
+    "account", "current", "me", "member", "profile", "self", "user",
+];
+
+pub fn drop_foreign_writes(api: &Api, create: &Operation, proposal: &mut Proposal) {
+    let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
+    let crosses = |other: &Operation| crosses_parents(&create.path, &other.path);
+    if at(proposal.update).is_some_and(crosses) {
+        proposal.update = None;
+        Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
+    }
+    let outlives = |delete: &Operation| {
+        proposal.form == Form::Singleton && existed_before(api, create, delete, at(proposal.read))
+    };
+    if at(proposal.delete).is_some_and(|delete| crosses(delete) || outlives(delete)) {
+        proposal.delete = None;
+        Topic::retract(&[Topic::DELETE], &mut proposal.reasons);
+    }
+}
+
+/// Whether the write of a singleton only edits what its delete would end, such as an account.
+fn existed_before(
+    api: &Api,
+    write: &Operation,
+    delete: &Operation,
+    read: Option<&Operation>,
+) -> bool {
+    let is_elsewhere = infer::key(&delete.path) != infer::key(&write.path);
+    let noun = infer::fixed_segments(&write.path)
+        .pop()
+        .map(naming::singular);
+    let is_root = infer::parameters(&write.path).is_empty();
+    let is_caller =
+        is_root && noun.is_some_and(|noun| CALLERS.contains(&noun.to_lowercase().as_str()));
+    let has_own_id =
+        || read.is_some_and(|read| create::returned(api, read, &read.path).contains("id"));
+    let has_other_create = || {
+        let below = format!("{}/", write.path.trim_end_matches('/'));
+        api.operations.iter().any(|other| {
+            let verb = other.path.strip_prefix(&below).and_then(Verb::of);
+            other.method == Method::Post && verb == Some(Verb::Create)
+        })
+    };
+    let may_only_edit = write.method != Method::Post && !wording::creates(write);
+    may_only_edit && is_caller
+        || only_edits(write)
+            && (is_caller || (is_elsewhere || is_root) && has_own_id() || has_other_create())
+}
+
+fn only_edits(operation: &Operation) -> bool {
+    let title = wording::title(operation);
+    wording::mentions(&title, &["update", "edit", "modify", "change", "rename"])
+        && !wording::creates(operation)
+}
+
+/// Whether a write on an item is called an update, and takes an id, which comes from an object that exists.
+pub fn edits_by_id(write: &Operation) -> bool {
+    let noun = infer::fixed_segments(&write.path)
+        .pop()
+        .map(naming::singular)
+        .unwrap_or_default();
+    let key = infer::parameters(&write.path).pop().unwrap_or_default();
+    let description = write.description.to_lowercase();
+    let may_create = [
+        "or create",
+        "create or",
+        "creates or",
+        "not exist",
+        "n't exist",
+        "creates a",
+        "create a",
+    ];
+    own_key(&key, &noun) == Some("id")
+        && only_edits(write)
+        && !may_create.iter().any(|one| description.contains(one))
+}
+
+/// A delete in another collection, which no read shows to have the objects of the create.
+pub fn weakly_joined<'a>(
+    api: &'a Api,
+    create: &Operation,
+    proposal: &Proposal,
+) -> Option<&'a Operation> {
+    let delete = &api.operations[proposal.delete?];
+    let is_elsewhere = infer::evidence::collection(create) != infer::evidence::collection(delete);
+    (proposal.is(Fact::DeleteByEvidence)
+        && is_elsewhere
+        && proposal.read.is_none()
+        && proposal.list.is_none())
+    .then_some(delete)
+}

@@ -1,0 +1,89 @@
+//! The entry of a paired resource, below that of the user.
+
+use crate::infer::Proposal;
+use crate::lower::context::Context;
+use crate::lower::reference::lookup;
+use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
+use crate::model::Fact;
+use crate::source::Sources;
+
+/// `own` with the keys that the pairing has found and the user has left open; `None` if there are none.
+pub fn with_paired(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+) -> Option<ResourceMapping> {
+    let mut paired = read(context, proposal)?;
+    let has_call = |step: &OperationMapping, index| {
+        step.named()
+            .and_then(|call| lookup::index(context.api, call))
+            == index
+    };
+    paired
+        .create
+        .as_ref()
+        .filter(|step| has_call(step, proposal.create))?;
+    let mut entry = own
+        .cloned()
+        .unwrap_or_else(|| ResourceMapping::at(&paired.position));
+    let steps = [
+        (&mut entry.create, paired.create, proposal.create),
+        (
+            &mut entry.read,
+            paired.read,
+            proposal.read.or(proposal.list),
+        ),
+        (&mut entry.update, paired.update, proposal.update),
+        (&mut entry.delete, paired.delete, proposal.delete),
+        (&mut entry.list, paired.list, proposal.list),
+    ];
+    for (own, paired, index) in steps {
+        if let Some(mut paired) = paired.filter(|step| has_call(step, index)) {
+            paired.unwrap.take_if(|_| entry.envelope.is_some());
+            *own = Some(merged(own.take(), paired));
+        }
+    }
+    if entry.identity.id.is_none() && entry.identity.find.is_none() {
+        (entry.identity.id, entry.identity.find) = (paired.identity.id, paired.identity.find);
+    }
+    if entry.then.is_empty() && proposal.update.is_some() {
+        entry.then = paired.then;
+        paired.attributes.append(&mut entry.attributes);
+        entry.attributes = paired.attributes;
+    }
+    Some(entry)
+}
+
+fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
+    let reason = proposal.reasons.iter().find(|one| one.is(Fact::Paired))?;
+    let (sources, mut mapping) = (Sources::default(), Mapping::default());
+    let file = sources
+        .add("entry.json".as_ref(), reason.because.clone())
+        .ok()?;
+    let name = format!("paired_{}", proposal.create?);
+    mapping.version = context.mapping.version;
+    mapping
+        .read_entry(
+            "resources",
+            &name,
+            &sources.file(file).tree,
+            context.api.file,
+        )
+        .then_some(())?;
+    mapping.resources.remove(&name)
+}
+
+/// The user's keys win.
+fn merged(own: Option<OperationMapping>, paired: OperationMapping) -> OperationMapping {
+    let Some(mut own) = own else {
+        return paired;
+    };
+    own.unwrap = own.unwrap.or(paired.unwrap);
+    if own.body.is_none() && own.wrap.is_none() && own.query.is_empty() {
+        (own.body, own.wrap, own.query) = (paired.body, paired.wrap, paired.query);
+    }
+    if own.named().is_none() {
+        (own.call, own.list, own.same) = (paired.call, paired.list, paired.same);
+    }
+    own
+}

@@ -1,0 +1,40 @@
+//! The operations that are worth a search, which takes far longer than the conventions.
+
+use crate::infer::evidence::fields::Object;
+use crate::infer::{self, Form, Proposal};
+use crate::openapi::{Api, Operation};
+
+/// By index, whether an operation belongs to no resource that lacks nothing.
+pub fn open_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
+    let mut open = vec![true; api.operations.len()];
+    for proposal in proposals
+        .iter()
+        .filter(|one| is_whole(api, one).unwrap_or(false))
+    {
+        proposal.operations().for_each(|index| open[index] = false);
+    }
+    open
+}
+
+/// Whether it has all steps, its bodies have most fields of the create, and the create shows the object.
+fn is_whole(api: &Api, proposal: &Proposal) -> Option<bool> {
+    let [create, read, update, _] = [
+        proposal.create?,
+        proposal.read?,
+        proposal.update?,
+        proposal.delete?,
+    ]
+    .map(|index| &api.operations[index]);
+    let inside = infer::inside(api, proposal);
+    let returned = |operation: &Operation| {
+        Some(Object::at(api, &infer::unwrap(api, operation.success()?, &inside).1).own)
+    };
+    let taken = |operation| Object::taken(api, operation, &proposal.noun).own;
+    let (fields, shown) = (taken(create), returned(read)?);
+    let has_most = |shared: usize| 2 * shared > fields.len();
+    let is_named = proposal.form == Form::Singleton || create.path == read.path;
+    let shows_object = is_named
+        || returned(create)
+            .is_some_and(|own| 2 * own.shared(&shown) > shown.len() || own.get("id").is_some());
+    Some(has_most(fields.shared(&shown)) && has_most(fields.shared(&taken(update))) && shows_object)
+}

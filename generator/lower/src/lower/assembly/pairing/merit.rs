@@ -1,0 +1,85 @@
+//! Compares two resources of one create.
+
+use crate::infer::Proposal;
+use crate::model::{Attribute, Presence, Resource, Returned, Sent};
+use gen_search::{Origin, PATH, Step, Structure};
+
+/// What a resource can do with the arguments at its top level.
+pub struct Merit {
+    arguments: usize,
+    read: usize,
+    updated: usize,
+    has_delete: bool,
+    has_id: bool,
+}
+
+impl Merit {
+    pub fn of(resource: &Resource, structure: &Structure) -> Self {
+        let count = |test: &dyn Fn(&Attribute) -> bool| {
+            let is_argument = |one: &&Attribute| {
+                !matches!(one.presence, Presence::Computed | Presence::Constant)
+                    && one.sent != Sent::OnUpdate
+            };
+            resource
+                .attributes
+                .values()
+                .filter(is_argument)
+                .filter(|one| test(one))
+                .count()
+        };
+        let create = &resource.operations.create;
+        Self {
+            arguments: count(&|one| one.sent != Sent::Never),
+            read: count(&|one| one.sent != Sent::Never && one.returned != Returned::Never),
+            updated: count(&|one| !one.replaces),
+            has_delete: resource.operations.delete.is_some(),
+            has_id: !needs_source(structure) || create.told.is_some() || resource.find.is_some(),
+        }
+    }
+
+    /// Whether it is better in one way, and worse in none.
+    pub fn surpasses(&self, other: &Self) -> bool {
+        let all = |one: &Self| {
+            [
+                one.arguments,
+                one.read,
+                one.updated,
+                one.has_delete.into(),
+                one.has_id.into(),
+            ]
+        };
+        let (own, theirs) = (all(self), all(other));
+        own != theirs && own.iter().zip(theirs).all(|(own, theirs)| *own >= theirs)
+    }
+}
+
+/// Whether the provider would not find the new object's id by its name.
+fn needs_source(structure: &Structure) -> bool {
+    match &structure.key.origin {
+        Origin::Told(steps) => {
+            structure.create.object.is_object() || *steps != [structure.key.name.clone()]
+        }
+        Origin::Shown => true,
+        _ => false,
+    }
+}
+
+/// Whether the search has found the known operations, and nothing that conventions might miss. It spares two trials.
+pub fn is_plain(structure: &Structure, known: &Proposal, paired: &Proposal) -> bool {
+    let steps = |one: &Proposal| [one.read, one.update, one.delete];
+    let is_bare = |step: &Step| {
+        let is_in_path = step
+            .call
+            .key
+            .as_ref()
+            .is_none_or(|(place, _)| place[0] == PATH);
+        step.wrap.is_empty() && step.unwrap.as_ref().is_none_or(Vec::is_empty) && is_in_path
+    };
+    let mut all = [&structure.create, &structure.read]
+        .into_iter()
+        .chain(&structure.update);
+    steps(known) == steps(paired)
+        && structure.setters.is_empty()
+        && !needs_source(structure)
+        && all.all(is_bare)
+}

@@ -1,0 +1,218 @@
+//! Completes what conventions have left incomplete, by the search of the live test on the document's schemas.
+//!
+//! Its result is a mapping entry. That is lowered on trial, and kept only if it gives the better resource.
+
+pub mod entry;
+mod gaps;
+mod merit;
+
+use crate::check;
+use crate::diagnostic::Sink;
+use crate::infer::{self, Form, Proposal, line, wording};
+use crate::lower::attribute::cache::Objects;
+use crate::lower::body::restated;
+use crate::lower::context::{Context, Subject};
+use crate::lower::overrides::rules::Rules;
+use crate::lower::resource;
+use crate::mapping::Mapping;
+use crate::model::{Confidence, Doubt, Fact, Resource, Topic};
+use crate::openapi::{Api, Envelope};
+use gen_search::{Entries, Family, Step, Structure};
+use merit::Merit;
+use std::rc::Rc;
+
+struct Found {
+    structure: Structure,
+    noun: String,
+}
+
+impl Entries for Found {
+    fn structure(&self) -> &Structure {
+        &self.structure
+    }
+
+    fn noun(&self) -> &str {
+        &self.noun
+    }
+}
+
+pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Proposal>) {
+    let api = context.api;
+    if matches!(api.envelope, Some(Envelope::Undocumented(_))) {
+        return;
+    }
+    // The result must not depend on the user's entries, which go on top of it.
+    let mapping = Mapping {
+        version: context.mapping.version,
+        ..Mapping::default()
+    };
+    let (undeleted, uncalled, rules) = (
+        Default::default(),
+        Default::default(),
+        Rules::new(api, &mapping),
+    );
+    let context = Context {
+        mapping: &mapping,
+        undeleted: &undeleted,
+        uncalled: &uncalled,
+        rules: &rules,
+        objects: &Rc::new(Objects::new(Default::default())),
+        ..context
+    };
+    let (mut added, open) = (Vec::new(), gaps::open_operations(api, proposals));
+    for family in gen_search::families(api, |index| open[index])
+        .into_iter()
+        .filter(Family::is_complete)
+    {
+        let create = Some(family.create.index);
+        let at = proposals.iter().position(|one| one.create == create);
+        let Some(paired) = improved(context, family, at.map(|at| &proposals[at]), proposals) else {
+            continue;
+        };
+        match at {
+            Some(at) => proposals[at] = paired,
+            None => {
+                added.extend(create);
+                proposals.push(paired);
+            }
+        }
+    }
+    infer::admit(api, proposals, &added, provider);
+}
+
+/// The family's proposal, if it is better than the `known` one and takes nothing from the `others`.
+fn improved(
+    context: Context<'_>,
+    mut family: Family,
+    known: Option<&Proposal>,
+    others: &[Proposal],
+) -> Option<Proposal> {
+    let is_taken = |index: usize| {
+        let mut resources = others
+            .iter()
+            .filter(|one| one.create.is_some() && one.create != Some(family.create.index));
+        resources.any(|one| {
+            !infer::is_candidate(one) && [one.create, one.update, one.delete].contains(&Some(index))
+        })
+    };
+    let has_special_form = |one: &Proposal| {
+        one.is(Fact::Association) || one.is(Fact::WholeSet) || infer::is_candidate(one)
+    };
+    if is_taken(family.create.index) || known.is_some_and(has_special_form) {
+        return None;
+    }
+    family.updates.retain(|one| !is_taken(one.index));
+    family.deletes.retain(|one| !is_taken(one.index));
+    family.prefer(known.iter().flat_map(|one| one.operations()).collect());
+    let found = Found {
+        structure: gen_search::rehearse(context.api, &family)?,
+        noun: known.map_or_else(
+            || family.topic.last().cloned().unwrap_or_default(),
+            |one| one.noun.clone(),
+        ),
+    };
+    let paired = proposal(context.api, &found, known);
+    let steps = |one: &Proposal| {
+        [
+            one.read,
+            one.update.filter(|_| one.update != one.create),
+            one.delete,
+        ]
+    };
+    let overrules = |known: &Proposal| {
+        steps(known)
+            .into_iter()
+            .zip(steps(&paired))
+            .any(|(old, new)| old.is_some() && old != new)
+    };
+    if known
+        .is_some_and(|known| overrules(known) || merit::is_plain(&found.structure, known, &paired))
+    {
+        return None;
+    }
+    let before = known.and_then(|known| lowered(context, known));
+    let after = Merit::of(&lowered(context, &paired)?, &found.structure);
+    let is_better =
+        before.is_none_or(|before| after.surpasses(&Merit::of(&before, &found.structure)));
+    is_better.then_some(paired)
+}
+
+fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
+    let (structure, index) = (&found.structure, |step: &Step| step.call.operation.index);
+    let is_listed = structure.read.call.key().is_none();
+    let mut proposal = Proposal {
+        noun: found.noun.clone(),
+        create: Some(index(&structure.create)),
+        read: Some(index(&structure.read)).filter(|_| !is_listed),
+        update: structure.update.as_ref().map(index),
+        delete: Some(index(&structure.delete)),
+        list: if is_listed {
+            Some(&structure.read)
+        } else {
+            structure.list.as_ref()
+        }
+        .map(index),
+        form: Form::Item,
+        ..known.cloned().unwrap_or_default()
+    };
+    proposal.list = proposal.list.or(known.and_then(|one| one.list));
+    Topic::retract(
+        &[Topic::READ, Topic::UPDATE, Topic::DELETE],
+        &mut proposal.reasons,
+    );
+    proposal
+        .doubts
+        .retain(|one| Topic::CREATE.has_rule(&one.rule));
+    proposal
+        .reasons
+        .push(Fact::Paired.because(found.entry().to_string()));
+    let call = structure.create.call.operation.call();
+    if known.is_none() {
+        proposal.name.clone_from(&found.noun);
+        let because =
+            format!("the read has the fields of `{call}`, and the delete takes their key");
+        proposal.reasons.push(Fact::Assembled.because(because));
+    }
+    proposal.doubts.push(Doubt {
+        rule: "create.paired".to_owned(),
+        because: format!("only their schemas join `{call}` and its other operations"),
+        confidence: match known.is_none() && is_weak(api, structure) {
+            true => Confidence::Low,
+            false => Confidence::Medium,
+        },
+        alternatives: vec![line("create", &call)],
+    });
+    proposal
+}
+
+/// Whether the create may link objects that exist, or begin something else: it takes a list or lies in another
+/// collection than the delete, and its words do not call it a create.
+fn is_weak(api: &Api, structure: &Structure) -> bool {
+    let [create, delete] = [&structure.create, &structure.delete]
+        .map(|step| &api.operations[step.call.operation.index]);
+    let title = wording::title(create);
+    let is_unusual = structure
+        .create
+        .wrap
+        .iter()
+        .any(|step| step == gen_search::tree::FIRST)
+        || infer::evidence::collection(create) != infer::evidence::collection(delete);
+    is_unusual
+        && !title.trim().is_empty()
+        && !wording::mentions(&title, &["create", "new", "upsert"])
+}
+
+/// `None` if the proposal gives no resource, or one with an error.
+fn lowered(context: Context<'_>, proposal: &Proposal) -> Option<Resource> {
+    let sink = &mut Sink::default();
+    let own = entry::with_paired(context, proposal, None);
+    (own.is_some() == proposal.is(Fact::Paired)).then_some(())?;
+    let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, &own, sink));
+    let subject = Subject {
+        context,
+        proposal,
+        own: own.as_ref(),
+    };
+    let resource = resource::lower(subject, None, sink).ok()?;
+    (!sink.has_errors() && check::is_sound(&resource)).then_some(resource)
+}

@@ -1,0 +1,157 @@
+//! A structure in the words of the mapping.
+
+use super::{Step, Structure};
+use crate::call::{Key, Origin};
+use crate::document::{BODY, PATH};
+use crate::tree::{self, Steps};
+use gen_model::naming;
+use serde_json::{Value as Json, json};
+
+/// The parts of a resource's entry, with the attributes that a caller has for its values.
+pub trait Entries {
+    fn structure(&self) -> &Structure;
+    fn noun(&self) -> &str;
+
+    /// The attribute of a parameter in the create's path. `shown` is the property that has its value, if it is the key.
+    fn parameter(&self, name: &str, shown: Option<&str>) -> String {
+        self.named(shown.unwrap_or(name))
+    }
+
+    /// The attribute that is known to have a key which the server assigns.
+    fn assigned(&self, _: &Key) -> Option<String> {
+        None
+    }
+
+    fn named(&self, property: &str) -> String {
+        naming::root_property(property, self.noun())
+            .map_or_else(|_| "id".to_owned(), |one| one.name)
+    }
+
+    /// The attribute for a place in the create request.
+    fn attribute(&self, steps: &[String]) -> String {
+        let (structure, name) = (self.structure(), tree::name(&steps[1..]));
+        if steps[0] == PATH {
+            let value = tree::get(&structure.create.call.request, steps);
+            let is_key = matches!(&structure.key.origin, Origin::Sent(own) if own == steps);
+            let mut shown = structure.read.object.as_object().into_iter().flatten();
+            let shown = shown.find(|(_, one)| is_key && *one == value);
+            return self.parameter(name, shown.map(|(property, _)| property.as_str()));
+        }
+        let inside = steps[1..].strip_prefix(&structure.create.wrap[..]);
+        match inside.filter(|all| steps[0] == BODY && !all.iter().any(|one| one == tree::FIRST)) {
+            Some([outer, members @ ..]) => {
+                let members = members.iter().filter_map(|one| naming::property(one).ok());
+                Vec::from_iter([self.named(outer)].into_iter().chain(members)).join(".")
+            }
+            _ => self.named(name),
+        }
+    }
+
+    fn key(&self, key: &Key) -> String {
+        if let Origin::Sent(steps) = &key.origin {
+            return self.attribute(steps);
+        }
+        let objects = [
+            &self.structure().read.object,
+            &self.structure().create.object,
+        ];
+        let is_shown = objects.iter().any(|one| one.get(&key.name).is_some());
+        self.assigned(key)
+            .unwrap_or_else(|| self.named(if is_shown { &key.name } else { "id" }))
+    }
+
+    /// The request of the step `name`, such as `read`.
+    fn request_of(&self, name: &str, step: &Step) -> Json {
+        let structure = self.structure();
+        let mut entry = step.request(&|steps| self.attribute(steps), &|key| self.key(key), None);
+        if let ("read", None, Some(place)) = (name, step.call.key(), &structure.listed_key) {
+            entry["list"] = entry
+                .as_object_mut()
+                .and_then(|all| all.remove("call"))
+                .unwrap_or_default();
+            entry["where"][tree::spelled(place)] = self.key(&structure.key).into();
+        }
+        entry
+    }
+
+    /// The request of a step, and the envelope of its response.
+    fn operation(&self, name: &str, step: &Step) -> Json {
+        let mut entry = self.request_of(name, step);
+        if let Some(place) = step.unwrap.as_ref().filter(|place| !place.is_empty()) {
+            entry["unwrap"] = tree::spelled(place).into();
+        }
+        entry
+    }
+
+    /// An element of `then`.
+    fn setter(&self, step: &Step, places: &[Steps]) -> Json {
+        let source = |place: &Steps| (place.clone(), tree::steps(&[BODY, tree::name(place)]));
+        let own = Vec::from_iter(places.iter().map(source));
+        let mut entry = step.request(
+            &|steps| self.attribute(steps),
+            &|key| self.key(key),
+            Some(&own),
+        );
+        entry["when"] = "update".into();
+        entry
+    }
+
+    /// The name of a setter's key in a body, which no update can change.
+    fn fixed_key(&self) -> Option<String> {
+        let mut keys = self
+            .structure()
+            .setters
+            .iter()
+            .filter_map(|(step, _)| step.call.key.as_ref());
+        let (_, key) =
+            keys.find(|(place, key)| place[0] == BODY && matches!(key.origin, Origin::Sent(_)))?;
+        Some(self.key(key))
+    }
+
+    /// `id` or `find`, for a key that is not in the object that the create returns.
+    fn id_source(&self) -> Option<(&'static str, Json)> {
+        let structure = self.structure();
+        match &structure.key.origin {
+            Origin::Told(steps) if !steps.is_empty() => Some(("id", tree::pointer(steps).into())),
+            Origin::Header(name) if name != "location" => {
+                Some(("id", format!("header:{name}").into()))
+            }
+            Origin::Shown => {
+                let (sent, listed) = structure.listed_name.as_ref()?;
+                let mut find =
+                    self.operation("list", structure.list.as_ref().unwrap_or(&structure.read));
+                find["list"] = find.as_object_mut()?.remove("call")?;
+                find["where"][tree::spelled(listed)] = self.attribute(sent).into();
+                Some(("find", find))
+            }
+            _ => None,
+        }
+    }
+
+    /// The whole entry.
+    fn entry(&self) -> Json {
+        let structure = self.structure();
+        let steps = [
+            ("create", Some(&structure.create)),
+            ("read", Some(&structure.read)),
+            ("update", structure.update.as_ref()),
+            ("delete", Some(&structure.delete)),
+            ("list", structure.list.as_ref()),
+        ];
+        let steps = steps
+            .into_iter()
+            .filter_map(|(name, step)| Some((name, self.operation(name, step?))));
+        let mut entry = Json::from_iter(steps.chain(self.id_source()));
+        if !structure.setters.is_empty() {
+            entry["then"] = structure
+                .setters
+                .iter()
+                .map(|(step, places)| self.setter(step, places))
+                .collect();
+        }
+        if let Some(name) = self.fixed_key() {
+            entry["attributes"] = json!({name: {"replace": true}});
+        }
+        entry
+    }
+}
