@@ -76,6 +76,9 @@ pub fn load(
     if mapping.follows(mapping::version::Rule::ConventionalOperations) {
         infer::keep_slashes(&mut api);
     }
+    if mapping.follows(mapping::version::Rule::CredentialParameters) {
+        infer::credentials::make_schemes(&mut api);
+    }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     lower::restate(&mut api, &mut mapping, sink);
     match sink.has_errors() {

@@ -86,10 +86,6 @@ pub enum Rule {
     SettingsBySchema,
     /// A credential that is a parameter of every operation is an attribute of the provider.
     CredentialParameters,
-    /// Only resources and plain catalogues have data sources, and a list lets them find an object by its name.
-    LeanDataSources,
-    /// Links are left out, a reference ends in `_id`, and audit values are computed.
-    PublishableAttributes,
 }
 
 impl Rule {
@@ -127,9 +123,7 @@ impl Rule {
             | Self::StrictLines
             | Self::PairedBodies
             | Self::SettingsBySchema
-            | Self::CredentialParameters
-            | Self::LeanDataSources
-            | Self::PublishableAttributes => Version::Four,
+            | Self::CredentialParameters => Version::Four,
         }
     }
 }

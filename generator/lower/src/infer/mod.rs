@@ -7,6 +7,7 @@ mod actions;
 pub(crate) mod bulk;
 mod candidates;
 mod create;
+pub(crate) mod credentials;
 mod envelope;
 pub(crate) mod evidence;
 pub(crate) mod id_names;
@@ -39,7 +40,6 @@ pub(crate) mod whole_set;
 pub(crate) mod wording;
 
 pub use actions::actions;
-pub(crate) use candidates::is_candidate;
 pub(crate) use create::names_owner;
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
@@ -160,6 +160,13 @@ pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> 
     all
 }
 
+/// Whether it has a create and a way to its object, and nothing holds it back.
+pub(crate) fn is_resource(proposal: &Proposal) -> bool {
+    let is_reached =
+        proposal.read.or(proposal.delete).is_some() || proposal.list.and(proposal.update).is_some();
+    proposal.create.is_some() && is_reached && !candidates::is_candidate(proposal)
+}
+
 /// Names and doubts the proposals with the `added` creates, which take their operations from what is no resource.
 pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], provider: &str) {
     let is_added = |one: &Proposal| one.create.is_some_and(|create| added.contains(&create));
@@ -172,13 +179,8 @@ pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], p
         return;
     }
     proposals.retain(|one| {
-        let is_resource = one.create.is_some() && !is_candidate(one);
-        is_added(one)
-            || is_resource
-            || !one
-                .read
-                .or(one.list)
-                .is_some_and(|main| claimed.contains(&main))
+        let main = [one.create, one.read.or(one.list)].into_iter().flatten();
+        is_added(one) || is_resource(one) || !main.into_iter().any(|index| claimed.contains(&index))
     });
     let mut named = proposals.clone();
     named

@@ -117,8 +117,14 @@ pub fn mentions_order(description: &str) -> bool {
 
 /// "Cannot be changed" does not count: it often means that the client cannot.
 pub fn is_immutable(description: &str) -> bool {
+    // "On immutable kinds, …" is about other objects.
+    let is_general = |sentence: &&str| {
+        let first = sentence.split_whitespace().next().unwrap_or_default();
+        !has_word(first, &["for", "if", "in", "on", "when", "with"])
+    };
+    let claims = Vec::from_iter(description.split('.').filter(is_general)).join(".");
     mentions(
-        description,
+        &claims,
         &[
             "immutable",
             "never change",
@@ -129,7 +135,15 @@ pub fn is_immutable(description: &str) -> bool {
         ],
     ) && !mentions(
         description,
-        &["not immutable", "whether", "unless", "until"],
+        &[
+            "not immutable",
+            "whether",
+            "unless",
+            "until",
+            "last changed",
+            "last modified",
+            "last updated",
+        ],
     )
 }
 

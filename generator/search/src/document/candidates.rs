@@ -33,9 +33,20 @@ impl Family {
         }
     }
 
+    /// Whether the path of its create has no word but a verb that the others lack.
+    pub fn has_plain_create(&self) -> bool {
+        self.further_words(&self.create).is_empty()
+    }
+
     /// Without the writes that only a server could show to be an update or a delete.
     pub(crate) fn plainest(&self) -> Option<Self> {
         let has_list = |one: &Operation| one.home().iter().any(|step| step == tree::FIRST);
+        let is_bulk = |one: &Operation| has_list(one) && one.wording.last_parameter.is_none();
+        let takes_keys = |one: &Operation| {
+            self.key_inputs(one)
+                .first()
+                .is_some_and(|key| key.steps.last().is_some_and(|last| last == tree::FIRST))
+        };
         let is_whole = |one: &Operation| match one.index == self.create.index {
             true => one.wording.verb == Some(Verb::Upsert) || one.method == Method::Put,
             false => self.is_plain_update(one),
@@ -47,14 +58,12 @@ impl Family {
         let (mut family, has_whole) = (self.clone(), self.updates.iter().any(is_whole));
         family
             .updates
-            .retain(|one| has_whole && !has_list(one) && (is_whole(one) || sets_argument(one)));
+            .retain(|one| has_whole && !is_bulk(one) && (is_whole(one) || sets_argument(one)));
         family
             .deletes
-            .retain(|one| self.further_words(one).is_empty());
+            .retain(|one| self.further_words(one).is_empty() || takes_keys(one));
         // It may replace the collection.
-        let is_replacing = self.create.method == Method::Put
-            && has_list(&self.create)
-            && self.own_parameter().is_none();
+        let is_replacing = self.create.method == Method::Put && is_bulk(&self.create);
         Some(family).filter(|one| one.is_complete() && !is_replacing)
     }
 

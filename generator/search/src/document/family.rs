@@ -42,6 +42,14 @@ impl Family {
         self.create.wording.last_parameter.as_deref()
     }
 
+    /// Whether the objects in its create request may have an id.
+    pub fn takes_id(&self) -> bool {
+        let home = self.create.home();
+        self.create
+            .body()
+            .any(|one| one.parent() == home && self.names_id(&one.name))
+    }
+
     pub(crate) fn noun(&self) -> &str {
         self.topic.last().map_or("", String::as_str)
     }

@@ -12,16 +12,16 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let indexed = api.operations.iter().enumerate();
     let usable = indexed.filter(|(index, one)| is_plain(one) && is_allowed(*index));
     let all = Vec::from_iter(usable.map(|(index, one)| {
-        let inputs = input::all(api, one);
+        let (inputs, wording) = (input::all(api, one), Wording::of(api, one));
         Operation {
-            home: super::home(&inputs),
+            home: super::home(&inputs, &wording),
             index,
             method: one.method,
             path: one.path.clone(),
             media_type: one.body().map(|body| body.name.clone()),
             inputs,
             returned: input::returned(api, one),
-            wording: Wording::of(api, one),
+            wording,
         }
     }));
     let mut by_topic = BTreeMap::<Topic, Vec<&Operation>>::new();

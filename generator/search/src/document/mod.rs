@@ -18,6 +18,7 @@ pub use input::{BODY, Input, Kind, PATH, QUERY, shown};
 use crate::tree::Steps;
 use gen_input::openapi::Method;
 use std::collections::BTreeMap;
+use tfsdk_conventions::fold;
 use wording::Wording;
 
 /// An operation of the document.
@@ -72,7 +73,7 @@ impl Operation {
         let home = self.home();
         let is_option = |one: &Input| home.starts_with(one.parent()) && one.kind != Kind::Other;
         let mut outside = self.body().filter(|one| !one.steps.starts_with(&home));
-        match outside.all(is_option) {
+        match outside.all(is_option) || is_named(&home, &self.wording) {
             true => home,
             false => vec![BODY.to_owned()],
         }
@@ -84,7 +85,12 @@ impl Operation {
     }
 }
 
-fn home(inputs: &[Input]) -> Steps {
+/// Whether the place is a member of the body that is called like the operation's objects.
+fn is_named(place: &[String], wording: &Wording) -> bool {
+    matches!(place, [_, name] if wording.topic.last().is_some_and(|noun| fold(noun) == fold(name)))
+}
+
+fn home(inputs: &[Input], wording: &Wording) -> Steps {
     let mut sizes = BTreeMap::<&[String], usize>::new();
     for one in inputs.iter().filter(|one| one.is_in(BODY)) {
         for end in 1..=one.parent().len() {
@@ -95,6 +101,6 @@ fn home(inputs: &[Input]) -> Steps {
     let large = sizes.into_iter().filter(|(_, size)| 2 * size >= all);
     let home = large
         .map(|(start, _)| start)
-        .max_by_key(|start| start.len());
+        .max_by_key(|start| (is_named(start, wording), start.len()));
     home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
 }

@@ -7,6 +7,9 @@ use serde_json::Value as Json;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The property that has the last parameter of a create, unless the body has one of this name.
+pub const NAME: &str = "name";
+
 pub struct Layout {
     /// Whether it has more than half of the create's fields.
     pub has_object: bool,
@@ -35,7 +38,8 @@ impl Layout {
         for one in nearest {
             let is_sent = sent.contains(&name(one));
             let is_own = is_sent && !family.names_id(&one.name)
-                || is_key(one) && place.starts_with(one.parent());
+                || (is_key(one) || one.name == NAME && family.own_parameter().is_some())
+                    && place.starts_with(one.parent());
             if is_own && values.iter().all(|other| name(other) != name(one)) {
                 values.push(one.clone());
             }

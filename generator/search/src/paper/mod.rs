@@ -9,7 +9,7 @@ use crate::log::Response;
 use crate::probe::{Creation, Proof, Sample, Server, probe};
 use crate::tree;
 use gen_input::openapi::Api;
-use layout::{Layout, field};
+use layout::{Layout, NAME, field};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::task::{Context, Poll, Waker};
@@ -85,11 +85,24 @@ impl Paper<'_> {
     /// The value that an input of this name must have to reach the object.
     fn key_for(&self, name: &str) -> Option<&Json> {
         let family = self.family;
-        let alike = || {
+        let alike = |name: &str| {
+            let stem = Some(family.stem(name)).filter(|stem| !stem.is_empty())?;
             self.values
                 .keys()
-                .find(|own| family.stem(own) == family.stem(name))
+                .find(|own| family.stem(own) == stem)
                 .cloned()
+        };
+        let chosen = || {
+            family
+                .own_parameter()
+                .map(|own| alike(&fold(own)).unwrap_or_else(|| NAME.to_owned()))
+        };
+        // An input that is only called like the object takes what the other operations take.
+        let usual = || {
+            family
+                .operations()
+                .skip(1)
+                .find_map(|one| alike(&family.key_inputs(one).first()?.name))
         };
         let assigned = || {
             self.assigned()
@@ -104,17 +117,16 @@ impl Paper<'_> {
                 .filter(|one| matches!(one.kind, Kind::Text(_) | Kind::Formatted));
             inputs
                 .find(|one| family.may_name_key(&one.name))
-                .map(|one| one.name.clone())
+                .map(|one| field(family, &one.name))
         };
         let other = || {
-            alike()
-                .or(family.own_parameter().map(fold))
+            alike(name)
+                .or_else(chosen)
+                .or_else(usual)
                 .or_else(assigned)
                 .or_else(sent)
         };
-        self.values
-            .get(name)
-            .or_else(|| self.values.get(&field(family, &other()?)))
+        self.values.get(name).or_else(|| self.values.get(&other()?))
     }
 
     fn reaches(&self, call: &Call) -> bool {
@@ -170,6 +182,13 @@ impl Server for Paper<'_> {
 
     async fn create(&mut self, call: &Call) -> Creation {
         self.store(call);
+        let chosen = self
+            .family
+            .own_parameter()
+            .filter(|name| self.family.stem(&fold(name)).is_empty());
+        if let Some(name) = chosen.and_then(|name| self.values.remove(&fold(name))) {
+            self.values.entry(NAME.to_owned()).or_insert(name);
+        }
         let names = Vec::from_iter(self.assigned().into_iter().cloned());
         let mut last = FIRST_KEY + 1000 * u64::from(self.count);
         for name in names {

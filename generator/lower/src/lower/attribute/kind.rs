@@ -4,6 +4,7 @@ use super::equality::{self, Order};
 use super::scope::{Contradicted, Scope};
 use super::{examples, extensions};
 use crate::infer::keywords;
+use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::union::{layout, speakeasy};
 use crate::mapping::version::Rule;
@@ -205,6 +206,7 @@ fn object(
             )),
         );
     }
+    let shapes = &compatibility::with_sent_variant(api, shapes);
     let attributes = scope
         .objects
         .lower(api, schema, shapes, &scope.inside(schema, name));

@@ -19,6 +19,27 @@ pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
     shapes
 }
 
+/// The shapes of an object, where a response that is a union is its variant that the request takes.
+pub fn with_sent_variant(api: &Api, shapes: &Shapes) -> Shapes {
+    let variant = |sent: &Rc<Schema>, read: &Rc<Schema>| {
+        let mut branches = choice(read)
+            .filter(|_| read.properties().is_empty())?
+            .branches
+            .iter();
+        branches.find_map(|one| {
+            Some(api.schema(&one.position)).filter(|one| one.position == sent.position)
+        })
+    };
+    let read = shapes
+        .request()
+        .zip(shapes.read.as_ref())
+        .and_then(|(sent, read)| variant(sent, read));
+    Shapes {
+        read: read.or(shapes.read.clone()),
+        ..shapes.clone()
+    }
+}
+
 /// The schema of the first side, with the wider of each limit that both requests state. A limit that only
 /// one states is taken as forgotten in the other.
 pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {

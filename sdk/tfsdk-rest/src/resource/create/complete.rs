@@ -57,12 +57,16 @@ impl RestResource {
         let Some(update) = &self.declaration.binding.update else {
             return Ok(false);
         };
+        let create = self.declaration.binding.create.as_ref();
+        let path = create.map_or("", |create| create.path);
         let late: Vec<_> = self
             .declaration
             .attributes
             .iter()
             .filter(|attribute| attribute.sent == Sent::OnUpdate && attribute.is_shown())
             .filter(|attribute| !self.follows(When::Create, attribute))
+            // The create has set the name in its path, and an update would rename the object to it.
+            .filter(|attribute| !path.contains(&format!("{{{}}}", attribute.name)))
             .filter(|attribute| !configured(attribute, request.config).is_null())
             .collect();
         if late.is_empty() {

@@ -5,6 +5,7 @@
 pub mod entry;
 mod gaps;
 mod merit;
+mod settings;
 
 use crate::check;
 use crate::diagnostic::Sink;
@@ -15,7 +16,9 @@ use crate::lower::context::{Context, Subject};
 use crate::lower::overrides::rules::Rules;
 use crate::lower::resource;
 use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{Confidence, Doubt, Fact, Resource, Topic};
+use crate::naming::{self, Verb};
 use crate::openapi::{Api, Envelope};
 use gen_search::{Entries, Family, Step, Structure};
 use merit::Merit;
@@ -24,6 +27,8 @@ use std::rc::Rc;
 struct Found {
     structure: Structure,
     noun: String,
+    has_plain_create: bool,
+    takes_id: bool,
 }
 
 impl Entries for Found {
@@ -77,6 +82,16 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
             }
         }
     }
+    if context.mapping.follows(Rule::SettingsBySchema) {
+        let found = settings::find(api, proposals);
+        let found = Vec::from_iter(
+            found
+                .into_iter()
+                .filter(|one| lowered(context, one).is_some()),
+        );
+        added.extend(found.iter().filter_map(|one| one.create));
+        proposals.extend(found);
+    }
     infer::admit(api, proposals, &added, provider);
 }
 
@@ -90,13 +105,13 @@ fn improved(
     let is_taken = |index: usize| {
         let mut resources = others
             .iter()
-            .filter(|one| one.create.is_some() && one.create != Some(family.create.index));
-        resources.any(|one| {
-            !infer::is_candidate(one) && [one.create, one.update, one.delete].contains(&Some(index))
-        })
+            .filter(|one| infer::is_resource(one) && one.create != Some(family.create.index));
+        resources.any(|one| [one.create, one.update, one.delete].contains(&Some(index)))
     };
     let has_special_form = |one: &Proposal| {
-        one.is(Fact::Association) || one.is(Fact::WholeSet) || infer::is_candidate(one)
+        let is_held_back =
+            |doubt: &Doubt| doubt.confidence == Confidence::Low && !doubt.is(Fact::Unread);
+        one.is(Fact::Association) || one.is(Fact::WholeSet) || one.doubts.iter().any(is_held_back)
     };
     if is_taken(family.create.index) || known.is_some_and(has_special_form) {
         return None;
@@ -105,6 +120,8 @@ fn improved(
     family.deletes.retain(|one| !is_taken(one.index));
     family.prefer(known.iter().flat_map(|one| one.operations()).collect());
     let found = Found {
+        has_plain_create: family.has_plain_create(),
+        takes_id: family.takes_id(),
         structure: gen_search::rehearse(context.api, &family)?,
         noun: known.map_or_else(
             || family.topic.last().cloned().unwrap_or_default(),
@@ -112,10 +129,18 @@ fn improved(
         ),
     };
     let paired = proposal(context.api, &found, known);
+    let is_setter = |update: &usize| {
+        found
+            .structure
+            .setters
+            .iter()
+            .any(|(step, _)| step.call.operation.index == *update)
+    };
     let steps = |one: &Proposal| {
         [
             one.read,
-            one.update.filter(|_| one.update != one.create),
+            one.update
+                .filter(|update| one.update != one.create && !is_setter(update)),
             one.delete,
         ]
     };
@@ -162,7 +187,8 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
     );
     proposal
         .doubts
-        .retain(|one| Topic::CREATE.has_rule(&one.rule));
+        .retain(|one| Topic::CREATE.has_rule(&one.rule) && !one.is(Fact::Unread));
+    proposal.reasons.retain(|one| !one.is(Fact::Unread));
     proposal
         .reasons
         .push(Fact::Paired.because(found.entry().to_string()));
@@ -176,7 +202,7 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
     proposal.doubts.push(Doubt {
         rule: "create.paired".to_owned(),
         because: format!("only their schemas join `{call}` and its other operations"),
-        confidence: match known.is_none() && is_weak(api, structure) {
+        confidence: match known.is_none() && is_weak(api, found) {
             true => Confidence::Low,
             false => Confidence::Medium,
         },
@@ -185,21 +211,25 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
     proposal
 }
 
-/// Whether the create may link objects that exist, or begin something else: it takes a list or lies in another
-/// collection than the delete, and its words do not call it a create.
-fn is_weak(api: &Api, structure: &Structure) -> bool {
-    let [create, delete] = [&structure.create, &structure.delete]
-        .map(|step| &api.operations[step.call.operation.index]);
-    let title = wording::title(create);
-    let is_unusual = structure
-        .create
+/// Whether the create may link objects that exist, or begin something else: it takes a list with ids or has an unknown word in
+/// its path, and nothing calls it a create.
+fn is_weak(api: &Api, found: &Found) -> bool {
+    let create = &found.structure.create;
+    let words = naming::words(&wording::title(
+        &api.operations[create.call.operation.index],
+    ))
+    .unwrap_or_default();
+    let says_create = |word: &String| {
+        matches!(
+            Verb::of(&naming::singular(word)),
+            Some(Verb::Create | Verb::Upsert)
+        )
+    };
+    let takes_list = create
         .wrap
         .iter()
-        .any(|step| step == gen_search::tree::FIRST)
-        || infer::evidence::collection(create) != infer::evidence::collection(delete);
-    is_unusual
-        && !title.trim().is_empty()
-        && !wording::mentions(&title, &["create", "new", "upsert"])
+        .any(|step| step == gen_search::tree::FIRST);
+    !words.iter().any(says_create) && (!found.has_plain_create || takes_list && found.takes_id)
 }
 
 /// `None` if the proposal gives no resource, or one with an error.

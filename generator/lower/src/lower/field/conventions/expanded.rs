@@ -252,8 +252,19 @@ impl<'a> Wanted<'a> {
                 below(&only.name, &only.schema, true)
             }
             Shape::Object(_) => {
+                // The `channel` of a `Channel` with an id is one of its values.
+                let is_it = schema
+                    .property("id")
+                    .is_some_and(|id| api.schema(&id.schema).read_only)
+                    && schema.name().is_some_and(|name| {
+                        is_same_noun(
+                            self.stem,
+                            snake(&name).rsplit('_').next().unwrap_or_default(),
+                        )
+                    });
                 let wraps = |name: &str| {
-                    ["data", "node"].contains(&name) || is_same_noun(self.stem, &snake(name))
+                    ["data", "node"].contains(&name)
+                        || !is_it && is_same_noun(self.stem, &snake(name))
                 };
                 let inner = properties.find(|one| wraps(&one.name));
                 let wrapped = inner.and_then(|one| below(&one.name, &one.schema, false));

@@ -1,0 +1,88 @@
+//! A credential that the document declares as a parameter of its operations, and not as a security scheme.
+
+use crate::naming;
+use crate::openapi::{Api, Location, Parameter, SecurityScheme};
+use std::collections::BTreeMap;
+
+/// The ends of the folded names of credentials.
+const NAMES: [&str; 9] = [
+    "accesskey",
+    "accesstoken",
+    "apikey",
+    "apisecret",
+    "apitoken",
+    "authkey",
+    "authorization",
+    "authtoken",
+    "secretkey",
+];
+
+/// Makes a scheme of each credential that most operations have. As an argument, it could not be replaced once it is revoked.
+pub(crate) fn make_schemes(api: &mut Api) {
+    let mut counts = BTreeMap::<(&str, String), (usize, Parameter)>::new();
+    for parameter in api.operations.iter().flat_map(|one| &one.parameters) {
+        if let Some(key) = credential(parameter) {
+            counts
+                .entry(key)
+                .or_insert_with(|| (0, parameter.clone()))
+                .0 += 1;
+        }
+    }
+    counts.retain(|_, (count, _)| 2 * *count > api.operations.len());
+    for (key, (_, parameter)) in counts {
+        let scheme = SecurityScheme::ApiKey {
+            location: key.0.to_owned(),
+            name: parameter.name.clone(),
+        };
+        let is_same = |other: &SecurityScheme| match other {
+            SecurityScheme::ApiKey { location, name } => {
+                location == key.0 && name.eq_ignore_ascii_case(&key.1)
+            }
+            SecurityScheme::Bearer | SecurityScheme::Basic | SecurityScheme::OAuth(_) => {
+                key.1 == "authorization"
+            }
+            _ => false,
+        };
+        let is_new = !api.security_schemes.values().any(is_same)
+            && !api.security_schemes.contains_key(&parameter.name);
+        if is_new {
+            api.security_schemes.insert(parameter.name.clone(), scheme);
+            api.scheme_places
+                .insert(parameter.name.clone(), parameter.position.clone());
+        }
+        for operation in &mut api.operations {
+            let count = operation.parameters.len();
+            operation
+                .parameters
+                .retain(|one| credential(one).as_ref() != Some(&key));
+            if operation.parameters.len() == count {
+                continue;
+            }
+            operation.anonymous = false;
+            let mut ways = operation
+                .security
+                .clone()
+                .or(api.security.clone())
+                .unwrap_or_default();
+            if is_new {
+                ways.resize(ways.len().max(1), Vec::new());
+                ways.iter_mut()
+                    .for_each(|way| way.push(parameter.name.clone()));
+            }
+            operation.security = Some(ways).filter(|ways| ways.iter().any(|way| !way.is_empty()));
+        }
+    }
+}
+
+/// Its location, and its name in lower case.
+fn credential(parameter: &Parameter) -> Option<(&'static str, String)> {
+    let location = match parameter.location {
+        Location::Header => "header",
+        Location::Query => "query",
+        Location::Path | Location::Cookie => return None,
+    };
+    let name = naming::fold(&parameter.name);
+    let is_plain = ["key", "token"].contains(&name.as_str()) && location == "header";
+    (is_plain || NAMES.iter().any(|end| name.ends_with(end)))
+        .then(|| (location, parameter.name.to_lowercase()))
+}

@@ -1,0 +1,84 @@
+//! Settings: a write whose schema a read of the same thing returns, wherever their paths and its response have it.
+
+use crate::infer::evidence::collection;
+use crate::infer::{self, Form, Proposal, json_pointer, wording};
+use crate::model::Fact;
+use crate::openapi::{Api, Location, Method, Operation};
+use serde_json::json;
+use std::collections::{HashMap, HashSet};
+
+/// Those whose operations no resource among the `proposals` has.
+pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
+    let resources = proposals.iter().filter(|one| one.create.is_some());
+    let used: HashSet<usize> = resources.flat_map(Proposal::operations).collect();
+    let is_free = |index: &usize| {
+        !used.contains(index)
+            && !api.operations[*index]
+                .path
+                .trim_end_matches('/')
+                .ends_with('}')
+    };
+    let (reads, mut writes): (Vec<_>, Vec<_>) = (0..api.operations.len())
+        .filter(is_free)
+        .partition(|index| api.operations[*index].method == Method::Get);
+    writes.retain(|index| may_set(api, &api.operations[*index]));
+    let reads = reads.into_iter().filter(|_| !writes.is_empty());
+    let mut reads: HashMap<_, _> = reads
+        .rev()
+        .map(|index| (collection(&api.operations[index]), index))
+        .collect();
+    let pair = |write: usize| {
+        let key = collection(&api.operations[write]);
+        let proposal = propose(api, write, *reads.get(&key)?)?;
+        reads.remove(&key);
+        Some(proposal)
+    };
+    writes.into_iter().filter_map(pair).collect()
+}
+
+/// Whether nothing suggests that each request adds an object.
+fn may_set(api: &Api, write: &Operation) -> bool {
+    write.method != Method::Delete
+        && write.body().is_some()
+        && !wording::creates(write)
+        && !infer::safety::is_search(api, write)
+}
+
+fn propose(api: &Api, write: usize, read: usize) -> Option<Proposal> {
+    let (setter, getter) = (&api.operations[write], &api.operations[read]);
+    let request = api.schema(setter.body()?.schema.as_ref()?);
+    let response = api.schema(getter.success()?);
+    let needs_more = getter
+        .parameters
+        .iter()
+        .any(|one| one.required && one.location == Location::Query);
+    let is_same_parent = infer::parameters(&setter.path) == infer::parameters(&getter.path);
+    (request.properties().len() > 1 && is_same_parent && !needs_more).then_some(())?;
+    let mut members = response.properties().iter();
+    let envelope = match response.position == request.position {
+        true => String::new(),
+        false => json_pointer::of(&[&members
+            .find(|one| api.schema(&one.schema).position == request.position)?
+            .name]),
+    };
+    let entry = json!({"create": {"call": setter.call()}, "read": {"call": getter.call(), "unwrap": envelope}});
+    let because = format!(
+        "`{}` returns the schema that `{}` takes",
+        getter.call(),
+        setter.call()
+    );
+    let noun = collection(getter).rsplit('/').next()?.to_owned();
+    Some(Proposal {
+        name: noun.clone(),
+        noun,
+        create: Some(write),
+        read: Some(read),
+        update: Some(write),
+        form: Form::Singleton,
+        reasons: vec![
+            Fact::Assembled.because(because),
+            Fact::Paired.because(entry.to_string()),
+        ],
+        ..Proposal::default()
+    })
+}
