@@ -66,6 +66,11 @@ resources:
     on_destroy: delete
     schema_version: 0
     doubts:
+    - rule: create.paired
+      because: only their schemas join `POST /beds` and its other operations
+      confidence: medium
+      alternatives:
+      - 'create: POST /beds'
     - rule: wait.undecided
       because: the create returns 202, and nothing shows when it has finished
       confidence: medium
@@ -84,6 +89,8 @@ resources:
       because: '`GET /beds` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: operations.paired
+      because: '{"create":{"call":"POST /beds"},"delete":{"call":"DELETE /beds/{ref}"},"find":{"list":"GET /beds","where":{"name":"name"}},"list":{"call":"GET /beds"},"read":{"call":"GET /beds/{ref}"}}'
     - rule: wait.undecided
       because: 'the create returns 202, and its completion cannot be detected: set `wait` in the mapping'
     - rule: update.none

@@ -165,7 +165,7 @@ resources:
     - rule: read.get_item
       because: '`GET /sheds/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /sheds/{name}` scores 8: PUT on the item with 1 of the create''s 3 fields (8); runner-up `POST /sheds/{name}` scores 6: POST on the item with 1 of the create''s 3 fields (6)'
+      because: '`PUT /sheds/{name}` scores 8: PUT on the item with 1 of the create''s 3 fields (8); runner-up `POST /sheds/{name}` scores 1: POST on the item with 1 of the create''s 3 fields (6), another operation accepts more fields (-5)'
     - rule: delete.item
       because: '`DELETE /sheds/{name}` scores 10: DELETE on the item (10)'
     - rule: name.noun

@@ -6,6 +6,7 @@ use gen_input::openapi::Api;
 use serde_json::Value as Json;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::{envelope, fold};
 
 /// The property that has the last parameter of a create, unless the body has one of this name.
 pub const NAME: &str = "name";
@@ -54,7 +55,7 @@ impl Layout {
         };
         let keys = values.iter().filter(|one| is_key(one)).map(name);
         Self {
-            has_object: 2 * found > fields.len(),
+            has_object: 2 * found > fields.len() && !is_another(family, &all, &place),
             keys: keys.filter(|name| !is_chosen(name)).collect(),
             values,
         }
@@ -104,6 +105,15 @@ fn place(
         .into_iter()
         .max_by_key(|(steps, score)| (*score, Reverse(steps.len())));
     best.map(|(steps, _)| steps.to_vec()).unwrap_or_default()
+}
+
+/// Whether the place has an id inside an object with another, so that it may be an object that ours refers to.
+fn is_another(family: &Family, all: &[Input], place: &[String]) -> bool {
+    let ids = all
+        .iter()
+        .filter(|one| one.name == "id" && place.starts_with(one.parent()));
+    let name = fold(tree::name(place));
+    ids.count() > 1 && name != family.noun() && !envelope::is_generic(&name)
 }
 
 /// How many steps lie between two places.

@@ -206,7 +206,11 @@ fn object(
             )),
         );
     }
-    let shapes = &compatibility::with_sent_variant(api, shapes);
+    let pairs = scope
+        .version
+        .is_some_and(|one| one.follows(Rule::PairedBodies));
+    let paired = pairs.then(|| compatibility::with_sent_variant(api, shapes));
+    let shapes = paired.as_ref().unwrap_or(shapes);
     let attributes = scope
         .objects
         .lower(api, schema, shapes, &scope.inside(schema, name));

@@ -22,10 +22,10 @@ pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
 /// The shapes of an object, where a response that is a union is its variant that the request takes.
 pub fn with_sent_variant(api: &Api, shapes: &Shapes) -> Shapes {
     let variant = |sent: &Rc<Schema>, read: &Rc<Schema>| {
-        let mut branches = choice(read)
-            .filter(|_| read.properties().is_empty())?
-            .branches
-            .iter();
+        let Shape::Union(union) = &read.shape else {
+            return None;
+        };
+        let mut branches = union.branches.iter();
         branches.find_map(|one| {
             Some(api.schema(&one.position)).filter(|one| one.position == sent.position)
         })

@@ -36,5 +36,19 @@ fn is_whole(api: &Api, proposal: &Proposal) -> Option<bool> {
     let shows_object = is_named
         || returned(create)
             .is_some_and(|own| 2 * own.shared(&shown) > shown.len() || own.get("id").is_some());
-    Some(has_most(fields.shared(&shown)) && has_most(fields.shared(&taken(update))) && shows_object)
+    let below = format!("{}/", update.path);
+    let sets_field = |other: &Operation| {
+        other
+            .path
+            .strip_prefix(&below)
+            .is_some_and(|rest| fields.get(rest).is_some())
+    };
+    // Conventions find the writes below an item's path.
+    let lacks_setter = !update.path.ends_with('}') && api.operations.iter().any(sets_field);
+    Some(
+        !lacks_setter
+            && has_most(fields.shared(&shown))
+            && has_most(fields.shared(&taken(update)))
+            && shows_object,
+    )
 }

@@ -28,12 +28,21 @@ impl Merit {
                 .count()
         };
         let create = &resource.operations.create;
+        let id = resource
+            .import
+            .last()
+            .and_then(|name| resource.attributes.find(name));
+        let is_shown = id.is_none_or(|one| {
+            one.presence != Presence::Computed || one.returned != Returned::Never
+        });
         Self {
             arguments: count(&|one| one.sent != Sent::Never),
             read: count(&|one| one.sent != Sent::Never && one.returned != Returned::Never),
             updated: count(&|one| !one.replaces),
             has_delete: resource.operations.delete.is_some(),
-            has_id: !needs_source(structure) || create.told.is_some() || resource.find.is_some(),
+            has_id: is_shown && !needs_source(structure)
+                || create.told.is_some()
+                || resource.find.is_some(),
         }
     }
 
@@ -57,7 +66,12 @@ impl Merit {
 fn needs_source(structure: &Structure) -> bool {
     match &structure.key.origin {
         Origin::Told(steps) => {
-            structure.create.object.is_object() || *steps != [structure.key.name.clone()]
+            structure
+                .create
+                .unwrap
+                .as_ref()
+                .is_some_and(|place| !place.is_empty())
+                || *steps != [structure.key.name.clone()]
         }
         Origin::Shown => true,
         _ => false,

@@ -155,7 +155,9 @@ fn improved(
     {
         return None;
     }
-    let before = known.and_then(|known| lowered(context, known));
+    let before = known
+        .filter(|known| infer::is_resource(known))
+        .and_then(|known| lowered(context, known));
     let after = Merit::of(&lowered(context, &paired)?, &found.structure);
     let is_better =
         before.is_none_or(|before| after.surpasses(&Merit::of(&before, &found.structure)));
@@ -181,10 +183,16 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
         ..known.cloned().unwrap_or_default()
     };
     proposal.list = proposal.list.or(known.and_then(|one| one.list));
-    Topic::retract(
-        &[Topic::READ, Topic::UPDATE, Topic::DELETE],
-        &mut proposal.reasons,
-    );
+    let steps = |one: &Proposal| [one.read, one.update, one.delete];
+    let before = known.map(steps).unwrap_or_default();
+    for (at, topic) in [Topic::READ, Topic::UPDATE, Topic::DELETE]
+        .into_iter()
+        .enumerate()
+    {
+        if before[at] != steps(&proposal)[at] {
+            Topic::retract(&[topic], &mut proposal.reasons);
+        }
+    }
     proposal
         .doubts
         .retain(|one| Topic::CREATE.has_rule(&one.rule) && !one.is(Fact::Unread));
