@@ -129,7 +129,7 @@ async fn test(
     let miss = Box::pin(search::run(context, fixer, type_name)).await?;
     let may_switch = fixer.borrow().may_write();
     let (mut table, mut suggestions) = measure(context, fixer, type_name, may_switch).await?;
-    if may_switch && table.needs_put.is_some() {
+    if may_switch && table.needs_put.is_some() && !table.has_children {
         (table, suggestions) = measure(context, fixer, type_name, false).await?;
     }
     let mut outcome = verify(context, fixer, type_name, &table).await?;

@@ -3,6 +3,7 @@
 use super::Draft;
 use super::node::Node;
 use crate::infer;
+use crate::model::Fact;
 use crate::report::{Analysis, Coverage, Status};
 use crate::source::quote::{flow, scalar};
 use std::collections::BTreeMap;
@@ -35,8 +36,15 @@ pub fn resources(draft: &mut Draft, analysis: &Analysis) {
 }
 
 pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
+    let updates = analysis.model.unused_updates();
     for (name, resource) in &analysis.model.resources {
         let entry = root.entry("resources").entry(analysis.short(name));
+        let is_doubted = resource.doubts.iter().any(|one| one.is(Fact::UpdateUnused));
+        if let Some(calls) = updates.get(name.as_str()).filter(|_| !is_doubted) {
+            entry.remark(&format!(
+                "Some changes replace the object, although there is {calls}. Name what updates it under `update` or `then`."
+            ));
+        }
         for doubt in &resource.doubts {
             entry.remark(&format!("Check: {}.", doubt.because));
             match doubt.alternatives.len() {

@@ -273,3 +273,86 @@ fn a_small_id_is_no_key_where_it_leads_to_another_object() {
     }
     assert_eq!(tickets("number").1.len(), 20);
 }
+
+const HOSTS: &str = "
+openapi: 3.0.3
+info: {title: Watch, version: '1'}
+paths:
+  /hosts:
+    get: {responses: &done {'200': {description: Done}}}
+    post:
+      requestBody: {content: {application/json: {schema: &host {type: object, required: [title], properties: {title: {type: string}, note: {type: string}, tenant: {type: integer}}}}}}
+      responses: *done
+    patch:
+      requestBody: {content: {application/json: {schema: {type: array, items: *host}}}}
+      responses: *done
+  /hosts/delete:
+    post:
+      requestBody: {content: {application/json: {schema: {type: array, items: {type: string}}}}}
+      responses: *done
+  /hosts/{id}:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get: {responses: *done}
+    patch:
+      requestBody: {content: {application/json: {schema: *host}}}
+      responses: *done
+";
+
+#[test]
+fn it_deletes_by_a_bare_list_sees_a_time_of_deletion_and_tries_no_bulk_update() {
+    let mut all = BTreeMap::<String, Json>::new();
+    let api = serve(move |line, body| {
+        let id = line.rsplit('/').next().unwrap().to_owned();
+        match (line, all.get_mut(&id)) {
+            ("POST /hosts", _) => {
+                let id = format!("h{}", all.len());
+                let host =
+                    json!({"id": id, "title": body["title"], "note": body["note"], "delete_at": 0});
+                all.insert(id, host.clone());
+                (201, host)
+            }
+            ("POST /hosts/delete", _) => match body[0].as_str().and_then(|id| all.get_mut(id)) {
+                Some(host) => {
+                    host["delete_at"] = 1_700_000_000.into();
+                    (204, Json::Null)
+                }
+                None => (400, Json::Null),
+            },
+            (_, Some(host)) => {
+                for name in ["title", "note"]
+                    .iter()
+                    .filter(|name| body.get(name).is_some())
+                {
+                    host[name] = body[name].clone();
+                }
+                (200, host.clone())
+            }
+            _ if line.starts_with("GET /hosts") && !line.contains("s/") => (
+                200,
+                all.values()
+                    .filter(|one| one["delete_at"] == 0)
+                    .cloned()
+                    .collect(),
+            ),
+            _ => (404, Json::Null),
+        }
+    });
+    let project = Project::new(HOSTS, &api.url, &[]);
+    let output = project
+        .command("--fix --yes --format json --log log.json")
+        .output()
+        .unwrap();
+    let report: Json = serde_json::from_slice(&output.stdout).unwrap();
+    let mapping: Json =
+        serde_yaml::from_str(&project.read("mapping.yaml").unwrap_or_default()).unwrap_or_default();
+    let host = &mapping["resources"]["host"];
+    assert_eq!(host["delete"]["body"], json!(["{id}"]), "{report}");
+    assert_eq!(
+        (&host["soft_delete"], &report["leftovers"]),
+        (&json!("delete_at"), &json!([])),
+        "{report}"
+    );
+    assert!(api.take().iter().all(|(line, _)| line != "PATCH /hosts"));
+    let log: Json = serde_json::from_str(&project.read("log.json").unwrap()).unwrap();
+    assert!(!log["events"][0].to_string().contains("tenant"));
+}

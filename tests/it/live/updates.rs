@@ -84,7 +84,8 @@ fn a_put_takes_the_place_of_a_patch_that_leaves_keys() {
 fn a_put_is_not_written_for_an_object_with_children() {
     let shop = shop(LABELS, true, adding_labels);
     with_merge_patch(&shop);
-    shop.project.json("shelf --fix", 1);
+    let report = shop.project.json("shelf --fix", 1).to_string();
+    assert!(report.contains("first check that PUT keeps"), "{report}");
     assert_eq!(entry(&shop, "shelf")["update"], Json::Null);
 }
 

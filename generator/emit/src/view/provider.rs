@@ -22,6 +22,8 @@ pub struct Crate<'a> {
     sdk: &'a Sdk,
     speller: Speller<'a>,
     usage: Usage<'a>,
+    /// By resource type.
+    unused_updates: BTreeMap<&'a str, String>,
     resources: Names<'a>,
     data_sources: Names<'a>,
     actions: Names<'a>,
@@ -51,6 +53,7 @@ impl<'a> Crate<'a> {
             sdk,
             speller: Speller::new(model),
             usage: Usage::new(model),
+            unused_updates: model.unused_updates(),
             resources: Names::new(&model.name, model.resources.keys()),
             data_sources: Names::new(&model.name, model.data_sources.keys()),
             actions: Names::new(&model.name, model.actions.keys()),
@@ -143,6 +146,10 @@ impl<'a> Crate<'a> {
         let resource = &self.model.resources[name];
         let mut view = resource::resource(self.model, name, module, file, resource, &self.speller);
         view.page.show(self.usage.resource(name));
+        view.page.descriptions.extend(self.unused_updates.get(name).map(|calls| {
+            let calls = prose::code(calls);
+            format!("~> Some changes replace the object, although the API has {calls}, which this provider does not use.")
+        }));
         view
     }
 

@@ -171,6 +171,14 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         stage.meet(&needs, &mut derived);
         tried[at].extend(needs);
     }
+    if let Some(recipe) = table
+        .has_children
+        .then(|| drafts.recipe(&derived.analysis))
+        .flatten()
+    {
+        let facts = Facts::new(table, &derived.analysis, &recipe);
+        derived.refused.extend(update::put_for_patch(&facts));
+    }
     derived
 }
 

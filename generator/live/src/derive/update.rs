@@ -86,18 +86,23 @@ fn is_in_update(attribute: &Attribute) -> bool {
 }
 
 pub fn put(facts: &Facts) -> Vec<Need> {
-    let update = facts.resource.operations.update.iter();
-    let update = update.filter(|one| one.method == Method::Patch);
-    let need = |(update, path): (&Operation, &String)| {
-        let evidence = format!("PATCH leaves a removed value of `{path}`, and PUT does not");
-        Fix::new(
-            &["update", "call"],
-            format!("PUT {}", update.path),
-            &evidence,
-        )
-        .into()
-    };
-    update.zip(&facts.table.needs_put).map(need).collect()
+    let fix = put_for_patch(facts).filter(|_| !facts.table.has_children);
+    Vec::from_iter(fix.map(Need::from))
+}
+
+pub fn put_for_patch(facts: &Facts) -> Option<Fix> {
+    let update = facts.resource.operations.update.as_ref();
+    let update = update.filter(|one| one.method == Method::Patch)?;
+    let path = facts.table.needs_put.as_ref()?;
+    let mut evidence = format!("PATCH leaves a removed value of `{path}`, and PUT does not");
+    if facts.table.has_children {
+        evidence += "; first check that PUT keeps the objects below this one";
+    }
+    Some(Fix::new(
+        &["update", "call"],
+        format!("PUT {}", update.path),
+        &evidence,
+    ))
 }
 
 /// A body with all arguments, and the object's name in the property of `other`.

@@ -132,7 +132,7 @@ impl Experiment<'_> {
     }
 
     fn is_switching(&self) -> bool {
-        self.may_switch && self.table.needs_put.is_some()
+        self.may_switch && self.table.needs_put.is_some() && !self.table.has_children
     }
 
     fn is_stopped(&self) -> bool {

@@ -5,29 +5,19 @@ use super::requests::Variant;
 use crate::body;
 use crate::table::trace::select;
 use crate::table::{Argument, Write};
+use gen_lower::lower::spelled;
 use gen_model::model::{Body, Method, Operation};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// The `PUT` at the URL of the `PATCH`, unless it might take objects below that URL with it.
+    /// The `PUT` at the URL of the `PATCH`.
     fn put(&self) -> Option<Variant> {
-        let analysis = self.bench.analysis;
         let update = self.recipe.resource.operations.update.as_ref();
         let update = update.filter(|one| one.method == Method::Patch)?;
-        let all = Vec::from_iter(
-            analysis
-                .api
-                .operations
-                .iter()
-                .map(gen_lower::lower::spelled),
-        );
-        let own = Vec::from_iter(segments(&update.path));
-        let has_children = all.iter().any(|(method, path)| {
-            let other = Vec::from_iter(segments(path));
-            *method == Method::Delete && other.len() > own.len() && other.starts_with(&own)
-        });
+        let mut all = self.bench.analysis.api.operations.iter().map(spelled);
         let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
-        let applies = is_open && !has_children && all.contains(&(Method::Put, update.path.clone()));
+        let applies =
+            is_open && all.any(|(method, path)| method == Method::Put && path == update.path);
         applies.then(|| Variant {
             operation: Some(Operation {
                 method: Method::Put,
@@ -84,6 +74,16 @@ impl Experiment<'_> {
         Some(())
     }
 
+    fn has_children(&self) -> bool {
+        let update = self.recipe.resource.operations.update.iter();
+        let own = Vec::from_iter(update.flat_map(|one| segments(&one.path)));
+        let mut all = self.bench.analysis.api.operations.iter().map(spelled);
+        all.any(|(method, path)| {
+            let other = Vec::from_iter(segments(&path));
+            method == Method::Delete && other.len() > own.len() && other.starts_with(&own)
+        })
+    }
+
     fn place(&self, path: &str, argument: &Argument) -> Option<Vec<String>> {
         let trace = argument.trace(&self.tracer(path, &argument.value))?;
         trace
@@ -108,6 +108,7 @@ impl Experiment<'_> {
         let is_sound = !self.subject.read.is_null() && self.erased(config, path, &write).is_none();
         if has_worked(&write) && is_sound {
             self.table.needs_put = Some(path.to_owned());
+            self.table.has_children = self.has_children();
         }
     }
 }

@@ -38,6 +38,8 @@ pub struct Table {
     pub dialect: Dialect,
     /// An argument of which the `PATCH` leaves something, and the `PUT` at its URL does not.
     pub needs_put: Option<String>,
+    /// Whether there may be objects below that URL, which the `PUT` was not tried with.
+    pub has_children: bool,
     /// The body of an update's response.
     pub updated: Option<Json>,
     /// Whether an update gave the object another id.

@@ -167,14 +167,21 @@ fn of_parameters(context: Context<'_>, proposal: &Proposal, resource: &Resource)
     ))
 }
 
-/// A PUT or PATCH on the item that was not chosen, although nothing else updates it.
+/// A PUT or PATCH on the item, or a create that also updates, which was not chosen although nothing else updates it.
 fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
     let Context { api, calls, .. } = context;
     let item = infer::key(infer::path(api, proposal));
     let unused = [Method::Patch, Method::Put]
         .into_iter()
         .filter_map(|method| calls.at(method, &item))
-        .find(|index| proposal.update.is_none() && proposal.create != Some(*index))?;
+        .find(|index| proposal.update.is_none() && proposal.create != Some(*index));
+    let is_upsert = |index: &usize| {
+        let title = infer::wording::title(&api.operations[*index]);
+        proposal.update.is_none()
+            && infer::wording::mentions(&title, &["update", "upsert"])
+            && infer::wording::creates(&api.operations[*index])
+    };
+    let unused = unused.or(proposal.create.filter(is_upsert))?;
     let mut ignored = context.mapping.ignore.iter();
     if ignored.any(|entry| lookup::means(&entry.value, &api.operations[unused])) {
         return None;
