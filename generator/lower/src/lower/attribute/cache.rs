@@ -6,6 +6,7 @@
 
 use super::object;
 use super::scope::{Scope, Updatable};
+use crate::lower::field::nested_secrets::NestedSecrets;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::previous::Pinned;
 use crate::mapping::{Collections, ServerDefaults};
@@ -29,6 +30,7 @@ pub struct Objects {
     pub pinned: Pinned,
     /// The nouns of the API's collections.
     pub collections: OnceCell<BTreeSet<String>>,
+    pub secrets: NestedSecrets,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
     /// For each object that is being lowered to be remembered, the schemas met in it.
     met: RefCell<Vec<BTreeSet<Position>>>,

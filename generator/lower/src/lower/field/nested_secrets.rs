@@ -7,17 +7,43 @@ use crate::model::Kind;
 use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Position;
-use std::collections::{HashSet, VecDeque};
+use std::cell::RefCell;
+use std::collections::{HashMap, HashSet, VecDeque};
+use std::rc::Rc;
 
 /// So many nested schemas are searched, the outermost first. Where schemas refer to each other, all of
 /// the document is somewhere below each of them.
 const MOST: usize = 32;
 
-/// Whether a value of `kind` has a secret that none of its nested attributes hides.
-pub fn is_inside(api: &Api, shapes: &Shapes, kind: &Kind) -> bool {
-    if kind.object().is_some() {
-        return false;
+/// The results of the searches so far, by their schemas and whether a request has them.
+#[derive(Debug, Default)]
+pub struct NestedSecrets(RefCell<HashMap<(Vec<Position>, bool), bool>>);
+
+impl NestedSecrets {
+    /// Whether a value of `kind` has a secret that none of its nested attributes hides.
+    pub fn is_inside(&self, api: &Api, shapes: &Shapes, kind: &Kind) -> bool {
+        if kind.object().is_some() {
+            return false;
+        }
+        let is_documented = |side: &Rc<Schema>| {
+            has_parts(side, true) && side.shape == api.schema(&side.position).shape
+        };
+        if !shapes.all().all(is_documented) {
+            return search(api, shapes);
+        }
+        let key = (
+            shapes.all().map(|side| side.position.clone()).collect(),
+            shapes.request().is_some(),
+        );
+        *self
+            .0
+            .borrow_mut()
+            .entry(key)
+            .or_insert_with(|| search(api, shapes))
     }
+}
+
+fn search(api: &Api, shapes: &Shapes) -> bool {
     if shapes.all().any(|side| is_secret("", side)) {
         return true;
     }

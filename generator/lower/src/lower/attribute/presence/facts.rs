@@ -1,7 +1,6 @@
 //! What the tables of presence are asked with, and what they answer.
 
 use crate::lower::attribute::scope::{Scope, Updatable};
-use crate::lower::field::nested_secrets;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
@@ -72,7 +71,7 @@ impl<'a> Facts<'a> {
             is_empty_unless_set: false,
             describes_target: false,
             is_form: false,
-            holds_secret: nested_secrets::is_inside(api, shapes, kind),
+            holds_secret: scope.objects.secrets.is_inside(api, shapes, kind),
             default: None,
         }
     }
