@@ -4,7 +4,7 @@ use super::{Facts, Fix, Need};
 use crate::body;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Style};
+use crate::table::{Argument, Response, Style};
 use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -234,13 +234,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
             Some(rejected) if !is_update_sound && !body::says_immutable(&rejected.body) => {
                 return None;
             }
-            Some(rejected)
-                if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
-                    && !(rejected.status == 500 && names(facts, path, &rejected.body))
-                    && !body::says_immutable(&rejected.body) =>
-            {
-                return None;
-            }
+            Some(rejected) if !refuses_value(facts, path, rejected) => return None,
             Some(rejected) if blames_another(facts, path, &rejected.body) => return None,
             Some(rejected) => format!(
                 "an update of it returns {}, and a create takes it",
@@ -273,6 +267,13 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .filter_map(replacement)
         .chain(demanded)
         .collect()
+}
+
+/// Whether an error may be about the value, and not about the server or the request as a whole.
+fn refuses_value(facts: &Facts, path: &str, rejected: &Response) -> bool {
+    matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
+        || rejected.status == 500 && names(facts, path, &rejected.body)
+        || body::says_immutable(&rejected.body)
 }
 
 /// Whether an error names other arguments and not this one, so that the update may fail for their sake.

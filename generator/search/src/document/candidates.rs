@@ -62,6 +62,11 @@ impl Family {
         family
             .deletes
             .retain(|one| self.further_words(one).is_empty() || takes_keys(one));
+        family
+            .updates
+            .iter_mut()
+            .chain([&mut family.create])
+            .for_each(Operation::take_named_home);
         // It may replace the collection.
         let is_replacing = self.create.method == Method::Put && is_bulk(&self.create);
         Some(family).filter(|one| one.is_complete() && !is_replacing)

@@ -14,7 +14,8 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let all = Vec::from_iter(usable.map(|(index, one)| {
         let (inputs, wording) = (input::all(api, one), Wording::of(api, one));
         Operation {
-            home: super::home(&inputs, &wording),
+            home: super::home(&inputs),
+            has_named_home: false,
             index,
             method: one.method,
             path: one.path.clone(),

@@ -36,6 +36,7 @@ pub struct Operation {
     returned: Vec<Input>,
     wording: Wording,
     home: Steps,
+    has_named_home: bool,
 }
 
 impl Operation {
@@ -60,6 +61,27 @@ impl Operation {
             .max_by_key(beside)
     }
 
+    /// Takes a member that is called like its objects and has half of the body's values for the object, whatever lies
+    /// beside it. A server shows where the object is, so only the schemas need this.
+    fn take_named_home(&mut self) {
+        let is_named = |step: &String| {
+            self.wording
+                .topic
+                .last()
+                .is_some_and(|noun| fold(noun) == fold(step))
+        };
+        let inside = Vec::from_iter(
+            self.body()
+                .filter(|one| one.parent().get(1).is_some_and(is_named)),
+        );
+        if let Some(first) = inside
+            .first()
+            .filter(|_| 2 * inside.len() >= self.body().count())
+        {
+            (self.home, self.has_named_home) = (first.steps[..2].to_vec(), true);
+        }
+    }
+
     pub(crate) fn has_response(&self) -> bool {
         !self.returned.is_empty()
     }
@@ -73,7 +95,7 @@ impl Operation {
         let home = self.home();
         let is_option = |one: &Input| home.starts_with(one.parent()) && one.kind != Kind::Other;
         let mut outside = self.body().filter(|one| !one.steps.starts_with(&home));
-        match outside.all(is_option) || is_named(&home, &self.wording) {
+        match outside.all(is_option) || self.has_named_home {
             true => home,
             false => vec![BODY.to_owned()],
         }
@@ -85,12 +107,7 @@ impl Operation {
     }
 }
 
-/// Whether the place is a member of the body that is called like the operation's objects.
-fn is_named(place: &[String], wording: &Wording) -> bool {
-    matches!(place, [_, name] if wording.topic.last().is_some_and(|noun| fold(noun) == fold(name)))
-}
-
-fn home(inputs: &[Input], wording: &Wording) -> Steps {
+fn home(inputs: &[Input]) -> Steps {
     let mut sizes = BTreeMap::<&[String], usize>::new();
     for one in inputs.iter().filter(|one| one.is_in(BODY)) {
         for end in 1..=one.parent().len() {
@@ -101,6 +118,6 @@ fn home(inputs: &[Input], wording: &Wording) -> Steps {
     let large = sizes.into_iter().filter(|(_, size)| 2 * size >= all);
     let home = large
         .map(|(start, _)| start)
-        .max_by_key(|start| (is_named(start, wording), start.len()));
+        .max_by_key(|start| start.len());
     home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
 }
