@@ -163,7 +163,13 @@ pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
     let Some(item) = item.map(|index| &api.operations[index]) else {
         return super::path(api, proposal).into();
     };
-    let route = Route::of(item.method, &item.path);
+    let mut route = Route::of(item.method, &item.path);
+    // The search knows rarer verbs than a route does.
+    if proposal.is(Fact::Paired)
+        && let Some(owner) = route.owner().filter(|owner| owner.noun() == proposal.noun)
+    {
+        route = owner;
+    }
     match proposal.form == Form::Item && !route.has_item() {
         true => route.path_for_names() + "/{id}",
         false => route.path_for_names(),
