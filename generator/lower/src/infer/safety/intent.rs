@@ -25,7 +25,7 @@ const PAGING: [&str; 14] = [
 /// A `POST` that is named or shaped like a read.
 pub fn is_search(api: &Api, operation: &Operation) -> bool {
     let is_named = || {
-        let mut verbs = leading_verbs(operation);
+        let mut verbs = leading_verbs(operation).chain(last_segment(operation));
         // The names of some generators are wrong, but not those of an operation that returns 201.
         verbs.any(|(_, verb)| verb.is_read()) && !wording::has_status(operation, "201")
     };
@@ -39,7 +39,11 @@ pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
         Verb::Start => !is_managed,
         _ => false,
     };
-    let (word, _) = leading_verbs(operation).find(|(_, verb)| is_action(*verb))?;
+    // A segment with objects below it, such as `/report`, is their noun.
+    let segment = last_segment(operation).filter(|_| !is_managed);
+    let (word, _) = leading_verbs(operation)
+        .chain(segment)
+        .find(|(_, verb)| is_action(*verb))?;
     Some(word)
 }
 
@@ -64,7 +68,7 @@ fn is_shaped_like_search(api: &Api, operation: &Operation) -> bool {
         && lists()
 }
 
-/// The verbs with which its summary, its id and the last segment of its path begin.
+/// The verbs with which its summary and its id begin.
 fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> {
     let words = |text: &str| naming::words(text).unwrap_or_default();
     let id = operation.id.as_deref().unwrap_or_default();
@@ -94,10 +98,14 @@ fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> 
             && (path.contains(first) && *first != word || text.iter().any(|one| is_write(one)));
         let is_alternative = matches!(rest, [or, other, ..] if ["or", "and"].contains(&or.as_str()) && is_write(other));
         let verb = Verb::of(&word).filter(|_| !is_noun && !is_alternative)?;
-        Some((word, verb))
+        // "Read, write or delete" is the summary of a whole path.
+        let is_shared = verb.is_read()
+            && rest.iter().take(3).any(|other| {
+                Verb::certain(other).is_some_and(|one| !one.is_read()) || other == "write"
+            });
+        (!is_shared).then_some((word, verb))
     };
-    let texts = [words(&title), id].into_iter().filter_map(of_text);
-    texts.chain(last_segment(operation))
+    [words(&title), id].into_iter().filter_map(of_text)
 }
 
 /// `/search`, but not `/searches`, nor a `/search` in which a create is named as one.

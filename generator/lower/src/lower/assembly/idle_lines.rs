@@ -62,7 +62,15 @@ pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, si
         let Some(entry) = file.at(&position.pointer) else {
             continue;
         };
-        let lines = lines(entry, &Pointer::root());
+        let mut lines = lines(entry, &Pointer::root());
+        // A line that repeats the pairing keeps its effect when the document changes.
+        let name = position.pointer.last();
+        if proposals
+            .iter()
+            .any(|one| one.name == name && one.is(model::Fact::Paired))
+        {
+            lines.retain(|line| line.as_str().starts_with("/attributes"));
+        }
         if lines.is_empty() {
             continue;
         }

@@ -3,10 +3,23 @@
 use crate::infer::evidence::fields::Object;
 use crate::infer::{self, Form, Proposal};
 use crate::openapi::{Api, Operation};
+use std::collections::BTreeMap;
 
 /// By index, whether an operation belongs to no resource that lacks nothing.
 pub fn open_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
-    let mut open = vec![true; api.operations.len()];
+    // A path that differs from a resource's only in the names of its parameters is that resource again.
+    let shape = |index: usize| {
+        (
+            api.operations[index].method,
+            infer::key(&api.operations[index].path),
+        )
+    };
+    let creates: BTreeMap<_, _> = proposals
+        .iter()
+        .filter_map(|one| Some((shape(one.create?), one.create?)))
+        .collect();
+    let is_twin = |index: usize| creates.get(&shape(index)).is_some_and(|own| *own != index);
+    let mut open = Vec::from_iter((0..api.operations.len()).map(|index| !is_twin(index)));
     for proposal in proposals
         .iter()
         .filter(|one| is_whole(api, one).unwrap_or(false))
