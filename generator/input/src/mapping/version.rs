@@ -84,7 +84,7 @@ pub enum Rule {
     PairedBodies,
     /// A read and a write of one schema are settings, whatever their paths.
     SettingsBySchema,
-    /// A credential that is a parameter of every operation is an attribute of the provider.
+    /// A credential that is a parameter of most operations is an attribute of the provider.
     CredentialParameters,
 }
 

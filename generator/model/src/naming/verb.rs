@@ -1,4 +1,4 @@
-//! The one table of the words that say what an operation does.
+//! The words that say what an operation does.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;

@@ -98,30 +98,19 @@ pub fn all(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
 
 /// The values in its response that a request may have too. The step `*` stands for a member of a map.
 pub fn returned(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
-    let mut values = Vec::new();
-    if let Some(schema) = operation.success() {
-        add(
-            api,
-            &api.schema(schema),
-            tree::steps(&[RESPONSE]),
-            true,
-            &mut values,
-        );
-    }
-    values
+    in_response(api, operation, RESPONSE)
 }
 
 /// All values in its response.
 pub fn shown(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
+    in_response(api, operation, SHOWN)
+}
+
+fn in_response(api: &Api, operation: &openapi::Operation, root: &str) -> Vec<Input> {
     let mut values = Vec::new();
     if let Some(schema) = operation.success() {
-        add(
-            api,
-            &api.schema(schema),
-            tree::steps(&[SHOWN]),
-            true,
-            &mut values,
-        );
+        let steps = tree::steps(&[root]);
+        add(api, &api.schema(schema), steps, true, &mut values);
     }
     values
 }
