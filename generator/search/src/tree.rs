@@ -1,6 +1,7 @@
 //! Paths into JSON values.
 
 use serde_json::{Map, Value as Json};
+use std::collections::HashSet;
 
 /// The step into the only element of a list.
 pub const FIRST: &str = "0";
@@ -93,6 +94,19 @@ pub fn text(value: &Json) -> Option<String> {
 pub fn is_same(one: &Json, other: &Json) -> bool {
     let texts = text(one).zip(text(other));
     texts.is_some_and(|(one, other)| one.eq_ignore_ascii_case(&other))
+}
+
+/// Tells whether a value is among the leaves of `node`, as [`is_same`] compares them.
+pub(crate) fn among(node: &Json) -> impl Fn(&Json) -> bool + use<> {
+    let (mut open, mut texts) = (vec![node], HashSet::new());
+    while let Some(value) = open.pop() {
+        match value {
+            Json::Object(members) => open.extend(members.values()),
+            Json::Array(elements) => open.extend(elements),
+            leaf => texts.extend(text(leaf).map(|text| text.to_ascii_lowercase())),
+        }
+    }
+    move |value| text(value).is_some_and(|text| texts.contains(&text.to_ascii_lowercase()))
 }
 
 /// Whether `marker` appears anywhere, in any letter case.

@@ -74,7 +74,16 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
             flow(&secret.replacen('.', ":", 1))
         ));
     }
+    data_sources(root, analysis);
     unused(root, analysis, coverage);
+}
+
+fn data_sources(root: &mut Node, analysis: &Analysis) {
+    let section = root.entry("data_sources");
+    section.introduce("Reads of neither a resource nor a catalogue. Uncomment those that you want as data sources.");
+    for (name, read) in analysis.opt_in_data_sources() {
+        section.suggest(&format!("{name}: {}", scalar(&read.call())));
+    }
 }
 
 /// A suggestion only: the document may be wrong about the list.

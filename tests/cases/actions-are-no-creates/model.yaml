@@ -270,116 +270,6 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
-  acme_payroll:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      memo:
-        wire: memo
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /payrolls/{id}
-      path_parameters:
-        id: id
-      body: by_method
-    reasons:
-    - rule: group.item
-      because: '`/payrolls/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /payrolls` scores 12: POST on the collection (10), has the same response as the read (+2)'
-    - rule: read.get_item
-      because: '`GET /payrolls/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /payrolls/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`payroll` is the last noun of its path'
-  acme_petition:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      memo:
-        wire: memo
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /petitions/{id}
-      path_parameters:
-        id: id
-      body: by_method
-    reasons:
-    - rule: group.item
-      because: '`/petitions/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /petitions` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
-    - rule: read.get_item
-      because: '`GET /petitions/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /petitions/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`petition` is the last noun of its path'
   acme_server:
     description: Launch a server
     lookup: one
@@ -402,61 +292,6 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
-  acme_settlement:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      memo:
-        wire: memo
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /settlements/{id}
-      path_parameters:
-        id: id
-      body: by_method
-    reasons:
-    - rule: group.item
-      because: '`/settlements/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /settlements` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
-    - rule: read.get_item
-      because: '`GET /settlements/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /settlements/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`settlement` is the last noun of its path'
 candidates:
   payroll:
     at: /payrolls
@@ -484,17 +319,26 @@ candidates:
       - 'create: POST /settlements'
 skipped:
 - subject: /payrolls/{id}
-  reason: 'only a data source: confidence is low, because `POST /payrolls` is described as an action ("submit"), not a create; `payroll: /payrolls` under `resources` confirms it'
+  reason: 'no resource: confidence is low, because `POST /payrolls` is described as an action ("submit"), not a create; `payroll: /payrolls` under `resources` confirms it'
 - subject: /petitions/{id}
-  reason: 'only a data source: confidence is low, because `POST /petitions` is described as an action ("erase"), not a create; `petition: /petitions` under `resources` confirms it'
+  reason: 'no resource: confidence is low, because `POST /petitions` is described as an action ("erase"), not a create; `petition: /petitions` under `resources` confirms it'
 - subject: /settlements/{id}
-  reason: 'only a data source: confidence is low, because `POST /settlements` is described as an action ("pay"), not a create; `settlement: /settlements` under `resources` confirms it'
+  reason: 'no resource: confidence is low, because `POST /settlements` is described as an action ("pay"), not a create; `settlement: /settlements` under `resources` confirms it'
 - subject: DELETE /payrolls/{id}
   reason: '`payroll` cannot be a resource: confidence is low, because `POST /payrolls` is described as an action ("submit"), not a create; `payroll: /payrolls` under `resources` confirms it'
 - subject: DELETE /petitions/{id}
   reason: '`petition` cannot be a resource: confidence is low, because `POST /petitions` is described as an action ("erase"), not a create; `petition: /petitions` under `resources` confirms it'
 - subject: DELETE /settlements/{id}
   reason: '`settlement` cannot be a resource: confidence is low, because `POST /settlements` is described as an action ("pay"), not a create; `settlement: /settlements` under `resources` confirms it'
+- subject: GET /payrolls/{id}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
+- subject: GET /petitions/{id}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
+- subject: GET /settlements/{id}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
 - subject: POST /payrolls
   reason: '`payroll` cannot be a resource: confidence is low, because `POST /payrolls` is described as an action ("submit"), not a create; `payroll: /payrolls` under `resources` confirms it'
 - subject: POST /petitions

@@ -157,10 +157,11 @@ candidates:
       - 'create: PUT /beds/{bed_id}/stars/{guest_id}'
 skipped:
 - subject: /beds/{bed_id}/stars/{guest_id}
-  reason: 'neither resource nor data source: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
+  reason: 'no resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
 - subject: DELETE /beds/{bed_id}/stars/{guest_id}
   reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
 - subject: GET /beds/{bed_id}/stars/{guest_id}
-  reason: the response of its GET has no JSON schema
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
 - subject: PUT /beds/{bed_id}/stars/{guest_id}
   reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'

@@ -184,7 +184,18 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - title
+      title:
+        wire: /attributes/title
+        kind: string
+        presence: optional
         plan: as_configured
         sent: never
         returned: always
@@ -200,9 +211,25 @@ data_sources:
           constant: application/vnd.api+json
       body: by_method
       unwraps: /data
+    search:
+      list:
+        method: GET
+        path: /books
+        headers:
+          Accept:
+            constant: application/vnd.api+json
+        body: by_method
+        unwraps: /data
+        paging:
+          pages:
+            next_url: /links/next
+      by:
+      - title
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: data_source.search.name
+      because: '`GET /books` returns the `title` of all objects'
   library_books:
     lookup:
       many: books
@@ -211,33 +238,6 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      links:
-        wire: links
-        kind:
-          object:
-            self:
-              wire: self
-              kind: string
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.never_updated
-                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -312,4 +312,7 @@ data_sources:
 skipped:
 - subject: library_book
   reason: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
+  deliberate: true
+- subject: library_books
+  reason: '`links` is left out: it is a link within the API; `links: {ignore: false}` keeps it'
   deliberate: true

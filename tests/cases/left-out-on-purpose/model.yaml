@@ -130,78 +130,12 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
-  lampshop_report:
-    lookup: one
-    arguments: {}
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      name:
-        wire: name
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      rooms:
-        wire: rooms
-        kind:
-          list: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      watts:
-        wire: watts
-        kind: integer
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /reports
-      body: by_method
-    reasons:
-    - rule: data_source.get
-      because: the path can only be read
-    - rule: name.noun
-      because: '`report` is the last noun of its path'
 skipped:
-- subject: /reports
-  reason: 'only a data source: no operation creates it'
-  deliberate: true
 - subject: GET /bulbs/{bulbId}
   reason: the mapping ignores it
+  deliberate: true
+- subject: GET /reports
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true
 - subject: GET /v1/{lampId}/tokens
   reason: the mapping ignores it

@@ -168,33 +168,6 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
-      links:
-        wire: _links
-        kind:
-          object:
-            self:
-              wire: self
-              kind: string
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.never_updated
-                because: the object is never updated
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -218,4 +191,7 @@ data_sources:
 skipped:
 - subject: garden_bed
   reason: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
+  deliberate: true
+- subject: garden_beds
+  reason: '`links` is left out: it is a link within the API; `links: {ignore: false}` keeps it'
   deliberate: true

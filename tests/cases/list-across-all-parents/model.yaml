@@ -116,44 +116,6 @@ resources:
     - rule: list.resource
       because: the elements of `GET /gardens/{garden}/beds` contain the ids of their objects
 data_sources:
-  garden_all_beds:
-    lookup:
-      many: beds
-    arguments: {}
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      name:
-        wire: name
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /beds
-      body: by_method
-    reasons:
-    - rule: data_source.list
-      because: the collection can be listed
   garden_bed:
     lookup: one
     arguments:
@@ -255,6 +217,6 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
 skipped:
-- subject: /beds
-  reason: 'only a plural data source: no operation creates it'
+- subject: GET /beds
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true

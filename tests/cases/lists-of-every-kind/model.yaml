@@ -401,6 +401,40 @@ data_sources:
     reasons:
     - rule: data_source.answer
       because: its response is not a list, so it is read as one object
+  zoo_tag:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /tags
+      body: by_method
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /tags` returns the `name` of all objects'
   zoo_tags:
     lookup:
       many: items

@@ -113,18 +113,6 @@ resources:
           because: it is empty unless it is configured, so removing it clears it
         - rule: collection.unordered
           because: servers often reorder collections of this name
-      self:
-        wire: self
-        kind: string
-        presence: optional
-        plan: as_configured
-        sent: always
-        returned: always
-        reset: empty
-        equality: exact
-        reasons:
-        - rule: removal.clears
-          because: it is empty unless it is configured, so removing it clears it
       type:
         wire: type
         kind: string
@@ -185,6 +173,8 @@ resources:
       because: '`GET /beds` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: attribute.omitted
+      because: '`self` is left out: it is a link within the API; `self: {ignore: false}` keeps it'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -348,19 +338,6 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
-      self:
-        wire: self
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
       type:
         wire: type
         kind: string
@@ -381,3 +358,10 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+skipped:
+- subject: garden_bed
+  reason: '`self` is left out: it is a link within the API; `self: {ignore: false}` keeps it'
+  deliberate: true
+- subject: garden_beds
+  reason: '`self` is left out: it is a link within the API; `self: {ignore: false}` keeps it'
+  deliberate: true

@@ -105,58 +105,6 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
 data_sources:
-  garden_action:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      id:
-        wire: id
-        kind: integer
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      status:
-        wire: status
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /actions/{id}
-      path_parameters:
-        id: id
-      body: by_method
-      unwraps: /action
-    reasons:
-    - rule: group.item
-      because: '`/actions/{id}` is one item of a collection'
-    - rule: read.get_item
-      because: '`GET /actions/{id}` scores 10: GET on the item (10)'
-    - rule: name.noun
-      because: '`action` is the last noun of its path'
   garden_well:
     lookup: one
     arguments:
@@ -179,6 +127,6 @@ data_sources:
     - rule: data_source.resource
       because: it uses the read operation of the resource
 skipped:
-- subject: /actions/{id}
-  reason: 'only a data source: no operation creates it'
+- subject: GET /actions/{id}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true

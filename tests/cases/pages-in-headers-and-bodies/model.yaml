@@ -99,6 +99,61 @@ resources:
     - rule: list.resource
       because: the elements of `POST /deers/search` contain the ids of their objects
 data_sources:
+  garden_ant:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /ants
+      body: by_method
+      paging:
+        pages:
+          cursor:
+            parameter: cursor
+            next: header:X-Next-Cursor
+        size:
+          parameter: limit
+          length: 100
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /ants` returns the `name` of all objects'
   garden_ants:
     lookup:
       many: ants
@@ -147,6 +202,58 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.cursor
       because: '`cursor` is set from the response header `X-Next-Cursor`'
+  garden_bee:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /bees
+      body: by_method
+      paging:
+        pages:
+          cursor:
+            parameter: page
+            next: header:X-Next-Page
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /bees` returns the `name` of all objects'
   garden_bees:
     lookup:
       many: bees
@@ -192,6 +299,63 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.cursor
       because: '`page` is set from the response header `X-Next-Page`'
+  garden_crow:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /crows
+      body: by_method
+      unwraps: /Resources
+      paging:
+        pages:
+          offset:
+            parameter: startIndex
+            first: 1
+        size:
+          parameter: count
+          length: 50
+        total: /totalResults
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /crows` returns the `name` of all objects'
   garden_crows:
     lookup:
       many: crows

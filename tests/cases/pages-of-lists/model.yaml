@@ -12,10 +12,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -50,6 +61,22 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /ants
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: cursor
+              next: /next_cursor
+          size:
+            parameter: limit
+            length: 100
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/ants/{id}` is one item of a collection'
@@ -59,6 +86,8 @@ data_sources:
       because: '`GET /ants` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`ant` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /ants` returns the `name` of all objects'
   garden_ants:
     lookup:
       many: ants
@@ -125,10 +154,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -163,6 +203,22 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /bees
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: page_token
+              next: /nextPageToken
+          size:
+            parameter: page_size
+            length: 250
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/bees/{id}` is one item of a collection'
@@ -172,6 +228,8 @@ data_sources:
       because: '`GET /bees` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bee` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /bees` returns the `name` of all objects'
   garden_bees:
     lookup:
       many: bees
@@ -238,10 +296,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -276,6 +345,20 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /crows
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: after
+              next: /meta/next
+          more: /meta/has_more
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/crows/{id}` is one item of a collection'
@@ -285,6 +368,8 @@ data_sources:
       because: '`GET /crows` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`crow` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /crows` returns the `name` of all objects'
   garden_crows:
     lookup:
       many: crows
@@ -349,10 +434,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -387,6 +483,19 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /deers
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: continue
+              next: /metadata/continue
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/deers/{id}` is one item of a collection'
@@ -396,6 +505,8 @@ data_sources:
       because: '`GET /deers` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`deer` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /deers` returns the `name` of all objects'
   garden_deers:
     lookup:
       many: deers
@@ -459,10 +570,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -497,6 +619,23 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /eels
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            after_last:
+              parameter: starting_after
+              property: /id
+          size:
+            parameter: limit
+            length: 100
+          more: /has_more
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/eels/{id}` is one item of a collection'
@@ -506,6 +645,8 @@ data_sources:
       because: '`GET /eels` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`eel` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /eels` returns the `name` of all objects'
   garden_eels:
     lookup:
       many: eels
@@ -573,10 +714,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -611,6 +763,21 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /foxes
+        body: by_method
+        paging:
+          pages:
+            page_number:
+              parameter: page
+              first: 1
+          size:
+            parameter: per_page
+            length: 20
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/foxes/{id}` is one item of a collection'
@@ -620,6 +787,8 @@ data_sources:
       because: '`GET /foxes` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`fox` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /foxes` returns the `name` of all objects'
   garden_foxes:
     lookup:
       many: foxes
@@ -685,10 +854,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -723,6 +903,23 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /goats
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            page_number:
+              parameter: page[number]
+              first: 0
+          size:
+            parameter: page[size]
+            length: 50
+          total: /meta/page/total
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/goats/{id}` is one item of a collection'
@@ -732,6 +929,8 @@ data_sources:
       because: '`GET /goats` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`goat` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /goats` returns the `name` of all objects'
   garden_goats:
     lookup:
       many: goats
@@ -799,10 +998,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -837,6 +1047,23 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /hares
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            offset:
+              parameter: offset
+          size:
+            parameter: limit
+            length: 100
+          more: /more
+          total: /total
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/hares/{id}` is one item of a collection'
@@ -846,6 +1073,8 @@ data_sources:
       because: '`GET /hares` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`hare` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /hares` returns the `name` of all objects'
   garden_hares:
     lookup:
       many: hares
@@ -913,10 +1142,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -951,6 +1191,17 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /ibexes
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            next_url: /next
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/ibexes/{id}` is one item of a collection'
@@ -960,6 +1211,8 @@ data_sources:
       because: '`GET /ibexes` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`ibex` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /ibexes` returns the `name` of all objects'
   garden_ibexes:
     lookup:
       many: ibexes
@@ -1021,10 +1274,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1059,6 +1323,17 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /jays
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            next_url: /links/pages/next
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/jays/{id}` is one item of a collection'
@@ -1068,6 +1343,8 @@ data_sources:
       because: '`GET /jays` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`jay` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /jays` returns the `name` of all objects'
   garden_jays:
     lookup:
       many: jays
@@ -1129,10 +1406,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1167,6 +1455,17 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /kites
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            next_url: /_links/next
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/kites/{id}` is one item of a collection'
@@ -1176,6 +1475,8 @@ data_sources:
       because: '`GET /kites` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`kite` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /kites` returns the `name` of all objects'
   garden_kites:
     lookup:
       many: kites
@@ -1237,10 +1538,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1275,6 +1587,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /larks
+        body: by_method
+        paging:
+          pages: link_header
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/larks/{id}` is one item of a collection'
@@ -1284,6 +1605,8 @@ data_sources:
       because: '`GET /larks` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`lark` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /larks` returns the `name` of all objects'
   garden_larks:
     lookup:
       many: larks
@@ -1343,10 +1666,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1381,6 +1715,19 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /moles
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: page
+              next: /meta/pagination/next_page
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/moles/{id}` is one item of a collection'
@@ -1390,6 +1737,8 @@ data_sources:
       because: '`GET /moles` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`mole` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /moles` returns the `name` of all objects'
   garden_moles:
     lookup:
       many: moles
@@ -1453,10 +1802,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1491,6 +1851,13 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /newts
+        body: by_method
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/newts/{id}` is one item of a collection'
@@ -1500,6 +1867,8 @@ data_sources:
       because: '`GET /newts` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`newt` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /newts` returns the `name` of all objects'
   garden_newts:
     lookup:
       many: newts
@@ -1555,10 +1924,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1593,6 +1973,14 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /owls
+        body: by_method
+        unwraps: /items
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/owls/{id}` is one item of a collection'
@@ -1602,6 +1990,8 @@ data_sources:
       because: '`GET /owls` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`owl` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /owls` returns the `name` of all objects'
   garden_owls:
     lookup:
       many: owls
@@ -1658,10 +2048,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1696,6 +2097,13 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /pikes
+        body: by_method
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/pikes/{id}` is one item of a collection'
@@ -1705,6 +2113,8 @@ data_sources:
       because: '`GET /pikes` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`pike` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /pikes` returns the `name` of all objects'
   garden_pikes:
     lookup:
       many: pikes
@@ -1774,6 +2184,59 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+  garden_quail:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /quails
+      body: by_method
+      unwraps: /items
+      paging:
+        pages:
+          cursor:
+            parameter: cursor
+            next: /next_cursor
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /quails` returns the `name` of all objects'
   garden_quails:
     lookup:
       many: quails

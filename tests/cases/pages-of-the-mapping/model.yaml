@@ -12,10 +12,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -63,6 +74,23 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /ants
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            cursor:
+              parameter: token
+              next: /following/key
+          size:
+            parameter: amount
+            length: 40
+          more: /further
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/ants/{id}` is one item of a collection'
@@ -72,6 +100,8 @@ data_sources:
       because: '`GET /ants` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`ant` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /ants` returns the `name` of all objects'
   garden_ants:
     lookup:
       many: ants
@@ -141,10 +171,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -192,6 +233,20 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /bees
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            after_last:
+              parameter: from_key
+              property: /key
+          most: 10
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/bees/{id}` is one item of a collection'
@@ -201,6 +256,8 @@ data_sources:
       because: '`GET /bees` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bee` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /bees` returns the `name` of all objects'
   garden_bees:
     lookup:
       many: bees
@@ -278,10 +335,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -329,6 +397,20 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /crows
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            page_number:
+              parameter: p
+              first: 0
+          total: /sum
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/crows/{id}` is one item of a collection'
@@ -338,6 +420,8 @@ data_sources:
       because: '`GET /crows` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`crow` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /crows` returns the `name` of all objects'
   garden_crows:
     lookup:
       many: crows
@@ -415,10 +499,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -466,6 +561,21 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /deers
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            offset:
+              parameter: from
+          size:
+            parameter: amount
+            length: 100
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/deers/{id}` is one item of a collection'
@@ -475,6 +585,8 @@ data_sources:
       because: '`GET /deers` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`deer` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /deers` returns the `name` of all objects'
   garden_deers:
     lookup:
       many: deers
@@ -542,10 +654,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -593,6 +716,17 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /eels
+        body: by_method
+        unwraps: /items
+        paging:
+          pages:
+            next_url: /rest
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/eels/{id}` is one item of a collection'
@@ -602,6 +736,8 @@ data_sources:
       because: '`GET /eels` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`eel` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /eels` returns the `name` of all objects'
   garden_eels:
     lookup:
       many: eels
@@ -762,10 +898,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -813,6 +960,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /flies
+        body: by_method
+        paging:
+          pages: link_header
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/flies/{id}` is one item of a collection'
@@ -822,16 +978,29 @@ data_sources:
       because: '`GET /flies` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`fly` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /flies` returns the `name` of all objects'
   garden_gull:
     lookup: one
     arguments:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -879,6 +1048,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /gulls
+        body: by_method
+        paging:
+          pages: one_page
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/gulls/{id}` is one item of a collection'
@@ -888,6 +1066,8 @@ data_sources:
       because: '`GET /gulls` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`gull` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /gulls` returns the `name` of all objects'
   garden_gulls:
     lookup:
       many: gulls
@@ -960,10 +1140,21 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
         equality: exact
     attributes:
       id:
@@ -1011,6 +1202,19 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /hares
+        body: by_method
+        paging:
+          pages:
+            page_number:
+              parameter: page
+              first: 1
+          most: 7
+      by:
+      - name
     reasons:
     - rule: group.item
       because: '`/hares/{id}` is one item of a collection'
@@ -1020,6 +1224,8 @@ data_sources:
       because: '`GET /hares` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`hare` is the last noun of its path'
+    - rule: data_source.search.name
+      because: '`GET /hares` returns the `name` of all objects'
   garden_hares:
     lookup:
       many: hares

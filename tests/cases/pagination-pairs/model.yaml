@@ -6,6 +6,60 @@ endpoint:
   default: ''
   environment: GARDEN_ENDPOINT
 data_sources:
+  garden_ant:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /ants
+      body: by_method
+      paging:
+        pages:
+          offset:
+            parameter: first
+        size:
+          parameter: max
+          length: 100
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /ants` returns the `name` of all objects'
   garden_ants:
     lookup:
       many: ants
@@ -53,6 +107,60 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.offset
       because: '`first` and `max` select a page'
+  garden_bee:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /bees
+      body: by_method
+      paging:
+        pages:
+          offset:
+            parameter: $skip
+        size:
+          parameter: $top
+          length: 50
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /bees` returns the `name` of all objects'
   garden_bees:
     lookup:
       many: bees
@@ -100,6 +208,61 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.offset
       because: '`$skip` and `$top` select a page'
+  garden_crow:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /crows
+      body: by_method
+      paging:
+        pages:
+          page_number:
+            parameter: page
+            first: 1
+        size:
+          parameter: limit
+          length: 100
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /crows` returns the `name` of all objects'
   garden_crows:
     lookup:
       many: crows
@@ -148,6 +311,53 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.page_number
       because: '`page` and `limit` select a page'
+  garden_eel:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /eels
+      body: by_method
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /eels` returns the `name` of all objects'
   garden_eels:
     lookup:
       many: eels
@@ -186,6 +396,53 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+  garden_goat:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /goats
+      body: by_method
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /goats` returns the `name` of all objects'
   garden_goats:
     lookup:
       many: goats

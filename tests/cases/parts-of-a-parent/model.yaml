@@ -389,57 +389,6 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
-  garden_job:
-    lookup: one
-    arguments:
-      job:
-        wire: job
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      job:
-        wire: job
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      state:
-        wire: state
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /jobs/{job}
-      path_parameters:
-        job: job
-      body: by_method
-    reasons:
-    - rule: group.item
-      because: '`/jobs/{job}` is one item of a collection'
-    - rule: read.get_item
-      because: '`GET /jobs/{job}` scores 10: GET on the item (10)'
-    - rule: name.noun
-      because: '`job` is the last noun of its path'
   garden_label:
     lookup: one
     arguments:
@@ -509,6 +458,6 @@ data_sources:
     - rule: data_source.resource
       because: it uses the read operation of the resource
 skipped:
-- subject: /jobs/{job}
-  reason: 'only a data source: no operation creates it'
+- subject: GET /jobs/{job}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true

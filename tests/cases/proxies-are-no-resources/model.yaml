@@ -175,7 +175,8 @@ skipped:
 - subject: DELETE /beds/{bedId}/proxy/{path}
   reason: '`proxy` cannot be a resource: no operation creates it'
 - subject: GET /beds/{bedId}/proxy/{path}
-  reason: it returns a value that is not an object
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
 - subject: POST /beds/{bedId}/proxy/{path}
   reason: no resource uses this POST; the mapping can assign it to one
 - subject: PUT /beds/{bedId}/proxy/{path}

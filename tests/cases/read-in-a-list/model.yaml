@@ -148,6 +148,77 @@ resources:
     - rule: list.resource
       because: the elements of `GET /beds/{bedId}/labels` contain the ids of their objects
 data_sources:
+  garden_label:
+    lookup: one
+    arguments:
+      bed_id:
+        wire: bedId
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      colour:
+        wire: colour
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      id:
+        wire: id
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /beds/{bedId}/labels
+      path_parameters:
+        bedId: bed_id
+      body: by_method
+      unwraps: /labels
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /beds/{bedId}/labels` returns the `name` of all objects'
   garden_labels:
     lookup:
       many: labels

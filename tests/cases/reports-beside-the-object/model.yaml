@@ -182,88 +182,6 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
-  garden_job:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes:
-      data:
-        wire: data
-        kind:
-          object:
-            name:
-              wire: name
-              kind: string
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.never_updated
-                because: the object is never updated
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-      status:
-        wire: status
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-    read:
-      method: GET
-      path: /jobs/{id}
-      path_parameters:
-        id: id
-      body: by_method
-    reasons:
-    - rule: group.item
-      because: '`/jobs/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /jobs` scores 12: POST on the collection (10), has the same response as the read (+2)'
-    - rule: read.get_item
-      because: '`GET /jobs/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /jobs/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`job` is the last noun of its path'
 candidates:
   job:
     at: /jobs
@@ -275,8 +193,11 @@ candidates:
       - 'create: POST /jobs'
 skipped:
 - subject: /jobs/{id}
-  reason: 'only a data source: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
+  reason: 'no resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
 - subject: DELETE /jobs/{id}
   reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
+- subject: GET /jobs/{id}
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
 - subject: POST /jobs
   reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'

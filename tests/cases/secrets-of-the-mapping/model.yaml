@@ -179,7 +179,18 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - label
+      label:
+        wire: label
+        kind: string
+        presence: optional
         plan: as_configured
         sent: never
         returned: always
@@ -200,9 +211,20 @@ data_sources:
         id: id
         siteId: site
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /sites/{siteId}/pools
+        path_parameters:
+          siteId: site
+        body: by_method
+      by:
+      - label
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: data_source.search.name
+      because: '`GET /sites/{siteId}/pools` returns the `label` of all objects'
   pond_pools:
     lookup:
       many: pools

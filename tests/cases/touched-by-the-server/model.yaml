@@ -58,19 +58,18 @@ resources:
             last_modified:
               wire: last_modified
               kind: string
-              presence: optional_computed
+              presence: computed
               plan: changes_on_update
               sent: always
               returned: always
-              equality:
-                form: timestamp
+              equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
-              - rule: plan.touched_name
-                because: servers set properties of this name on every update, although requests list it
-              - rule: format.date-time
-                because: many servers also accept times without a zone or with a space, so values are only compared as instants
+              - rule: presence.answer_only
+                because: no request accepts it
+              - rule: plan.volatile
+                because: an update of the object may change it
+              - rule: field.server_owned
+                because: the server records each change
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -112,19 +111,18 @@ resources:
       modified:
         wire: modified
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: changes_on_update
         sent: always
         returned: always
-        equality:
-          form: timestamp
+        equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: plan.touched_name
-          because: servers set properties of this name on every update, although requests list it
-        - rule: format.date-time
-          because: many servers also accept times without a zone or with a space, so values are only compared as instants
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: field.server_owned
+          because: the server records each change
       name:
         wire: name
         kind: string

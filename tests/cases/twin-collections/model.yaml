@@ -237,6 +237,77 @@ resources:
     - rule: pagination.none
       because: the list has no recognized pagination
 data_sources:
+  acme_clerk_preset:
+    description: List the presets of a clerk
+    lookup: one
+    arguments:
+      clerk_id:
+        wire: clerkId
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      label:
+        wire: label
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      colour:
+        wire: colour
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      label:
+        wire: label
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /clerks/{clerkId}/presets
+      path_parameters:
+        clerkId: clerk_id
+      body: by_method
+      among:
+        label: label
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /clerks/{clerkId}/presets` returns the `label` of all objects'
   acme_clerk_presets:
     description: List the presets of a clerk
     lookup:
@@ -299,6 +370,77 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+  acme_shop_preset:
+    description: List the presets of a shop
+    lookup: one
+    arguments:
+      label:
+        wire: label
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+      shop_id:
+        wire: shopId
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes:
+      colour:
+        wire: colour
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      label:
+        wire: label
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /shops/{shopId}/presets
+      path_parameters:
+        shopId: shop_id
+      body: by_method
+      among:
+        label: label
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /shops/{shopId}/presets` returns the `label` of all objects'
   acme_shop_presets:
     description: List the presets of a shop
     lookup:

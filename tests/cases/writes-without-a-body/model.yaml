@@ -110,6 +110,40 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+  garden_label:
+    lookup: one
+    arguments:
+      key:
+        wire: key
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      key:
+        wire: key
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /labels
+      body: by_method
+      among:
+        key: key
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /labels` returns the `key` of all objects'
   garden_labels:
     lookup:
       many: labels

@@ -1,5 +1,6 @@
 //! `model::Provider` → the whole crate.
 
+use super::docs::lead::Leads;
 use super::docs::{example_files, listed, page, prose};
 use super::examples::usage::Usage;
 use super::rust::attribute::Speller;
@@ -22,6 +23,7 @@ pub struct Crate<'a> {
     sdk: &'a Sdk,
     speller: Speller<'a>,
     usage: Usage<'a>,
+    leads: Leads<'a>,
     /// By resource type.
     unused_updates: BTreeMap<&'a str, String>,
     resources: Names<'a>,
@@ -53,6 +55,7 @@ impl<'a> Crate<'a> {
             sdk,
             speller: Speller::new(model),
             usage: Usage::new(model),
+            leads: Leads::new(model),
             unused_updates: model.unused_updates(),
             resources: Names::new(&model.name, model.resources.keys()),
             data_sources: Names::new(&model.name, model.data_sources.keys()),
@@ -144,7 +147,9 @@ impl<'a> Crate<'a> {
         let (short, names) = (self.short(name), &self.resources);
         let (module, file) = (&names.modules[short], &names.pages[short]);
         let resource = &self.model.resources[name];
-        let mut view = resource::resource(self.model, name, module, file, resource, &self.speller);
+        let lead = self.leads.resource(name, &self.usage.parents);
+        let page = page::resource(self.model, name, file, resource, &lead);
+        let mut view = resource::resource(name, module, page, resource, &self.speller);
         view.page.show(self.usage.resource(name));
         view.page.descriptions.extend(self.unused_updates.get(name).map(|calls| {
             let calls = prose::code(calls);
@@ -176,14 +181,15 @@ impl<'a> Crate<'a> {
     pub(crate) fn data_source(&self, name: &str) -> DataSourceView {
         let (short, names) = (self.short(name), &self.data_sources);
         let source = &self.model.data_sources[name];
-        let place = (names.modules[short].as_str(), names.pages[short].as_str());
+        let lead = self.leads.data_source(name, source);
+        let page = page::data_source(self.model, name, &names.pages[short], source, &lead);
         let owner = source.attributes.shared();
         let owner = owner.and_then(|owner| self.resources.modules.get(self.short(owner)));
         let hooked = self.resources.modules.get(self.short(&source.hooks_of));
         let mut view = data_source::data_source(
-            self.model,
             name,
-            place,
+            &names.modules[short],
+            page,
             source,
             owner.map(String::as_str),
             hooked.map(String::as_str),

@@ -86,6 +86,12 @@ pub enum Rule {
     SettingsBySchema,
     /// A credential that is a parameter of most operations is an attribute of the provider.
     CredentialParameters,
+    /// Data sources are those of resources and catalogues, with a lookup by name. The others are opt-in.
+    ChosenDataSources,
+    /// Links are left out, references are `x_id`, audit values are computed, and variants have short names.
+    PublishableAttributes,
+    /// A module's name is a prefix only where type names would collide.
+    ModulePrefixes,
 }
 
 impl Rule {
@@ -123,7 +129,10 @@ impl Rule {
             | Self::StrictLines
             | Self::PairedBodies
             | Self::SettingsBySchema
-            | Self::CredentialParameters => Version::Four,
+            | Self::CredentialParameters
+            | Self::ChosenDataSources
+            | Self::PublishableAttributes
+            | Self::ModulePrefixes => Version::Four,
         }
     }
 }

@@ -98,6 +98,12 @@ fn references(api: &Api, proposals: &[Proposal]) -> HashSet<String> {
     nouns
 }
 
+/// Whether the noun is that of something that happens.
+pub fn names_event(noun: &str) -> bool {
+    let noun = noun.rsplit('_').next().unwrap_or_default();
+    OCCURRENCES.contains(&noun) || JOBS.contains(&noun)
+}
+
 pub fn is_candidate(proposal: &Proposal) -> bool {
     Confidence::despite(&proposal.doubts) == Confidence::Low
 }

@@ -6,6 +6,7 @@
 mod actions;
 pub(crate) mod bulk;
 mod candidates;
+pub(crate) mod catalogues;
 mod create;
 pub(crate) mod credentials;
 mod envelope;
@@ -47,7 +48,7 @@ pub use envelope::{
 };
 pub use json_patch::commands;
 pub use names::noun;
-pub(crate) use names::polish;
+pub(crate) use names::{drop_modules, polish};
 pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;

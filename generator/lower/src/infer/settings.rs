@@ -63,7 +63,7 @@ pub fn doubt(
 }
 
 /// `/user/blocks/{name}`, `/profile`, or a subscription to notifications.
-fn is_personal(create: &Operation, path: &str) -> bool {
+pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
     let mut segments = path.split('/').take_while(|one| !one.contains('{'));
     let own = segments.find(|one| ["user", "me", "profile"].contains(one));
     let noun = names::noun_of(path);

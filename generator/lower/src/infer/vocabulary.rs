@@ -55,11 +55,33 @@ impl Vocabulary {
 
 /// The name of the object's schema, without a package.
 fn schema_name(api: &Api, proposal: &Proposal) -> Option<String> {
+    let name = qualified_schema_name(api, proposal)?;
+    name.rsplit('.').next().map(str::to_owned)
+}
+
+fn qualified_schema_name(api: &Api, proposal: &Proposal) -> Option<String> {
     let response = api.operations[proposal.read.or(proposal.create)?].success()?;
     let noun = super::names::noun_of(path(api, proposal));
     let (_, object) = super::unwrap(api, response, &noun.as_str().into());
-    let name = api.schema(&object).name()?;
-    name.rsplit('.').next().map(str::to_owned)
+    api.schema(&object).name()
+}
+
+/// Whether the name of the object's schema or the summary of its create has a word of `module`, or both are missing.
+pub fn may_speak_of(api: &Api, proposal: &Proposal, module: &str) -> bool {
+    let summary = proposal
+        .create
+        .map(|create| &api.operations[create].summary);
+    let texts = qualified_schema_name(api, proposal)
+        .into_iter()
+        .chain(summary.cloned());
+    let said = texts
+        .flat_map(|text| singulars(&text))
+        .collect::<Vec<_>>()
+        .concat();
+    said.is_empty()
+        || module
+            .split('_')
+            .any(|word| said.contains(&naming::singular(word)))
 }
 
 fn singulars(text: &str) -> Vec<String> {

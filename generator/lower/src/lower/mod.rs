@@ -69,6 +69,7 @@ pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
+pub(crate) use self::selection::opt_in::entries as opt_in_data_sources;
 
 /// Adds the operations that only the mapping has, and resolves the property paths of all types but resources, whose
 /// operations are not known yet.

@@ -130,6 +130,11 @@ impl Pinned {
         self.bound.get(&proposal.create?)
     }
 
+    pub fn had_data_source(&self, read: usize) -> bool {
+        let mut formers = self.formers(read);
+        formers.any(|one| matches!(one.role, Role::One | Role::Many))
+    }
+
     /// Renames a new argument of a data source that would take the name of its list.
     pub fn free_list_name(
         &self,

@@ -41,6 +41,13 @@ impl Analysis {
         }
     }
 
+    /// The data sources that the mapping could add, by name.
+    pub fn opt_in_data_sources(&self) -> Vec<(String, &openapi::Operation)> {
+        let all = crate::lower::opt_in_data_sources(&self.api, &self.mapping, &self.model);
+        let entry = |(name, index): (String, usize)| (name, &self.api.operations[index]);
+        all.into_iter().map(entry).collect()
+    }
+
     /// Several where paths differ only in a `#variant` suffix.
     fn indexes(&self, call: &model::Operation) -> &[usize] {
         let found = self.operations.get(&(call.method, call.path.clone()));

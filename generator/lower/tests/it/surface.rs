@@ -38,6 +38,9 @@ pub fn surface(model: &Provider) -> Vec<String> {
         if let Some(paging) = &source.read.paging {
             lines.push(format!("data {name} pages: {}", pages(paging)));
         }
+        for by in source.read.among.values() {
+            lines.push(format!("data {name} picks by {by}"));
+        }
         if let Some(search) = &source.search {
             let (by, list) = (search.by.join(", "), &search.list);
             lines.push(format!(

@@ -72,6 +72,8 @@ facts! {
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",
     MappedByRule = "mapping.rule",
+    /// The mapping has the description of a resource or a data source.
+    MappedDescription = "description.mapping",
     MappedFrom = "mapping.from",
     MappedTo = "mapping.to",
     /// The explanation is the [`WireForm`](super::WireForm) in responses.

@@ -18,27 +18,21 @@ pub enum Verb {
 }
 
 /// No response tells a `POST` that reads or deletes from an action before it has run, so only words can allow one.
-const VERBS: [(Verb, &str); 6] = [
-    (
-        Verb::Create,
-        "add create define enrol enroll insert make new provision register",
-    ),
-    (Verb::Upsert, "apply ensure put save set store upsert write"),
-    (
-        Verb::Read,
-        "all browse describe detail details display enumerate examine fetch find get info inspect list load \
-         lookup ls obtain peek query read retrieve search show view",
-    ),
-    (
-        Verb::Update,
-        "adjust alter amend change configure edit modify patch reconfigure replace revise update",
-    ),
-    (Verb::Delete, "del delete destroy drop erase remove rm"),
-    (
-        Verb::End,
-        "abolish decommission deprovision deregister discard dismantle dispose eliminate expunge forget \
-         retire revoke scrap teardown terminate trash undefine unregister",
-    ),
+/// These allow none: they link objects, or may begin work.
+const UNSAFE: [&str; 13] = [
+    "assign",
+    "associate",
+    "attach",
+    "count",
+    "detach",
+    "disassociate",
+    "filter",
+    "grant",
+    "index",
+    "link",
+    "rename",
+    "unassign",
+    "unlink",
 ];
 
 /// These begin no noun, so `createuser` is two words.
@@ -58,8 +52,17 @@ pub struct Wording {
 
 impl Verb {
     fn of(word: &str) -> Option<Self> {
-        let has_it = |(_, all): &&(Verb, &str)| all.split_whitespace().any(|one| one == word);
-        VERBS.iter().find(has_it).map(|(verb, _)| *verb)
+        use naming::Verb as Any;
+        Some(match (word, Any::of(word)) {
+            _ if UNSAFE.contains(&word) => return None,
+            ("all" | "load", _) | (_, Some(Any::Read | Any::List)) => Self::Read,
+            ("replace", _) | (_, Some(Any::Update)) => Self::Update,
+            ("store", _) | (_, Some(Any::Upsert)) => Self::Upsert,
+            ("deregister" | "revoke" | "unregister", _) | (_, Some(Any::End)) => Self::End,
+            (_, Some(Any::Create | Any::Add)) => Self::Create,
+            (_, Some(Any::Delete)) => Self::Delete,
+            _ => return None,
+        })
     }
 
     fn suits(self, method: Method) -> bool {

@@ -12,6 +12,7 @@ use crate::log::{Observation, Purpose, Record, Response};
 use crate::tree::{self, FIRST, Steps};
 use serde_json::Value as Json;
 use std::cmp::Reverse;
+use std::collections::HashSet;
 use tfsdk_conventions::fold;
 
 /// An object that the server has accepted, with its record.
@@ -79,21 +80,20 @@ impl<'a> Subject<'a> {
     pub fn sighting(&self, body: &'a Json, key: Option<&Json>) -> Option<Sighting<'a>> {
         let tracers = self.tracers(body);
         let (first, _) = tracers.iter().max_by_key(|(steps, _)| steps.len())?;
-        let is_in = |value: &Json, node: &Json| {
-            let all = tree::leaves(node);
-            all.iter().any(|(_, one)| tree::is_same(one, value))
-        };
         // A link has the name, and is no value of the object.
+        let was_sent = tree::among(self.sent());
         let sent = tracers
             .iter()
             .map(|(_, one)| *one)
-            .filter(|one| is_in(one, self.sent()));
-        let anchors = Vec::from_iter(sent.chain(key.filter(|key| is_in(key, body))));
+            .filter(|one| was_sent(one));
+        let anchors = Vec::from_iter(sent.chain(key.filter(|key| tree::among(body)(key))));
         let around = tracers.iter().map(|(steps, _)| steps).chain([first]);
+        let mut seen = HashSet::new();
         let around = around.flat_map(|steps| (0..steps.len()).map(|end| &steps[..end]));
-        let whole = around.filter(|steps| {
+        let around = Vec::from_iter(around.rev().filter(|steps| seen.insert(*steps)));
+        let whole = around.into_iter().rev().filter(|steps| {
             let node = tree::get(body, steps);
-            node.is_object() && anchors.iter().all(|one| is_in(one, node))
+            node.is_object() && anchors.iter().copied().all(tree::among(node))
         });
         let mut envelope = whole
             .max_by_key(|steps| (self.likeness(tree::get(body, steps)), steps.len()))?
@@ -110,20 +110,14 @@ impl<'a> Subject<'a> {
     fn likeness(&self, node: &Json) -> usize {
         let inputs = &self.family.create.inputs;
         let home = self.family.create.content();
-        let is_named = |input: &Input, name: &str| {
-            let own = input
-                .steps
-                .strip_prefix(&home[..])
-                .unwrap_or(&input.steps[1..]);
-            own.first().is_some_and(|step| fold(step) == name)
+        let first_step = |input: &Input| {
+            let own = input.steps.strip_prefix(&home[..]);
+            Some(fold(own.unwrap_or(&input.steps[1..]).first()?))
         };
-        let names = node
-            .as_object()
-            .into_iter()
-            .flatten()
-            .map(|(name, _)| fold(name));
+        let arguments: HashSet<String> = inputs.iter().filter_map(first_step).collect();
+        let names = node.as_object().into_iter().flatten();
         names
-            .filter(|name| inputs.iter().any(|one| is_named(one, name)))
+            .filter(|(name, _)| arguments.contains(&fold(name)))
             .count()
     }
 
@@ -151,14 +145,8 @@ impl<'a> Subject<'a> {
                 .or_else(|| self.unmarked(call, body))
                 .filter(|one| is_alone(body, &one.envelope))?,
         };
-        let is_new = |(_, tracer): &&(Steps, &Json)| {
-            let is_in = |value: &Json| {
-                self.tracers(value)
-                    .iter()
-                    .any(|(_, one)| tree::is_same(one, tracer))
-            };
-            is_in(sighting.object) && !is_in(&call.request)
-        };
+        let (is_shown, is_asked) = (tree::among(sighting.object), tree::among(&call.request));
+        let is_new = |(_, tracer): &&(Steps, &Json)| is_shown(tracer) && !is_asked(tracer);
         let shown = self.tracers(self.sent()).iter().filter(is_new).count();
         Some(Reading {
             call,

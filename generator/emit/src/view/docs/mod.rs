@@ -7,6 +7,8 @@ pub mod example_files;
 mod fence;
 pub mod guide;
 mod import;
+pub mod lead;
+mod links;
 pub mod listed;
 pub mod page;
 pub mod prose;

@@ -1,6 +1,6 @@
 //! Pages of the registry: what a practitioner reads.
 
-use super::prose::{block, code, line, plain, quoted};
+use super::prose::{block, code, line, own_block, plain, quoted};
 use super::schema::{self, Shown};
 use super::{import, provider_block, timeouts, wait_note};
 use crate::model;
@@ -15,16 +15,17 @@ pub fn resource(
     type_name: &str,
     file: &str,
     resource: &model::Resource,
+    lead: &str,
 ) -> PageView {
     let all = timeouts::shown(resource);
     let all = schema::shelf(&all, Shown::Configured);
-    let mut description = block(&resource.description);
+    let mut description = block(lead);
     if !resource.deprecated.is_empty() {
         let note = line(&resource.deprecated);
         description = format!("~> **Deprecated** {note}\n\n{description}");
     }
     description.push_str(&super::destroy_note::note(resource));
-    let page = page(provider, type_name, file, "Resource", &resource.description);
+    let page = page(provider, type_name, file, "Resource", lead);
     let mut page = PageView {
         descriptions: descriptions(description.trim()),
         schema: schema::with_blocks(
@@ -45,7 +46,7 @@ fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageVi
         && !note.is_empty()
     {
         page.descriptions
-            .push(format!("-> **Note** {}", block(note)));
+            .push(format!("-> **Note** {}", own_block(note)));
     }
     page
 }
@@ -64,6 +65,7 @@ pub fn data_source(
     type_name: &str,
     file: &str,
     source: &model::DataSource,
+    lead: &str,
 ) -> PageView {
     let mut all = schema::shelf(&source.arguments, Shown::Configured);
     let mut list = found(source);
@@ -86,13 +88,7 @@ pub fn data_source(
     }
     let page = PageView {
         schema: schema::text(&all),
-        ..page(
-            provider,
-            type_name,
-            file,
-            "Data Source",
-            &source.description,
-        )
+        ..page(provider, type_name, file, "Data Source", lead)
     };
     let alone = !provider.resources.contains_key(type_name);
     with_additions(page, provider.pages.get(type_name).filter(|_| alone))
@@ -215,7 +211,7 @@ pub fn page(
         fence: "```".to_owned(),
         file: file.to_owned(),
         page_title: quoted(&format!("{type_name} {what} - {}", provider.name)),
-        summary: quoted(summary),
+        summary: quoted(&super::links::resolved(plain(summary))),
         heading: format!("{} ({what})", line(type_name)),
         descriptions: descriptions(&block(description)),
         example: String::new(),
@@ -315,7 +311,9 @@ pub fn index(provider: &model::Provider) -> IndexView {
     };
     IndexView {
         page_title: quoted(&format!("{} Provider", provider.name)),
-        summary: quoted(description.split("\n\n").next().unwrap_or_default()),
+        summary: quoted(&super::links::resolved(plain(
+            description.split("\n\n").next().unwrap_or_default(),
+        ))),
         heading: format!("{} Provider", line(title)),
         description: block(&description),
         source: plain(&provider.registry),

@@ -3,6 +3,7 @@
 //! Markdown is escaped line by line and not parsed: escaping HTML changes how the text around it parses.
 
 use super::fence::Fence;
+use super::links::resolved;
 use crate::source::is_invisible;
 
 /// One line without characters that a reader cannot see.
@@ -46,8 +47,8 @@ fn is_plain(text: &str) -> bool {
 /// One line of Markdown, without HTML.
 pub fn line(text: &str) -> String {
     match text.contains('<') {
-        true => without_html(plain(&broken(text, ' '))),
-        false => without_html(plain(text)),
+        true => without_html(resolved(plain(&broken(text, ' ')))),
+        false => without_html(resolved(plain(text))),
     }
 }
 
@@ -80,6 +81,15 @@ fn is_break(tag: &str) -> bool {
 
 /// Paragraphs of Markdown, without HTML. Headings are below those of the page.
 pub fn block(text: &str) -> String {
+    paragraphs(text, resolved)
+}
+
+/// The same for text that was written for the page, whose links stay.
+pub fn own_block(text: &str) -> String {
+    paragraphs(text, |line| line)
+}
+
+fn paragraphs(text: &str, with_links: fn(String) -> String) -> String {
     let broken = broken(&text.replace("\r\n", "\n"), '\n');
     let mut fence: Option<Fence> = None;
     let mut lines: Vec<String> = Vec::new();
@@ -98,7 +108,7 @@ pub fn block(text: &str) -> String {
                 fence = Fence::opened_by(&visible);
                 match fence {
                     Some(_) => lines.push(visible),
-                    None => add(&mut lines, lowered(without_html(visible))),
+                    None => add(&mut lines, lowered(without_html(with_links(visible)))),
                 }
             }
         }
@@ -182,7 +192,7 @@ fn without_html(line: String) -> String {
 }
 
 /// The length of the code span with which `text` begins.
-fn code_span(text: &str) -> Option<usize> {
+pub(super) fn code_span(text: &str) -> Option<usize> {
     let run = |at: usize| text[at..].bytes().take_while(|byte| *byte == b'`').count();
     let opening = run(0);
     let mut end = opening;
@@ -235,9 +245,10 @@ mod tests {
         assert_eq!(line(r"\`<b>\` `<i>`"), r"\`&lt;b>\` `<i>`");
         assert_eq!(line("`<b>``` x"), "'&lt;b>''' x");
         assert_eq!(
-            line("[a](JavaScript:x) [b](/c?d&e)"),
+            super::own_block("[a](JavaScript:x) [b](/c?d&e)"),
             "[a&#93;(JavaScript:x) [b](/c?d&e)"
         );
+        assert_eq!(line("[a](JavaScript:x) x[a](data:x)"), "a x[a&#93;(data:x)");
     }
 
     #[test]

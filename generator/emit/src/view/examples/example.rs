@@ -1,12 +1,10 @@
-//! Example configurations: the smallest block that is valid.
+//! Blocks of example configurations, as text.
 
 use super::hcl::{self, assignments, block, quoted};
 use super::sample::{Member, Sample, members};
+use super::variables::Variables;
 use crate::model;
 use std::collections::BTreeMap;
-
-/// Expressions by name; `None` where no valid value was found.
-pub type Arguments = BTreeMap<String, Option<String>>;
 
 /// Requires and configures the provider. It has no version, which only a release knows.
 pub fn provider(provider: &model::Provider) -> String {
@@ -36,32 +34,33 @@ pub fn named(keyword: &str, type_name: &str, body: &str) -> String {
     )
 }
 
-/// The smallest valid block of a query.
+/// The smallest valid block of a query, with a variable for each parent.
 pub fn list(provider: &str, type_name: &str, attributes: &model::AttributeMap) -> String {
     let mut lines = assignments([("provider", provider.to_owned())]);
-    let config = body(arguments(attributes));
-    if !config.is_empty() {
-        hcl::paragraph(&mut lines, &block("config", &config));
+    let (mut variables, mut all) = (Variables::default(), members(attributes, 0));
+    for one in &mut all {
+        let expression = variables.refer(&one.name, "parent", &attributes[one.name.as_str()]);
+        one.value = Some(Sample::Expression(expression));
     }
-    named("list", type_name, &lines)
-}
-
-/// The arguments of the smallest valid block.
-pub fn arguments(attributes: &model::AttributeMap) -> Arguments {
-    members(attributes, 0).iter().map(argument).collect()
-}
-
-fn argument(member: &Member) -> (String, Option<String>) {
-    (member.name.clone(), member.value.as_ref().map(value))
+    if !all.is_empty() {
+        hcl::paragraph(&mut lines, &block("config", &body(&all)));
+    }
+    let blocks = variables.blocks().chain([named("list", type_name, &lines)]);
+    Vec::from_iter(blocks).join("\n\n")
 }
 
 /// The assignments, and a comment for each argument without a value.
-pub fn body(arguments: Arguments) -> String {
-    let known = arguments
-        .iter()
-        .filter_map(|(name, value)| Some((name, value.clone()?)));
-    let mut text = assignments(known);
-    for (name, _) in arguments.iter().filter(|(_, value)| value.is_none()) {
+pub fn body<'m>(members: impl IntoIterator<Item = &'m Member>) -> String {
+    lines(members, str::to_owned)
+}
+
+fn lines<'m>(members: impl IntoIterator<Item = &'m Member>, key: fn(&str) -> String) -> String {
+    let (known, unknown): (Vec<_>, Vec<_>) =
+        members.into_iter().partition(|one| one.value.is_some());
+    let known = known.into_iter();
+    let mut text =
+        assignments(known.filter_map(|one| Some((key(&one.name), value(one.value.as_ref()?)))));
+    for Member { name, .. } in unknown {
         hcl::paragraph(
             &mut text,
             &format!("# {name} is required: set a value of your own"),
@@ -70,14 +69,11 @@ pub fn body(arguments: Arguments) -> String {
     text
 }
 
-/// The body of a resource: `given` without its blocks, and then the required blocks.
-pub fn resource_body(resource: &model::Resource, mut given: Arguments) -> String {
+/// The body of a resource: its attributes, and then its blocks.
+pub fn resource_body(resource: &model::Resource, members: &[Member]) -> String {
     let blocks = &resource.state.blocks;
-    given.retain(|name, _| !blocks.contains_key(name));
-    let mut text = body(given);
-    if !blocks.is_empty() {
-        nested_blocks(&mut text, blocks, "", &members(&resource.attributes, 0));
-    }
+    let mut text = body(members.iter().filter(|one| !blocks.contains_key(&one.name)));
+    nested_blocks(&mut text, blocks, "", members);
     text
 }
 
@@ -108,7 +104,7 @@ fn nested_blocks(
                 continue;
             };
             let arguments = members.iter().filter(|member| !is_block(&prefix, member));
-            let mut inner = body(arguments.map(argument).collect());
+            let mut inner = body(arguments);
             nested_blocks(&mut inner, blocks, &prefix, members);
             hcl::paragraph(text, &block(name, &inner));
         }
@@ -125,11 +121,7 @@ fn value(sample: &Sample) -> String {
         Sample::Null => "null".to_owned(),
         Sample::List(elements) => hcl::list(elements.iter().map(value)),
         Sample::Map(entries) => hcl::object(entries.iter().map(|(key, one)| (key, value(one)))),
-        Sample::Object(members) => {
-            let all = members.iter().map(argument);
-            hcl::braces(&body(
-                all.map(|(name, value)| (hcl::key(&name), value)).collect(),
-            ))
-        }
+        Sample::Object(members) => hcl::braces(&lines(members, hcl::key)),
+        Sample::Expression(expression) => expression.clone(),
     }
 }

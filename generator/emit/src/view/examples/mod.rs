@@ -1,10 +1,15 @@
 //! Valid Terraform configurations, for documentation and test cases.
 //!
 //! A value is built from the validators that it must pass, and left out if none is found: an example that
-//! `terraform validate` rejects is worse than none.
+//! `terraform validate` rejects is worse than none. Test cases use these `sample`s as they are; for pages, `usage` replaces
+//! them by references, literals that suit their names, and variables.
 
+mod choice;
 pub mod example;
 pub mod hcl;
+mod literals;
 pub mod parents;
+mod references;
 pub mod sample;
 pub mod usage;
+mod variables;

@@ -1,10 +1,10 @@
 //! Which arguments of an example refer to another resource.
 
-use crate::model::{AttributeMap, Kind, Operation, Presence, Provider};
+use crate::model::{AttributeMap, Kind, Operation, Presence, Provider, Resource};
 use std::collections::BTreeMap;
 
 /// A resource's type name and one of its attributes.
-type Target<'a> = (&'a str, &'a str);
+pub type Target<'a> = (&'a str, &'a str);
 
 /// A block that an example is written for.
 pub struct Subject<'a> {
@@ -67,6 +67,15 @@ impl<'a> Parents<'a> {
             .collect()
     }
 
+    /// The resource in whose path that of `resource` lies.
+    pub fn nearest(&self, type_name: &str, resource: &Resource) -> Option<&'a str> {
+        let path = shape(&resource.operations.create);
+        let known: &BTreeMap<Vec<&str>, Target<'a>> = &self.by_path;
+        let above = (1..path.len() + usize::from(resource.element.is_some())).rev();
+        let mut parents = above.filter_map(|end| Some(known.get(&path[..end])?.0));
+        parents.find(|parent| *parent != type_name)
+    }
+
     fn fits(&self, subject: &Subject, name: &str, (parent, key): Target) -> bool {
         let key = self.provider.resources[parent].attributes.get(key);
         subject
@@ -76,17 +85,24 @@ impl<'a> Parents<'a> {
             .is_some_and(|(own, key)| {
                 let is_needed =
                     own.presence == Presence::Required || subject.from_provider.contains_key(name);
-                let converts = matches!(
-                    (&key.kind, &own.kind),
-                    (Kind::String, Kind::String)
-                        | (
-                            Kind::Integer | Kind::Number,
-                            Kind::String | Kind::Integer | Kind::Number
-                        )
-                );
-                is_needed && converts && !key.write_only && parent != subject.type_name
+                is_needed
+                    && converts(&key.kind, &own.kind)
+                    && !key.write_only
+                    && parent != subject.type_name
             })
     }
+}
+
+/// Whether Terraform turns every value of the first type into one of the second.
+pub fn converts(from: &Kind, to: &Kind) -> bool {
+    matches!(
+        (from, to),
+        (Kind::String, Kind::String)
+            | (
+                Kind::Integer | Kind::Number,
+                Kind::String | Kind::Integer | Kind::Number
+            )
+    )
 }
 
 fn segments(operation: &Operation) -> impl Iterator<Item = &str> {

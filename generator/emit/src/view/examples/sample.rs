@@ -7,7 +7,7 @@ mod pattern;
 mod text;
 
 pub use change::{Change, change, removable};
-pub use members::{Member, members};
+pub use members::{Member, members, with as members_with};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};
 use serde_json::Value as Json;
@@ -33,6 +33,8 @@ pub enum Sample {
     List(Vec<Sample>),
     Map(Vec<(String, Sample)>),
     Object(Vec<Member>),
+    /// In the Terraform language, for pages.
+    Expression(String),
 }
 
 impl Sample {
@@ -67,6 +69,7 @@ impl Sample {
             Sample::Boolean(value) => Json::Bool(*value),
             Sample::Json => Json::String("{}".to_owned()),
             Sample::Null => Json::Null,
+            Sample::Expression(_) => return None,
             Sample::Dynamic => Json::Object(serde_json::Map::new()),
             Sample::List(elements) => {
                 let elements: Option<_> = elements.iter().map(Sample::to_json).collect();
@@ -230,7 +233,7 @@ fn are_different<T: PartialEq>(all: &[T]) -> bool {
 }
 
 /// Whether the document's own value passes the checks, which the mapping may have changed.
-fn passes(sample: &Sample, kind: &Kind, validators: &[Validator]) -> bool {
+pub fn passes(sample: &Sample, kind: &Kind, validators: &[Validator]) -> bool {
     let sized = |count: usize| {
         validators.iter().all(|validator| match validator {
             Validator::SizeAtLeast(size) => count as u64 >= *size,
@@ -256,7 +259,7 @@ fn passes(sample: &Sample, kind: &Kind, validators: &[Validator]) -> bool {
     }
 }
 
-fn fits(sample: &Sample, validators: &[Validator]) -> bool {
+pub fn fits(sample: &Sample, validators: &[Validator]) -> bool {
     validators.iter().all(|validator| match sample {
         Sample::Text(text) => text::fits(text, validator),
         Sample::Number(digits) => number::fits(digits, validator),

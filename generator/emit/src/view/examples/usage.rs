@@ -1,35 +1,46 @@
-//! The example of each object, with the resources that it depends on.
+//! The example of each type, with the resources that it refers to and the variables that it needs.
 
-use super::example::{self, Arguments, named};
-use super::hcl;
-use super::parents::{Parents, Subject};
-use crate::model::{self, AttributeMap, Presence, Validator};
+use super::example::{self, named};
+use super::parents::{Parents, Subject, Target};
+use super::references::{self, References};
+use super::sample::{self, Member, Sample};
+use super::variables::Variables;
+use super::{choice, hcl, literals};
+use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Presence, Validator};
+use crate::naming;
+use crate::view::name::without_prefix;
 use std::collections::BTreeMap;
 
-/// An example declares at most so many parents.
-const MOST_PARENTS: usize = 8;
-/// An example sets at most so many optional attributes.
-const MOST_OPTIONAL: usize = 6;
+/// An example declares at most so many resources, and so many before one that is no parent.
+const MOST_RESOURCES: usize = 8;
+const MOST_BEFORE_REFERENCE: usize = 4;
+/// Deeper objects set only what they must.
+const DEEPEST_FILLED: usize = 4;
 
 /// The examples of a provider.
 pub struct Usage<'a> {
     provider: &'a model::Provider,
-    parents: Parents<'a>,
+    pub parents: Parents<'a>,
+    references: References<'a>,
 }
 
 /// One example while it is written.
-#[derive(Default)]
-struct Configuration {
+struct Configuration<'a> {
+    usage: &'a Usage<'a>,
     blocks: Vec<String>,
+    variables: Variables,
     /// Whether each resource is finished. A reference to an unfinished one would be a cycle.
     finished: BTreeMap<String, bool>,
 }
 
-impl Configuration {
-    fn ending_with(mut self, block: String) -> String {
-        self.blocks.push(block);
-        self.blocks.join("\n\n")
-    }
+/// Where an object is.
+#[derive(Clone, Copy)]
+struct Place<'p> {
+    type_name: &'p str,
+    noun: &'p str,
+    /// The argument by which the user names the new object.
+    key: Option<&'p str>,
+    depth: usize,
 }
 
 impl<'a> Usage<'a> {
@@ -37,15 +48,15 @@ impl<'a> Usage<'a> {
         Self {
             provider,
             parents: Parents::new(provider),
+            references: References::new(provider),
         }
     }
 
     pub fn resource(&self, type_name: &str) -> String {
         self.handwritten(type_name).unwrap_or_else(|| {
-            let mut configuration = Configuration::default();
-            let optional = illustrated(&self.provider.resources[type_name]);
-            self.declare(type_name, example::arguments(&optional), &mut configuration);
-            configuration.blocks.join("\n\n")
+            let mut configuration = self.start();
+            configuration.declare(type_name, true);
+            configuration.text()
         })
     }
 
@@ -56,8 +67,8 @@ impl<'a> Usage<'a> {
             return text;
         }
         let source = &self.provider.data_sources[type_name];
-        let mut configuration = Configuration::default();
-        let created = self.declare_sought(type_name, &mut configuration);
+        let mut configuration = self.start();
+        let created = configuration.declare_sought(type_name);
         let mut arguments = source.arguments.clone();
         let mut by = source.search.iter().flat_map(|search| &search.by);
         let by = by.find(|name| created.is_empty() || created.contains_key(*name));
@@ -71,71 +82,52 @@ impl<'a> Usage<'a> {
             from_provider: &source.from_provider,
             owns_path: true,
         };
-        let mut values = self.arguments(&subject, &mut configuration);
-        for (name, reference) in created {
-            values.entry(name).and_modify(|value| *value = reference);
-        }
-        let body = example::body(values);
-        configuration.ending_with(named("data", type_name, &body))
-    }
-
-    /// Declares the resource that a data source looks up, and returns references to those of its
-    /// attributes that have a value and are arguments of the data source.
-    fn declare_sought(&self, type_name: &str, to: &mut Configuration) -> Arguments {
-        let source = &self.provider.data_sources[type_name];
-        let (Some(resource), model::Lookup::One) =
-            (self.provider.resources.get(type_name), &source.lookup)
-        else {
-            return Arguments::new();
-        };
-        let mut set = example::arguments(&illustrated(resource));
-        set.extend(example::arguments(&resource.attributes));
-        let shared = source.arguments.iter().filter(|(name, argument)| {
-            resource.attributes.get(name.as_str()).is_some_and(|own| {
-                let has_value = set.contains_key(*name)
-                    || own.presence == Presence::Computed
-                    || resource.import.contains(name);
-                has_value && own.kind == argument.kind && !own.write_only
-            })
-        });
-        let references: Arguments = shared
-            .map(|(name, _)| (name.clone(), Some(format!("{type_name}.example.{name}"))))
-            .collect();
-        if !references.is_empty() {
-            self.declare(type_name, set, to);
-        }
-        references
+        let members =
+            configuration.arguments(&subject, sample::members(&arguments, 0), None, created);
+        configuration.ending_with(named("data", type_name, &example::body(&members)))
     }
 
     pub fn ephemeral(&self, type_name: &str) -> String {
         let one = &self.provider.ephemeral[type_name];
-        let subject = Subject {
+        let (configuration, body) = self.call(Subject {
             type_name,
             attributes: &one.attributes,
             operation: &one.open,
             from_provider: &one.from_provider,
             owns_path: false,
-        };
-        let mut configuration = Configuration::default();
-        let body = example::body(self.arguments(&subject, &mut configuration));
+        });
         configuration.ending_with(named("ephemeral", type_name, &body))
     }
 
     pub fn action(&self, type_name: &str) -> String {
         let action = &self.provider.actions[type_name];
-        let subject = Subject {
+        let (configuration, mut body) = self.call(Subject {
             type_name,
             attributes: &action.arguments,
             operation: &action.call,
             from_provider: &action.from_provider,
             owns_path: false,
-        };
-        let mut configuration = Configuration::default();
-        let mut body = example::body(self.arguments(&subject, &mut configuration));
+        });
         if !body.is_empty() {
             body = hcl::block("config", &body);
         }
         configuration.ending_with(named("action", type_name, &body))
+    }
+
+    fn call(&self, subject: Subject<'_>) -> (Configuration<'_>, String) {
+        let mut configuration = self.start();
+        let members = sample::members(subject.attributes, 0);
+        let members = configuration.arguments(&subject, members, None, BTreeMap::new());
+        (configuration, example::body(&members))
+    }
+
+    fn start(&self) -> Configuration<'_> {
+        Configuration {
+            usage: self,
+            blocks: Vec::new(),
+            variables: Variables::default(),
+            finished: BTreeMap::new(),
+        }
     }
 
     /// The mapping's `examples`.
@@ -144,10 +136,21 @@ impl<'a> Usage<'a> {
         let all: Vec<_> = examples.iter().map(|text| text.trim_end()).collect();
         (!all.is_empty()).then(|| all.join("\n\n").replace("\r\n", "\n"))
     }
+}
 
-    /// Adds a resource, after its parents.
-    fn declare(&self, type_name: &str, mut given: Arguments, to: &mut Configuration) {
-        let resource = &self.provider.resources[type_name];
+impl Configuration<'_> {
+    fn ending_with(mut self, block: String) -> String {
+        self.blocks.push(block);
+        self.text()
+    }
+
+    fn text(self) -> String {
+        Vec::from_iter(self.variables.blocks().chain(self.blocks)).join("\n\n")
+    }
+
+    /// Adds a resource, after those that it refers to. Returns the names of its arguments.
+    fn declare(&mut self, type_name: &str, is_main: bool) -> Vec<String> {
+        let resource = &self.usage.provider.resources[type_name];
         let subject = Subject {
             type_name,
             attributes: &resource.attributes,
@@ -155,50 +158,207 @@ impl<'a> Usage<'a> {
             from_provider: &resource.from_provider,
             owns_path: resource.element.is_none(),
         };
-        to.finished.insert(type_name.to_owned(), false);
-        given.extend(self.arguments(&subject, to));
-        let body = example::resource_body(resource, given);
-        to.blocks.push(named("resource", type_name, &body));
-        to.finished.insert(type_name.to_owned(), true);
+        self.finished.insert(type_name.to_owned(), false);
+        let key = resource.import.last().filter(|key| {
+            let is_parent = resource
+                .attributes
+                .get(*key)
+                .is_some_and(|one| one.is(Fact::FillsParent));
+            !is_parent && !Fact::Association.is_among(&resource.reasons)
+        });
+        let members = choice::members(&resource.attributes, is_main);
+        let members = self.arguments(&subject, members, key.map(String::as_str), BTreeMap::new());
+        let body = example::resource_body(resource, &members);
+        self.blocks.push(named("resource", type_name, &body));
+        self.finished.insert(type_name.to_owned(), true);
+        members.into_iter().map(|one| one.name).collect()
     }
 
-    /// The subject's required arguments. Declares the parents that they refer to.
-    fn arguments(&self, subject: &Subject, to: &mut Configuration) -> Arguments {
-        let mut arguments = example::arguments(subject.attributes);
-        for (name, (parent, key)) in self.parents.of(subject) {
-            if !to.finished.contains_key(parent) && to.finished.len() < MOST_PARENTS {
-                self.declare(parent, Arguments::new(), to);
-            }
-            if to.finished.get(parent) == Some(&true) {
-                arguments.insert(name.to_owned(), Some(format!("{parent}.example.{key}")));
+    /// Declares the resource that a data source looks up, and returns references to those of its
+    /// attributes that have a value and are arguments of the data source.
+    fn declare_sought(&mut self, type_name: &str) -> BTreeMap<String, String> {
+        let provider = self.usage.provider;
+        let source = &provider.data_sources[type_name];
+        let resource = provider.resources.get(type_name);
+        let Some(resource) = resource.filter(|_| source.lookup == model::Lookup::One) else {
+            return BTreeMap::new();
+        };
+        let shared = Vec::from_iter(source.arguments.iter().filter_map(|(name, argument)| {
+            let own = resource.attributes.get(name)?;
+            (own.kind == argument.kind && !own.write_only).then_some((name, own))
+        }));
+        if shared.is_empty() {
+            return BTreeMap::new();
+        }
+        let set = self.declare(type_name, true);
+        let known = shared.into_iter().filter(|(name, own)| {
+            set.contains(name)
+                || own.presence == Presence::Computed
+                || resource.import.contains(name)
+        });
+        known
+            .map(|(name, _)| (name.clone(), format!("{type_name}.example.{name}")))
+            .collect()
+    }
+
+    /// The `members` of a block as they are shown, and its parents. Those that are `given` have these expressions.
+    fn arguments(
+        &mut self,
+        subject: &Subject<'_>,
+        mut members: Vec<Member>,
+        key: Option<&str>,
+        mut given: BTreeMap<String, String>,
+    ) -> Vec<Member> {
+        for (name, parent) in self.usage.parents.of(subject) {
+            if !given.contains_key(name)
+                && let Some(expression) = self.refer(parent, MOST_RESOURCES)
+            {
+                given.insert(name.to_owned(), expression);
+                if members.iter().all(|one| one.name != name) {
+                    members.push(Member {
+                        name: name.to_owned(),
+                        value: None,
+                    });
+                }
             }
         }
-        arguments
+        members.sort_by(|a, b| a.name.cmp(&b.name));
+        let place = Place {
+            type_name: subject.type_name,
+            noun: without_prefix(&self.usage.provider.name, subject.type_name),
+            key,
+            depth: 0,
+        };
+        for member in &mut members {
+            match given.remove(&member.name) {
+                Some(expression) => member.value = Some(Sample::Expression(expression)),
+                None => self.show(member, subject.attributes, place),
+            }
+        }
+        members
+    }
+
+    /// Declares the target unless `most` resources are declared. `None` if it is not, or is still being written.
+    fn refer(&mut self, (type_name, key): Target<'_>, most: usize) -> Option<String> {
+        if !self.finished.contains_key(type_name) && self.finished.len() < most {
+            self.declare(type_name, false);
+        }
+        (self.finished.get(type_name) == Some(&true)).then(|| format!("{type_name}.example.{key}"))
+    }
+
+    /// Replaces the smallest valid value of a member by one that explains itself.
+    fn show(&mut self, member: &mut Member, siblings: &AttributeMap, place: Place<'_>) {
+        let (name, attribute) = (member.name.as_str(), &siblings[member.name.as_str()]);
+        match (attribute.kind.object(), &mut member.value) {
+            (Some(attributes), Some(value)) => {
+                self.show_object(name, attribute, attributes, value, place)
+            }
+            (Some(_), None) => {}
+            (None, value) => *value = Some(self.value(name, attribute, value.as_ref(), place)),
+        }
+    }
+
+    /// Objects that must differ from each other, or have a plain type, stay as they are.
+    fn show_object(
+        &mut self,
+        name: &str,
+        attribute: &Attribute,
+        attributes: &AttributeMap,
+        value: &mut Sample,
+        place: Place<'_>,
+    ) {
+        let only = match (&attribute.kind, value) {
+            (Kind::Object(_), object) => object,
+            (_, Sample::List(all)) if all.len() == 1 => &mut all[0],
+            (_, Sample::Map(all)) if all.len() == 1 => &mut all[0].1,
+            _ => return,
+        };
+        let Sample::Object(members) = only else {
+            return;
+        };
+        let noun = naming::singular(name);
+        let place = Place {
+            noun: &noun,
+            key: None,
+            depth: place.depth + 1,
+            ..place
+        };
+        if place.depth <= DEEPEST_FILLED {
+            *members = choice::members(attributes, false);
+        }
+        for member in members {
+            self.show(member, attributes, place);
+        }
+    }
+
+    /// A reference, a literal or a variable.
+    fn value(
+        &mut self,
+        name: &str,
+        attribute: &Attribute,
+        sample: Option<&Sample>,
+        place: Place<'_>,
+    ) -> Sample {
+        let is_listed = literals::allowed(attribute).is_some();
+        let is_own_key = place.key == Some(name);
+        if !is_listed
+            && !is_own_key
+            && let Some(reference) = self.reference(name, attribute, sample, place)
+        {
+            return reference;
+        }
+        let is_open = is_listed || !is_known_only_to_user(name, attribute, is_own_key);
+        let called = if is_own_key {
+            literals::as_key(name)
+        } else {
+            name
+        };
+        let literal = sample
+            .filter(|_| is_open)
+            .and_then(|sample| literals::shown(called, place.noun, attribute, sample));
+        literal.unwrap_or_else(|| {
+            Sample::Expression(self.variables.refer(name, place.noun, attribute))
+        })
+    }
+
+    fn reference(
+        &mut self,
+        name: &str,
+        attribute: &Attribute,
+        sample: Option<&Sample>,
+        place: Place<'_>,
+    ) -> Option<Sample> {
+        // In `team = { id = … }`, the object has the noun.
+        let full = match place.depth > 0 && name == "id" {
+            true => format!("{}_id", place.noun),
+            false => name.to_owned(),
+        };
+        let is_list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
+        let needs_several = attribute
+            .validators
+            .iter()
+            .any(|one| matches!(one, Validator::SizeAtLeast(2..)));
+        sample.filter(|_| !needs_several)?;
+        let target = self
+            .usage
+            .references
+            .target(place.type_name, &full, attribute)?;
+        let one = Sample::Expression(self.refer(target, MOST_BEFORE_REFERENCE)?);
+        Some(if is_list {
+            Sample::List(vec![one])
+        } else {
+            one
+        })
     }
 }
 
-/// The optional attributes that the document has examples for, as required ones. There are none if
-/// attributes depend on each other, since one more could then invalidate the example.
-fn illustrated(resource: &model::Resource) -> AttributeMap {
-    let mut validators = resource
-        .attributes
-        .iter()
-        .flat_map(|(_, one)| &one.validators);
-    if validators.any(Validator::is_relation) {
-        return AttributeMap::default();
-    }
-    let shown = resource.attributes.iter().filter(|(name, one)| {
-        matches!(
-            one.presence,
-            Presence::Optional | Presence::OptionalComputed
-        ) && one.example.is_some()
-            && one.deprecated.is_empty()
-            && !(one.sensitive || one.write_only || one.is_form() || resource.import.contains(name))
-    });
-    let required = shown.take(MOST_OPTIONAL).map(|(name, one)| {
-        let mut one = one.clone();
-        one.presence = Presence::Required;
-        (name.clone(), one)
-    });
-    required.collect()
+/// Secrets, and the ids and parents that exist before the example does.
+fn is_known_only_to_user(name: &str, attribute: &Attribute, is_own_key: bool) -> bool {
+    let is_free_text = attribute.kind == Kind::String && attribute.validators.is_empty();
+    let facts = [Fact::FillsParent, Fact::PathParameter, Fact::FillsId];
+    let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
+    attribute.sensitive
+        || attribute.write_only
+        || references::is_id(name, attribute) && !(is_own_key && is_free_text)
+        || is_in_path && !is_own_key && attribute.example.is_none()
 }

@@ -6,14 +6,13 @@ use super::layout::right_side;
 use super::{operation, path_parameter};
 use crate::model;
 use crate::view::DataSourceView;
-use crate::view::docs::page;
 
 /// Spells a data source. `owner` is the module of the resource that has the same attributes, `hooked` of
 /// the one whose hooks step in.
 pub fn data_source(
-    provider: &model::Provider,
     type_name: &str,
-    (module, file): (&str, &str),
+    module: &str,
+    page: crate::view::PageView,
     data_source: &model::DataSource,
     owner: Option<&str>,
     hooked: Option<&str>,
@@ -67,7 +66,7 @@ pub fn data_source(
         arguments: arguments.into_iter().collect(),
         attributes,
         objects,
-        page: page::data_source(provider, type_name, file, data_source),
+        page,
     }
 }
 

@@ -6,14 +6,12 @@ use super::layout::right_side;
 use super::{hooks, identity, operation, path_parameter, waiting};
 use crate::model;
 use crate::view::ResourceView;
-use crate::view::docs::page;
 
 /// Spells a resource.
 pub fn resource(
-    provider: &model::Provider,
     type_name: &str,
     module: &str,
-    file: &str,
+    page: crate::view::PageView,
     resource: &model::Resource,
     speller: &Speller,
 ) -> ResourceView {
@@ -34,7 +32,7 @@ pub fn resource(
         binding: right_side("static BINDING: Binding =", &binding(resource)),
         hooks: hooks::hooks(module, resource).into_iter().collect(),
         layouts: Vec::from_iter(super::extensions::layout(type_name, module, resource)),
-        page: page::resource(provider, type_name, file, resource),
+        page,
     }
 }
 

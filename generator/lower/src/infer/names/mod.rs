@@ -2,8 +2,10 @@
 //! little or two names collide.
 
 mod conventional;
+mod modules;
 mod publishable;
 
+pub(crate) use modules::drop_modules;
 pub(crate) use publishable::polish;
 
 use super::evidence::rest_path;

@@ -18,7 +18,7 @@ use crate::lower::lint::unused_operations;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::authentication;
 use crate::lower::reference::{lookup, operation_index};
-use crate::lower::selection::{self, additions, entities, extent, former_names};
+use crate::lower::selection::{self, additions, entities, extent, former_names, opt_in};
 use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
@@ -45,6 +45,8 @@ pub(super) fn add_types(
     let proposals = selection::select(api, proposals, mapping, &mut decided, sink);
     let mut proposals = selection::without_claimed(api, proposals, mapping);
     let named = named_sources::claim(context, &mut proposals, sink);
+    let reads = opt_in::reads(api, mapping, &context.objects.pinned, &proposals);
+    context.uncalled.make_opt_in(reads);
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
@@ -54,6 +56,9 @@ pub(super) fn add_types(
     }
     if only.is_some() {
         return constants_in_braces::restore(provider, mapping);
+    }
+    if provider.resources.is_empty() {
+        proposals::add_opt_in(context, &proposals, provider, sink);
     }
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);

@@ -79,6 +79,27 @@ pub fn add(
     Vec::new()
 }
 
+/// Adds the data sources that would be opt-in, for a provider whose resources have all failed.
+pub fn add_opt_in(
+    context: Context<'_>,
+    proposals: &[Proposal],
+    provider: &mut Provider,
+    sink: &mut Sink,
+) {
+    let reads = context.uncalled.take_opt_in();
+    for proposal in proposals {
+        if proposal.operations().any(|index| reads.contains(&index)) {
+            context.objects.pinned.enter(proposal.operations());
+            let subject = Subject {
+                context,
+                proposal,
+                own: None,
+            };
+            data_source::without_resource(subject, provider, sink);
+        }
+    }
+}
+
 /// Whether the mapping's `generate` may keep its types.
 fn is_wanted(subject: Subject<'_>) -> bool {
     subject.stated().is_some() || !extent::takes_only_listed(subject.context.mapping)
@@ -97,7 +118,7 @@ fn add_resource(
     list_resource::add(context, subject.proposal, subject.own, &mut resource);
     crate::lower::resource::refresh::decide(context.mapping, subject.own, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
-    data_source::of_list(subject, provider, Some(&resource), sink);
+    data_source::of_list(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
 }
 
@@ -127,9 +148,15 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
             .help(missing_create::help(context, proposal)),
         );
     }
+    let reads = [proposal.read, proposal.list];
+    let is_opt_in = reads.iter().any(|read| context.uncalled.is_opt_in(*read));
+    if !found && is_opt_in && proposal.create.is_none() {
+        return;
+    }
     let what = match (found, proposal.read) {
         (true, Some(_)) => "only a data source",
         (true, None) => "only a plural data source",
+        (false, _) if is_opt_in => "no resource",
         (false, _) => "neither resource nor data source",
     };
     // What the line of the call says is why, and all there is to say.

@@ -11,8 +11,7 @@ use crate::lower::overrides::{documentation, renaming};
 use crate::lower::provider::path_defaults;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
-use crate::lower::union::{by_content, variant};
-use crate::mapping::version::Rule;
+use crate::lower::union::{naming::Naming, variant};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::{Fact, Presence, Provider, Resource};
 use crate::openapi::Api;
@@ -34,9 +33,11 @@ pub fn lower(
         .variants
         .as_ref()
         .map_or(&own.position, |placed| &placed.position);
-    let is_by_content = context.mapping.follows(Rule::PublishableNames)
-        && !names.keys().any(|name| by_content::is_numbered(name));
-    let forms = variant_names(context.api, proposal, own, is_by_content);
+    let naming = Naming {
+        version: Some(context.mapping.version.unwrap_or_default()),
+        mentioned: names.keys().map(String::as_str).collect(),
+    };
+    let forms = variant_names(context.api, proposal, own, &naming);
     if forms.is_empty() {
         let message = format!("`{}` has no variants to split it by", proposal.name);
         sink.push(
@@ -86,7 +87,7 @@ pub fn lower(
         }
     }
     report_unmatched(proposal, own, &matched, &addresses, sink);
-    data_source::of_list(subject, provider, None, sink);
+    data_source::add_list(subject, provider, None, sink);
     Some(made)
 }
 
@@ -190,7 +191,7 @@ fn variant_names(
     api: &Api,
     proposal: &Proposal,
     own: &ResourceMapping,
-    is_by_content: bool,
+    naming: &Naming<'_>,
 ) -> Vec<String> {
     let flat = |operation: Option<usize>, own: Option<&OperationMapping>| {
         let operation = &api.operations[operation?];
@@ -202,7 +203,7 @@ fn variant_names(
         update: flat(proposal.update, own.update.as_ref()),
         ..Shapes::default()
     };
-    variant::names(api, &shapes, is_by_content)
+    variant::names(api, &shapes, naming)
 }
 
 /// Reports the attribute entries and relations that fit no variant.

@@ -1,8 +1,12 @@
-//! Leaves the attributes out of a resource that the field conventions marked as noise.
+//! Leaves the attributes out of a resource that are marked as noise, and marks links.
 
 use super::scope::Scope;
 
-use crate::model::{Attribute, AttributeMap, Fact, Reason};
+use crate::lower::field::conventions::noise::is_elsewhere;
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Reason};
+use crate::naming;
+use crate::openapi::{Api, Property, Schema};
+use tfsdk_conventions::id;
 
 /// Removes the marked attributes, except those whose address `is_named`. Returns why.
 pub fn leave_out(
@@ -23,6 +27,47 @@ pub fn leave_out(
         Fact::Omitted.because(format!("`{address}` is left out: {because}; {fix}"))
     });
     reasons.collect()
+}
+
+/// Marks the computed attributes of one object that only lead a client through the API. Without an id, the object's own
+/// URL may be what identifies it.
+pub fn mark_links(
+    api: &Api,
+    response: Option<&Schema>,
+    scope: &Scope,
+    attributes: &mut AttributeMap,
+) {
+    let has = |names: &[&str]| names.iter().any(|name| attributes.contains_key(*name));
+    let has_id = has(id::OPAQUE);
+    let has_page = has(&["html_url", "web_url", "display_url"]);
+    let is_linked = |one: &Property| {
+        let target = api.schema(&one.schema);
+        target.property("id").is_some() && target.property("url").is_some()
+    };
+    // Where each related object comes with a `url`, that is the address of an object in the API.
+    let refers_by_url =
+        has(&["url"]) && response.is_some_and(|object| object.properties().iter().any(is_linked));
+    let is_collection = |noun: &str| is_elsewhere(scope.collections_of_api(api), noun);
+    for (name, attribute) in attributes.iter_mut() {
+        let is_string = attribute.kind == Kind::String;
+        let is_template =
+            matches!(&attribute.example, Some(Literal::String(url)) if url.contains('{'));
+        let is_link = match (name.as_str(), name.strip_suffix("_url")) {
+            ("self" | "href", _) => has_id,
+            ("url", _) => has_id && is_string && (has_page || refers_by_url),
+            ("links" | "odata_context", _) => true,
+            (_, Some(stem)) => {
+                let one = naming::singular(stem);
+                is_string && (is_template || one != stem && is_collection(&one))
+            }
+            _ => false,
+        };
+        if is_link && attribute.presence == Presence::Computed && !is_marked(attribute) {
+            attribute
+                .reasons
+                .push(Fact::Noise.because("it is a link within the API"));
+        }
+    }
 }
 
 pub fn is_marked(attribute: &Attribute) -> bool {

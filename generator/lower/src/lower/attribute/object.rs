@@ -24,7 +24,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let parts = (is_speakeasy && scope.layout() == Layout::Nested)
         .then(|| speakeasy::split(api, &bodies, scope.address.is_empty()))
         .flatten()
-        .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), scope.names_by_content()));
+        .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), &scope.variant_naming()));
     let unsplit = shapes.create.as_deref();
     let shapes = parts.shapes;
     if let Some(create) = &shapes.create {
@@ -108,6 +108,9 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         }
     }
     scope.dropped.borrow_mut().extend(dropped);
+    if scope.follows(Rule::PublishableAttributes) {
+        super::noise::mark_links(api, shapes.read.as_deref(), scope, &mut attributes);
+    }
     attributes
 }
 

@@ -5,8 +5,8 @@ use super::cache::Objects;
 use super::collision::Collision;
 use crate::diagnostic::Diagnostic;
 use crate::lower::field::conventions::{PathParameters, Site, noise};
-use crate::lower::union::by_content;
 use crate::lower::union::layout::{self, Layout};
+use crate::lower::union::naming::Naming;
 use crate::mapping::version::{Rule, Version};
 use crate::mapping::{AttributeMapping, Collections, ServerDefaults, Variants};
 use crate::openapi::{Api, Contradiction, Schema};
@@ -96,13 +96,18 @@ impl Scope {
         self.version.is_some_and(|version| version.follows(rule))
     }
 
-    /// Whether variants are named by their content. A mapping that mentions a numbered one keeps the numbers.
-    pub fn names_by_content(&self) -> bool {
+    pub fn variant_naming(&self) -> Naming<'_> {
         let named = self.wishes.named.iter().filter_map(|one| self.member(one));
-        let mut mentioned = named
-            .filter_map(|rest| rest.split('.').next())
-            .chain(self.only.as_deref());
-        self.follows(Rule::PublishableNames) && !mentioned.any(by_content::is_numbered)
+        let mentioned = named.filter_map(|rest| rest.split('.').next());
+        Naming {
+            version: self.version,
+            mentioned: mentioned.chain(self.only.as_deref()).collect(),
+        }
+    }
+
+    pub fn collections_of_api(&self, api: &Api) -> &std::collections::BTreeSet<String> {
+        let known = &self.objects.collections;
+        known.get_or_init(|| noise::collections(api))
     }
 
     /// What the field conventions need to know of this object, if they apply to it.
@@ -122,12 +127,10 @@ impl Scope {
             flattens_wrapper: self.follows(Rule::PublishableNames)
                 && !super::extensions::has_speakeasy_shapes(api, self),
             may_reshape: self.follows(Rule::FieldsByEvidence),
+            is_publishable: self.follows(Rule::PublishableAttributes),
             noun: &self.noun,
             parameters: &self.parameters,
-            collections: self
-                .objects
-                .collections
-                .get_or_init(|| noise::collections(api)),
+            collections: self.collections_of_api(api),
             named: named.filter_map(|rest| rest.split('.').next()).collect(),
             placed: placed.collect(),
             chosen: chosen.map(|(_, property)| property.as_str()).collect(),

@@ -1,5 +1,6 @@
 //! Data sources: one object by what identifies it, and all objects of a collection.
 
+mod by_name;
 pub mod named_sources;
 mod plural;
 mod search;
@@ -86,16 +87,31 @@ fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
 
 /// Adds the data sources of a proposal that is not a resource, or records why there are none.
 pub fn without_resource(subject: Subject<'_>, provider: &mut Provider, sink: &mut Sink) {
-    of_list(subject, provider, None, sink);
-    if let Some(read) = subject.proposal.read
+    let (uncalled, proposal) = (subject.context.uncalled, subject.proposal);
+    if !uncalled.is_opt_in(proposal.list) {
+        add_list(subject, provider, None, sink);
+    }
+    if let Some(read) = proposal.read.filter(|_| !uncalled.is_opt_in(proposal.read))
         && let Err(because) = singular::add(subject, read, provider, sink)
     {
-        subject.context.uncalled.note(Some(read), &because);
+        uncalled.note(Some(read), &because);
     }
+    by_name::add(subject, provider, None);
+}
+
+/// Adds the data sources of a resource's list.
+pub fn of_list(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    resource: &Resource,
+    sink: &mut Sink,
+) {
+    add_list(subject, provider, Some(resource), sink);
+    by_name::add(subject, provider, Some(resource));
 }
 
 /// Adds the data source of the proposal's list, or records why there is none.
-pub fn of_list(
+pub fn add_list(
     subject: Subject<'_>,
     provider: &mut Provider,
     resource: Option<&Resource>,

@@ -5,7 +5,7 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
-use crate::lower::attribute::{construct, kind, likely_secrets};
+use crate::lower::attribute::{construct, kind, likely_secrets, noise};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
@@ -46,7 +46,8 @@ pub fn add(
     let Some((pointer, element)) = listed else {
         return add_as_object(context, index, name, provider, sink);
     };
-    let mut tree = elements(subject, &name, &element, resource, sink);
+    let (mut tree, omitted) = elements(subject, &name, &element, resource, sink);
+    tree::record_dropped(provider, &type_name, &omitted);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(&name, sink)?;
     let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
@@ -77,7 +78,7 @@ pub fn add(
     Ok(())
 }
 
-fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String, String> {
+pub fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String, String> {
     if own.is_some_and(|own| matches!(own.data_sources.many, Lookups::None)) {
         return Err("the mapping disables the plural data source".to_owned());
     }
@@ -125,14 +126,14 @@ fn add_as_object(
     singular::add(subject, list, provider, sink)
 }
 
-/// The attributes of one element, with the overrides of its resource.
+/// The attributes of one element, with the overrides of its resource, and why some are omitted.
 fn elements(
     subject: Subject<'_>,
     name: &str,
     element: &Position,
     resource: Option<&Resource>,
     sink: &mut Sink,
-) -> AttributeTree {
+) -> (AttributeTree, Vec<Reason>) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     let schema = infer::flat(context.api, element);
     let shapes = Shapes::read_only(schema.clone());
@@ -165,6 +166,8 @@ fn elements(
     for (name, alias) in &aliases {
         rename(&mut attributes, name, alias);
     }
+    let named = settings.named(&attributes);
+    let omitted = noise::leave_out(&mut attributes, &scope, &|address| named.contains(address));
     settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
     match resource {
@@ -177,7 +180,7 @@ fn elements(
     for (name, alias) in &aliases {
         rename(&mut attributes, alias, name);
     }
-    AttributeTree { attributes, scope }
+    (AttributeTree { attributes, scope }, omitted)
 }
 
 /// The list operation with its pagination, the arguments for its parameters, and the reasons.

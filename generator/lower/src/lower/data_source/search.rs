@@ -1,17 +1,16 @@
 //! One object by something else than what addresses it: its name, found in the list of all.
 
 use crate::diagnostic::Sink;
+use crate::infer::catalogues;
 use crate::lower::attribute::construct;
 use crate::lower::context::Subject;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::list_resource;
 use crate::mapping::Lookups;
+use crate::mapping::version::Rule;
 use crate::model::{
     Argument, Attribute, DataSource, Presence, Reason, Resource, Search, Validator,
 };
-
-/// What objects are looked for by when nobody says otherwise.
-const USUAL: &str = "name";
 
 /// Lets the data source of one object look for it, where there is a list.
 pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, sink: &mut Sink) {
@@ -59,10 +58,12 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
             }
         }
     }
-    let usual = possible.iter().any(|name| name == USUAL) && !keys.iter().any(|key| key == USUAL);
-    if wanted.is_none() && usual {
-        by.push(USUAL.to_owned());
-    }
+    let has = |name: &str| possible.iter().any(|own| own == name);
+    let usual = match context.mapping.follows(Rule::ChosenDataSources) {
+        true => catalogues::unique_name(&proposal.noun, has),
+        false => has("name").then(|| "name".to_owned()),
+    };
+    by.extend(usual.filter(|name| wanted.is_none() && !keys.contains(name)));
     let (Some(listing), [key], false) = (listing, keys.as_slice(), by.is_empty()) else {
         return;
     };
@@ -85,15 +86,15 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
             by.join("`, `")
         ),
     });
-    add_arguments(source, resource, key, &by);
+    add_arguments(source, key, &by);
     source.search = Some(Search { list: call, by });
 }
 
 /// Makes the id and the lookup attributes optional arguments, of which exactly one is set.
-fn add_arguments(source: &mut DataSource, resource: &Resource, key: &String, by: &[String]) {
+pub fn add_arguments(source: &mut DataSource, key: &String, by: &[String]) {
     let all = [std::slice::from_ref(key), by].concat();
     for name in &all {
-        let Some(attribute) = resource.attributes.get(name) else {
+        let Some(attribute) = source.attributes.get(name) else {
             continue;
         };
         let argument = construct::argument(attribute);

@@ -5,7 +5,7 @@ use crate::infer::{self, keywords};
 use crate::lower::attribute::construct::{path_argument, unnamed};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
-use crate::lower::attribute::{kind, likely_secrets};
+use crate::lower::attribute::{kind, likely_secrets, noise};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
@@ -48,6 +48,11 @@ pub fn add(
     let settings = context.rules.of(Owner::DataSource, &[name], &shapes, own);
     let scope = settings.reshape(&shapes, scope);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
+    let named = settings.named(&tree.attributes);
+    let omitted = noise::leave_out(&mut tree.attributes, &tree.scope, &|address| {
+        named.contains(address)
+    });
+    tree::record_dropped(provider, &type_name, &omitted);
     settings.settle_secrets(&tree.attributes, &tree.scope);
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());

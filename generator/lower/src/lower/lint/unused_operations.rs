@@ -61,7 +61,10 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
         };
         let left_out = (chosen && before.called.contains(call))
             .then_some("the mapping's `generate` excludes the type that would use it");
-        let decided = decided.or(left_out);
+        let opt_in = uncalled.is_opt_in(Some(index)).then_some(
+            "it reads neither a resource nor a catalogue; an entry under `data_sources` adds it",
+        );
+        let decided = decided.or(left_out).or(opt_in);
         provider.skipped.push(Skipped {
             subject: operation.call(),
             deliberate: decided.is_some() || extent::takes_only_listed(mapping),

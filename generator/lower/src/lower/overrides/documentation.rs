@@ -1,15 +1,16 @@
 //! Descriptions and additions to pages from the mapping.
 
 use crate::mapping::ResourceMapping;
-use crate::model::{Page, Provider};
+use crate::model::{Fact, Page, Provider, Reason};
 use crate::naming;
 
 /// Applies the entry `own` to the resource and the data sources that are named after `name`.
 pub fn add(provider: &mut Provider, name: &str, own: &ResourceMapping) {
     let type_name = format!("{}_{name}", provider.name);
-    let set = |text: &mut String, given: &Option<String>| {
-        if let Some(given) = given {
+    let describe = |text: &mut String, reasons: &mut Vec<Reason>| {
+        if let Some(given) = &own.page.description {
             text.clone_from(given);
+            reasons.push(Fact::MappedDescription.because("the mapping describes it"));
         }
     };
     if let Some(resource) = provider
@@ -17,11 +18,13 @@ pub fn add(provider: &mut Provider, name: &str, own: &ResourceMapping) {
         .get_mut(&type_name)
         .filter(|_| !own.is_data_source)
     {
-        set(&mut resource.description, &own.page.description);
-        set(&mut resource.deprecated, &own.deprecated);
+        describe(&mut resource.description, &mut resource.reasons);
+        if let Some(deprecated) = &own.deprecated {
+            resource.deprecated.clone_from(deprecated);
+        }
     }
     if let Some(source) = provider.data_sources.get_mut(&type_name) {
-        set(&mut source.description, &own.page.description);
+        describe(&mut source.description, &mut source.reasons);
     }
     let page = &own.page.content;
     if *page != Page::default() {

@@ -33,7 +33,6 @@ use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting};
-use crate::openapi::Api;
 use std::collections::BTreeMap;
 
 /// The resource, or why the proposal cannot be one. `variant` selects one variant of a union.
@@ -115,7 +114,7 @@ fn from_crud<'a>(
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);
-    resource.description = describe(subject.context.api, crud, &bodies);
+    resource.description = describe(subject, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)
 }
@@ -171,10 +170,15 @@ fn apply_overrides(
     }
 }
 
-fn describe(api: &Api, crud: &Crud<'_>, bodies: &Bodies<'_>) -> String {
+fn describe(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>) -> String {
+    let (api, mapping) = (subject.context.api, subject.context.mapping);
     let object = api.schema(&bodies.position);
+    let is_only_a_title = object.description.split(' ').count() < 6;
+    let of_tag = (is_only_a_title && mapping.follows(Rule::PublishableAttributes))
+        .then(|| description::of_tag(api, crud.create, &subject.proposal.name));
     let texts = [
         extensions::description(&object),
+        of_tag.flatten().unwrap_or_default(),
         object.description.clone(),
         description::subject(&crud.reading.call.summary),
         description::subject(&crud.create.summary),

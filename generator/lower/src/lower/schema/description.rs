@@ -1,5 +1,9 @@
 //! Descriptions as a Terraform page can show them: HTML that documents carry becomes plain Markdown.
 
+use crate::naming;
+use crate::openapi::{Api, Operation};
+use crate::source::Tree;
+
 /// The text without tags of HTML and with its entities spelled out, its ends trimmed.
 pub fn clean(text: &str) -> String {
     match text.contains('<') || text.contains('&') {
@@ -46,7 +50,25 @@ pub fn subject(summary: &str) -> String {
     first.chain(letters).collect()
 }
 
-/// What a tag leaves behind.
+/// The first paragraph about the operation's tag, if that tag is named after the resource `name`.
+pub fn of_tag(api: &Api, operation: &Operation, name: &str) -> Option<String> {
+    let tag = operation.tags.first()?;
+    let noun = naming::singular(&naming::attribute(tag).ok()?);
+    let file = api.sources.file(operation.position.file);
+    let mut tags = file
+        .tree
+        .get("tags")
+        .filter(|_| noun == name)?
+        .elements()
+        .iter();
+    let described = tags.find(|one| one.get("name").and_then(Tree::as_str) == Some(tag))?;
+    let text = clean(described.get("description")?.as_str()?);
+    let mut paragraphs = text.split("\n\n");
+    let first = paragraphs.find(|one| one.starts_with(|c: char| c.is_alphabetic() || c == '['))?;
+    Some(first.to_owned())
+}
+
+/// What an HTML tag leaves behind.
 fn left_by(name: &str, closes: bool) -> Option<&'static str> {
     Some(match name {
         "br" | "hr" | "tr" => "\n",

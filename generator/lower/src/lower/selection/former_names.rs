@@ -19,7 +19,7 @@ pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
     let version = mapping.version.unwrap_or_default();
     let mut proposals = propose_in(version, api, provider);
     let mentions = open_mentions(api, mapping, &proposals);
-    for former in [Version::Two, Version::One] {
+    for former in [Version::Three, Version::Two, Version::One] {
         if former < version && !mentions.is_empty() {
             let formers = propose_in(former, api, provider);
             keep_mentioned(mapping, &mentions, (former, &formers), &mut proposals);
@@ -38,6 +38,9 @@ fn propose_in(version: Version, api: &Api, provider: &str) -> Vec<Proposal> {
     let mut proposals = infer::propose_by(api, conventions);
     if version.follows(Rule::PublishableNames) {
         infer::polish(api, &mut proposals, provider);
+    }
+    if version.follows(Rule::ModulePrefixes) {
+        infer::drop_modules(api, &mut proposals);
     }
     proposals
 }

@@ -6,6 +6,7 @@ pub mod entities;
 pub mod extent;
 pub mod former_names;
 pub mod mapped_resources;
+pub mod opt_in;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};

@@ -1,7 +1,7 @@
 //! Splits a union into its shared properties and its variants, in each body.
 
-use super::by_content;
 use super::flattened::Flat;
+use super::naming::Naming;
 use super::variant::{Tag, Variant, pair, variants, without};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
@@ -85,7 +85,7 @@ pub fn as_only_form(api: &Api, request: &Schema, response: &Schema) -> Option<Rc
 /// The variants of the object that the shapes describe, when all of them let it have variants; and the
 /// shapes without what tells the variants apart. Where one side does not, the others are plain objects
 /// that may have all that any variant has.
-pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, is_by_content: bool) -> Parts {
+pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>) -> Parts {
     let present: Vec<&Rc<Schema>> = [&shapes.create, &shapes.update, &shapes.read]
         .into_iter()
         .flatten()
@@ -106,9 +106,7 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, is_by_content: bool
         read: of(&shapes.read),
     };
     all.pair();
-    if is_by_content {
-        all.name_by_content(api);
-    }
+    all.rename(api, naming);
     if let Layout::Only(only) = layout {
         return all.one(shapes, only);
     }
@@ -187,12 +185,14 @@ impl PairedVariants {
         }
     }
 
-    fn name_by_content(&mut self, api: &Api) {
-        let renamed = by_content::names(api, self.first().map_or(&[], Vec::as_slice));
+    fn rename(&mut self, api: &Api, naming: &Naming<'_>) {
+        let renamed = naming.renamed(api, self.first().map_or(&[], Vec::as_slice));
         let sides = [&mut self.create, &mut self.update, &mut self.read];
         for side in sides.into_iter().flatten() {
             // A variant that only this side has must not pass for the renamed one.
-            side.retain(|one| !renamed.values().any(|name| *name == one.name));
+            side.retain(|one| {
+                renamed.contains_key(&one.name) || !renamed.values().any(|name| *name == one.name)
+            });
             for variant in side {
                 if let Some(name) = renamed.get(&variant.name) {
                     variant.name.clone_from(name);

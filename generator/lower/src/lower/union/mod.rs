@@ -2,9 +2,10 @@
 //!
 //! If only some bodies have variants, the properties of all variants are merged and optional.
 
-pub mod by_content;
+mod by_content;
 mod by_presence;
 mod flattened;
 pub mod layout;
+pub mod naming;
 pub mod speakeasy;
 pub mod variant;

@@ -29,7 +29,12 @@ pub fn split(api: &Api, shapes: &Shapes, is_root: bool) -> Option<Parts> {
         (None, None) => &unions.read,
     };
     let branches = &choice(first.as_ref()?)?.branches;
-    let mut parts = layout::split(api, &unions, Layout::Nested, false);
+    let mut parts = layout::split(
+        api,
+        &unions,
+        Layout::Nested,
+        &super::naming::Naming::default(),
+    );
     let paired = parts.variants.as_mut()?;
     let sides = [&mut paired.create, &mut paired.update, &mut paired.read];
     for variants in sides.into_iter().flatten() {

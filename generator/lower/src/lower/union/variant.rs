@@ -1,6 +1,7 @@
 //! The variants that an object may have: their names, and what tells them apart.
 
 use super::by_content;
+use super::naming::Naming;
 use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::values;
@@ -46,6 +47,8 @@ pub struct Variant {
     pub schema: Rc<Schema>,
     /// Whether it is no object but all of the value.
     pub whole: bool,
+    /// Whether its name is that of its schema.
+    pub is_titled: bool,
 }
 
 /// The variants of one side, each without what the object has in all variants.
@@ -104,6 +107,9 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             false => branch.name.clone(),
         };
         let title = Some(title).filter(|name| name.len() <= LONGEST);
+        let titled = title
+            .as_ref()
+            .and_then(|title| naming::attribute(title).ok());
         let distinct = distinct.map(|property| property.name.clone());
         // A number tells variants apart, but does not say what they are.
         let names = match &tag {
@@ -129,6 +135,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             }
         }
         variants.push(Variant {
+            is_titled: titled.as_ref() == Some(&name) && (tag.is_none() || !branch.mapped),
             name,
             tag,
             schema,
@@ -145,18 +152,18 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             tag: None,
             schema: api.schema(&whole.position),
             whole: true,
+            is_titled: false,
         });
     }
     variants
 }
 
 /// The names of the variants that the object itself may have.
-pub fn names(api: &Api, shapes: &Shapes, is_by_content: bool) -> Vec<String> {
+pub fn names(api: &Api, shapes: &Shapes, naming: &Naming<'_>) -> Vec<String> {
     let present = [&shapes.create, &shapes.update, &shapes.read];
     let found = present.into_iter().flatten().find_map(|side| {
         let variants = variants(api, side, keywords::choice(side)?);
-        let mut renamed = by_content::names(api, &variants);
-        renamed.retain(|_, _| is_by_content);
+        let mut renamed = naming.renamed(api, &variants);
         let names = variants.into_iter().map(|one| one.name);
         Some(
             names

@@ -9,6 +9,7 @@ use crate::naming;
 use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::Position;
 use std::rc::Rc;
+use tfsdk_conventions::id;
 
 /// Words for what identifies an object, each with the properties that may hold it.
 const KEYS: [(&str, &[&str]); 12] = [
@@ -76,6 +77,12 @@ pub fn project(table: &mut Table<'_>) {
         };
         let copy = table.rows[source].clone();
         table.rows[source].is_merged = source != at && steps.is_empty() && table.is_spare(&copy);
+        let is_id = steps
+            .last()
+            .is_some_and(|key| id::OF_REFERENCES.contains(&key.as_str()));
+        if is_id && source == at && wanted.keys.is_empty() {
+            name_as_reference(table, at, wanted.is_list);
+        }
         let row = &mut table.rows[at];
         row.read_from(api, &copy, &steps);
         // It is write-only because it is returned elsewhere, and not because it is a secret.
@@ -87,6 +94,20 @@ pub fn project(table: &mut Table<'_>) {
         row.note("field.expanded", because);
     }
     table.remove_merged();
+}
+
+/// `rack` becomes `rack_id`, unless the mapping or a path parameter has either name.
+fn name_as_reference(table: &mut Table<'_>, at: usize, is_list: bool) {
+    let (row, site) = (&table.rows[at], table.site);
+    let name = references::id_name(&row.name, is_list);
+    let is_parameter = site
+        .parameters
+        .item
+        .iter()
+        .any(|one| *one == row.name || *one == name);
+    if site.is_publishable && !table.is_named(row) && !table.is_taken(&name) && !is_parameter {
+        table.rows[at].name = name;
+    }
 }
 
 /// A list of ids that responses describe as one object with an id: generators confuse to-many with to-one.

@@ -32,6 +32,8 @@ pub struct Site<'a> {
     pub flattens_wrapper: bool,
     /// Whether evidence may change the type of an attribute that could be used as it is.
     pub may_reshape: bool,
+    /// See [`Rule::PublishableAttributes`](crate::mapping::version::Rule).
+    pub is_publishable: bool,
     /// The noun of the resource.
     pub noun: &'a str,
     pub parameters: &'a PathParameters,

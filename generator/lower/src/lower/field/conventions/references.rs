@@ -1,7 +1,7 @@
 //! Objects in requests that only carry the id of another object: `rack: {id}` becomes `rack_id`.
 
-use super::Table;
 use super::row::{self, Row};
+use super::{Table, noise};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::projection::{self, EACH};
 use crate::lower::field::{Occurrence, compatibility};
@@ -14,6 +14,8 @@ use tfsdk_conventions::id;
 #[derive(Clone, Copy, PartialEq)]
 pub enum Style {
     Plain,
+    /// Optional names and links may stand beside the id.
+    Described,
     /// A resource identifier object, which must have its `type`.
     JsonApi,
 }
@@ -31,7 +33,16 @@ struct Reference {
 pub fn collapse(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| row.sent.is_some() && !table.is_named(row)) {
-        let Some(reference) = of_requests(api, &table.rows[at], Style::Plain) else {
+        let noun = naming::singular(&table.rows[at].name);
+        let style =
+            match table.site.is_publishable && noise::is_elsewhere(table.site.collections, &noun) {
+                true => Style::Described,
+                false => Style::Plain,
+            };
+        if table.site.is_publishable {
+            prefer_bare_ids(api, &mut table.rows[at]);
+        }
+        let Some(reference) = of_requests(api, &table.rows[at], style) else {
             continue;
         };
         let name = id_name(&table.rows[at].name, reference.is_list);
@@ -40,7 +51,7 @@ pub fn collapse(table: &mut Table<'_>) {
         if name != table.rows[at].name && table.is_taken(&name) && twin.is_none() {
             continue;
         }
-        to_ids(api, &mut table.rows[at], Style::Plain);
+        to_ids(api, &mut table.rows[at], style);
         if let Some(twin) = twin {
             let source = table.rows[twin].clone();
             table.rows[at].read_from(api, &source, &[]);
@@ -166,7 +177,9 @@ fn of_request(api: &Api, request: &Occurrence, style: Style) -> Option<Reference
     let is_open = matches!(&object.shape, Shape::Object(one) if one.additional == Additional::Any);
     let mut others = object.properties().iter().filter(|one| match style {
         Style::JsonApi => one.name == "type",
-        Style::Plain => one.name != key && !api.schema(&one.schema).read_only,
+        _ if one.name == key || api.schema(&one.schema).read_only => false,
+        Style::Plain => true,
+        Style::Described => one.required || !only_describes(&one.name, &object, &key),
     });
     let constant = match (others.next(), others.next()) {
         (None, _) => String::new(),
@@ -183,6 +196,50 @@ fn of_request(api: &Api, request: &Occurrence, style: Style) -> Option<Reference
         key,
         constant,
     })
+}
+
+/// A name may be a second way to refer to the target, unless the id is required.
+fn only_describes(property: &str, object: &Schema, key: &str) -> bool {
+    let name = naming::attribute(property).unwrap_or_default();
+    let is_link = id::is_self_link(&naming::fold(&name)) || name.ends_with("_url");
+    let is_name = id::DISPLAYED.contains(&name.as_str()) || id::is_name(&name) || name == "summary";
+    is_link || is_name && object.property(key).is_some_and(|id| id.required)
+}
+
+/// Where a request takes an id or an object that stands for it, and responses have the object, only the id is sent.
+fn prefer_bare_ids(api: &Api, row: &mut Row) {
+    let Some((steps, is_list)) = row.read.as_ref().and_then(|read| id_steps(api, read)) else {
+        return;
+    };
+    let read = row.read.as_ref().map(|read| row::element(api, read).0);
+    let id = read.and_then(|object| Some(api.schema(&object.property(steps.last()?)?.schema)));
+    let bare = |request: &Occurrence| {
+        let (value, is_many) = row::element(api, &api.schema(&request.schema));
+        let Shape::Union(choice) = &value.shape else {
+            return None;
+        };
+        let [whole] = &choice.wholes[..] else {
+            return None;
+        };
+        let scalar = api.schema(&whole.position);
+        let is_id =
+            is_many == is_list && choice.branches.len() == 1 && scalar.shape == id.as_ref()?.shape;
+        is_id.then(|| {
+            request.changed(api, "bare", |schema| match is_list {
+                true => schema.shape = Shape::Array(Some(whole.position.clone())),
+                false => schema.shape = scalar.shape.clone(),
+            })
+        })
+    };
+    let bodies = &row.field.bodies;
+    if bodies
+        .create
+        .iter()
+        .chain(&bodies.update)
+        .all(|one| bare(one).is_some())
+    {
+        row.change_requests(api, bare);
+    }
 }
 
 fn only_value(schema: &Schema, style: Style) -> Option<String> {

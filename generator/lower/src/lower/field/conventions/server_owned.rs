@@ -48,6 +48,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
     let (api, shapes) = (table.api, table.shapes);
     let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
     let is_kubernetes = has(&["api_version", "kind", "metadata"]);
+    let has_id = has(&["id"]);
     let is_object_meta = has(&["resource_version", "managed_fields"]);
     let is_shared = (shapes.request().zip(shapes.read.as_ref()))
         .is_some_and(|(request, response)| request.position == response.position);
@@ -71,6 +72,10 @@ pub(super) fn withhold(table: &mut Table<'_>) {
             _ if is_audited && CREATION.contains(&name) => {
                 (Fact::Echoed, "the server records the creation")
             }
+            "self" if table.site.is_publishable && is_shared && has_id => {
+                (Fact::ServerOwned, "it is the object's own URL")
+            }
+            _ if let Some(found) = audited(name).filter(|_| table.site.is_publishable) => found,
             _ if is_filled_by_server(api, row) => {
                 (Fact::ServerOwned, "all its properties are read-only")
             }
@@ -81,6 +86,24 @@ pub(super) fn withhold(table: &mut Table<'_>) {
     }
     if is_kubernetes && table.site.is_root {
         fix_type(table);
+    }
+}
+
+/// Whether the name says only when, or by whom, the object was created or changed.
+fn audited(name: &str) -> Option<(Fact, &'static str)> {
+    const CIRCUMSTANCES: &str = "at by date datetime id last name on time timestamp ts user utc";
+    let mut others = name
+        .split('_')
+        .filter(|word| !CIRCUMSTANCES.split(' ').any(|one| one == *word));
+    let word = others.next().filter(|_| others.next().is_none())?;
+    match word {
+        // Alone, a noun may be a section of settings.
+        "creation" | "modification" if word == name => None,
+        "created" | "creation" => Some((Fact::Echoed, "the server records the creation")),
+        "updated" | "modified" | "modification" => {
+            Some((Fact::ServerOwned, "the server records each change"))
+        }
+        _ => None,
     }
 }
 

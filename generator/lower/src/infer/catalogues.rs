@@ -1,0 +1,93 @@
+//! Catalogues: collections that can only be read, and whose objects a configuration names, such as regions and sizes.
+
+use super::{
+    Proposal, candidates, elements, fixed_segments, flat, is_page_parameter, is_resource, key,
+    settings, without_format,
+};
+use crate::model::Fact;
+use crate::naming;
+use crate::openapi::{Api, Location, Method, Operation};
+use crate::source::Position;
+use std::collections::HashMap;
+use tfsdk_conventions::id;
+
+/// For each proposal, whether it is a catalogue.
+pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
+    let resources = proposals.iter().filter(|one| is_resource(one));
+    let creates = resources.filter_map(|one| one.create);
+    let creates = Vec::from_iter(creates.map(|index| key(&api.operations[index].path)));
+    let listed = Vec::from_iter(proposals.iter().map(|one| {
+        let list = &api.operations[one.list?];
+        let depth = list.path.trim_end_matches('/').split('/').count();
+        Some((list, element(api, list)?, depth))
+    }));
+    // Lists of one schema that lie deeper than another are views of that.
+    let mut shallowest: HashMap<&Position, usize> = HashMap::new();
+    for (_, element, depth) in listed.iter().flatten() {
+        let known = shallowest.entry(element).or_insert(*depth);
+        *known = (*known).min(*depth);
+    }
+    let is_catalogue = |(proposal, listed): (&Proposal, &Option<(&Operation, Position, usize)>)| {
+        listed.as_ref().is_some_and(|(list, element, depth)| {
+            shallowest[element] == *depth
+                && is_plain_collection(list)
+                && needs_no_argument(api, list, &creates)
+                && !proposal.is(Fact::ListedEverywhere)
+                && !candidates::names_event(&proposal.noun)
+                && has_name(api, element, &proposal.noun)
+        })
+    };
+    proposals.iter().zip(&listed).map(is_catalogue).collect()
+}
+
+fn element(api: &Api, list: &Operation) -> Option<Position> {
+    let (_, element) = elements(api, list.success()?)?;
+    Some(api.schema(&element).position.clone())
+}
+
+/// Its path ends in a plural, and its objects are the same for every caller.
+fn is_plain_collection(list: &Operation) -> bool {
+    let last = fixed_segments(without_format(&list.path)).pop();
+    let last = last.and_then(|segment| naming::attribute(segment).ok());
+    last.is_some_and(|word| naming::singular(&word) != word)
+        && !settings::is_personal(list, &list.path)
+}
+
+/// A parent that most of the `creates` have, such as an account, does not count as an argument.
+fn needs_no_argument(api: &Api, list: &Operation, creates: &[String]) -> bool {
+    let path = key(&list.path);
+    let is_shared = path.rfind("{}").is_none_or(|end| {
+        let below = creates
+            .iter()
+            .filter(|one| one.starts_with(&path[..end + 2]));
+        below.count() * 2 > creates.len()
+    });
+    let asks = list.parameters.iter().any(|one| {
+        one.required
+            && one.location == Location::Query
+            && !is_page_parameter(api, list, one)
+            && !naming::fold(&one.name).ends_with("version")
+    });
+    list.method == Method::Get && !list.deprecated && is_shared && !asks
+}
+
+fn has_name(api: &Api, element: &Position, noun: &str) -> bool {
+    let object = flat(api, element);
+    let names = object.properties().iter();
+    let names = Vec::from_iter(names.filter_map(|one| naming::attribute(&one.name).ok()));
+    unique_name(noun, |name| names.iter().any(|own| own == name)).is_some()
+}
+
+/// The attribute by which people would look an object up, among those that it `has`.
+pub fn unique_name(noun: &str, has: impl Fn(&str) -> bool) -> Option<String> {
+    let own = format!("{noun}_name");
+    let usual = [
+        id::UNIQUE,
+        &["username", "login"],
+        id::DISPLAYED,
+        &["email"],
+    ]
+    .concat();
+    let mut names = ["name", own.as_str()].into_iter().chain(usual);
+    names.find(|name| has(name)).map(str::to_owned)
+}

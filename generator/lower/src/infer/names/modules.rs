@@ -1,0 +1,69 @@
+//! Takes the name of a module, such as `dcim` in `/dcim/racks`, off the type names that are clear without it.
+
+use super::{DEPENDENT, words};
+use crate::infer::evidence::rest_path;
+use crate::infer::vocabulary;
+use crate::infer::{Proposal, reason};
+use crate::model::Topic;
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::BTreeMap;
+
+/// A segment with fewer kinds of object below it is a part of their name.
+const LEAST: usize = 3;
+
+pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
+    let parts = Vec::from_iter(proposals.iter().map(|one| split(api, one)));
+    let mut sizes: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut wanted: BTreeMap<&str, usize> = BTreeMap::new();
+    for (proposal, part) in proposals.iter().zip(&parts) {
+        *wanted.entry(&proposal.name).or_default() += 1;
+        if let Some(part) = part {
+            *sizes.entry(&part.module).or_default() += usize::from(part.is_unspoken);
+            *wanted.entry(&part.rest).or_default() += 1;
+        }
+    }
+    let is_clear = |part: &&Parts| {
+        let rest = part.rest.as_str();
+        part.is_unspoken
+            && sizes[part.module.as_str()] >= LEAST
+            && wanted[rest] == 1
+            && !DEPENDENT.contains(&rest)
+    };
+    let clear = Vec::from_iter(parts.iter().map(|part| part.as_ref().filter(is_clear)));
+    for (proposal, part) in proposals.iter_mut().zip(clear) {
+        let Some(Parts { module, rest, .. }) = part else {
+            continue;
+        };
+        Topic::retract(&[Topic::NAME], &mut proposal.reasons);
+        let because = format!("`{rest}` is clear without the name of its module, {module}");
+        proposal.reasons.push(reason("name.module", because));
+        proposal.name.clone_from(rest);
+    }
+    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+}
+
+struct Parts {
+    module: String,
+    rest: String,
+    /// Whether the document calls the object by a name without the module.
+    is_unspoken: bool,
+}
+
+/// `None` unless the name of a resource begins with the segment before its plural noun.
+fn split(api: &Api, proposal: &Proposal) -> Option<Parts> {
+    proposal.create?;
+    let words = words(&rest_path(api, proposal));
+    let [.., module, noun] = &words[..] else {
+        return None;
+    };
+    let rest = proposal
+        .name
+        .strip_prefix(&module.singular)?
+        .strip_prefix('_')?;
+    (module.is_group && noun.is_plural && naming::is_legal(rest)).then(|| Parts {
+        module: module.singular.clone(),
+        rest: rest.to_owned(),
+        is_unspoken: !vocabulary::may_speak_of(api, proposal, &module.singular),
+    })
+}

@@ -1,0 +1,137 @@
+//! One object by its name, from the data source of all: for catalogues, and for resources that are read from a list.
+
+use super::{plural, search};
+use crate::infer::{catalogues, reason};
+use crate::lower::attribute::construct;
+use crate::lower::context::Subject;
+use crate::lower::resource::list_resource;
+use crate::mapping::Lookups;
+use crate::mapping::version::Rule;
+use crate::model::{
+    AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource, Search,
+};
+use crate::naming;
+
+/// Adds the data source of one object, or lets that of a catalogue's read take a name instead of the id.
+pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Resource>) {
+    let (mapping, proposal) = (subject.context.mapping, subject.proposal);
+    let is_unwanted = mapping.data_sources.contains_key(&proposal.name)
+        || proposal.is(Fact::ListedEverywhere)
+        || proposal.is(Fact::Association)
+        || (subject.own).is_some_and(|own| matches!(own.data_sources.one, Lookups::None));
+    if !mapping.follows(Rule::ChosenDataSources) || is_unwanted {
+        return;
+    }
+    let Some((mut found, by)) = from_list(subject, provider) else {
+        return;
+    };
+    let type_name = subject.type_name(provider);
+    match (provider.data_sources.get_mut(&type_name), resource) {
+        (Some(source), None) => search_before_read(source, found, by),
+        (Some(_), Some(_)) => {}
+        (None, _) => {
+            if let Some(resource) = resource {
+                found.description.clone_from(&resource.description);
+                found.soft_delete.clone_from(&resource.soft_delete);
+            }
+            let wire = found.attributes[by.as_str()].wire.clone();
+            found.read.among.insert(wire, by);
+            provider.data_sources.insert(type_name, found);
+        }
+    }
+}
+
+/// The data source of the list as one of a single element, and the name of the attribute to find that by.
+fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, String)> {
+    let (proposal, noun) = (subject.proposal, &subject.proposal.noun);
+    let list = subject.context.operation(proposal.list)?;
+    let name = format!("{}_{}", provider.name, plural::plural_name(subject).ok()?);
+    let all = provider.data_sources.get(&name)?;
+    let (_, path) = crate::lower::reference::operation_index::spelled(list);
+    if all.lookup == Lookup::One || all.read.path != path {
+        return None;
+    }
+    let attributes = at_root(&all.attributes, noun)?;
+    let is_plain = |name: &str| attributes.get(name).is_some_and(list_resource::is_plain);
+    let by = catalogues::unique_name(noun, is_plain)?;
+    let required = all.arguments.iter();
+    let required = required.filter(|(_, one)| one.presence == Presence::Required);
+    let mut arguments: AttributeMap = required
+        .map(|(name, one)| (name.clone(), one.clone()))
+        .collect();
+    let is_ambiguous = arguments.iter().any(|(name, argument)| {
+        *name == by
+            || attributes
+                .get(name)
+                .is_some_and(|own| own.kind != argument.kind)
+    });
+    arguments.insert(by.clone(), construct::argument(&attributes[by.as_str()]));
+    let read = narrowed(&all.read, &arguments).filter(|_| !is_ambiguous)?;
+    let because = format!("`{}` returns the `{by}` of all objects", list.call());
+    let one = DataSource {
+        description: String::new(),
+        lookup: Lookup::One,
+        arguments,
+        attributes: attributes.into(),
+        read,
+        reasons: vec![reason("data_source.search.name", because)],
+        ..all.clone()
+    };
+    Some((one, by))
+}
+
+/// The attributes of an element, without the names that Terraform reserves at the root.
+fn at_root(element: &AttributeMap, noun: &str) -> Option<AttributeMap> {
+    let renamed = element.iter().map(|(name, attribute)| {
+        Some((
+            naming::root_attribute(name, noun).ok()?.name,
+            attribute.clone(),
+        ))
+    });
+    let all: AttributeMap = renamed.collect::<Option<_>>()?;
+    (all.len() == element.len()).then_some(all)
+}
+
+/// The list without the filters that are not among `arguments`.
+fn narrowed(list: &Operation, arguments: &AttributeMap) -> Option<Operation> {
+    let mut list = list.clone();
+    for parameters in [&mut list.query, &mut list.headers, &mut list.cookies] {
+        parameters.retain(|_, one| {
+            one.attribute()
+                .is_none_or(|name| arguments.contains_key(name))
+        });
+    }
+    let is_complete = list.inputs().all(|name| arguments.contains_key(name));
+    is_complete.then_some(list)
+}
+
+/// The list must have the read's key and name, and need nothing that the read does not.
+fn search_before_read(source: &mut DataSource, found: DataSource, by: String) {
+    let own = source.read.path_parameters.values();
+    let keys = Vec::from_iter(
+        own.filter(|name| !found.arguments.contains_key(name.as_str()))
+            .cloned(),
+    );
+    let [key] = &keys[..] else { return };
+    let is_listed = |name: &String| {
+        let both = source.attributes.get(name).zip(found.attributes.get(name));
+        both.is_some_and(|(own, listed)| {
+            list_resource::is_plain(own) && own.wire == listed.wire && own.kind == listed.kind
+        })
+    };
+    let mut needed = found.arguments.keys().filter(|name| **name != by);
+    if source.lookup == Lookup::One
+        && is_listed(key)
+        && is_listed(&by)
+        && !source.arguments.contains_key(&by)
+        && needed.all(|name| source.arguments.contains_key(name))
+    {
+        let by = vec![by];
+        search::add_arguments(source, key, &by);
+        source.reasons.extend(found.reasons);
+        source.search = Some(Search {
+            list: found.read,
+            by,
+        });
+    }
+}

@@ -1,0 +1,75 @@
+//! The reads that are data sources only if the mapping lists them: all but those of resources and catalogues.
+
+use super::former_names;
+use crate::infer::{self, Proposal, catalogues};
+use crate::lower::previous::Pinned;
+use crate::lower::reference::{lookup, operation_index};
+use crate::mapping::version::Rule;
+use crate::mapping::{Extent, Mapping};
+use crate::model::Provider;
+use crate::naming;
+use crate::openapi::{Api, Shape};
+use std::collections::BTreeSet;
+
+/// Their indexes. An API without resources has nothing else to offer, and what was released stays.
+pub fn reads(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &[Proposal]) -> Vec<usize> {
+    let is_managed =
+        |one: &Proposal| infer::is_resource(one) || mapping.resources.contains_key(&one.name);
+    if !applies(mapping) || !proposals.iter().any(is_managed) {
+        return Vec::new();
+    }
+    let all = proposals.iter().zip(catalogues::find(api, proposals));
+    let others = all.filter(|(one, is_catalogue)| !is_catalogue && !is_managed(one));
+    let reads = others.flat_map(|(one, _)| [one.read, one.list]).flatten();
+    reads
+        .filter(|read| !pinned.had_data_source(*read))
+        .collect()
+}
+
+fn applies(mapping: &Mapping) -> bool {
+    mapping.follows(Rule::ChosenDataSources) && mapping.generate.data_sources == Extent::Auto
+}
+
+/// The entries of `data_sources` that would add to `provider`: a name, and the index of its operation.
+pub fn entries(api: &Api, mapping: &Mapping, provider: &Provider) -> Vec<(String, usize)> {
+    if !applies(mapping) {
+        return Vec::new();
+    }
+    let called = operation_index::called(provider);
+    let is_open = |index: usize| {
+        let operation = &api.operations[index];
+        let mut ignored = mapping.ignore.iter();
+        !called.contains(&operation_index::spelled(operation))
+            && !ignored.any(|entry| lookup::means(&entry.value, operation))
+            && has_attributes(api, index)
+    };
+    let prefix = format!("{}_", provider.name);
+    let known = provider.data_sources.keys();
+    let known = known.filter_map(|name| name.strip_prefix(&prefix));
+    let mut taken = BTreeSet::from_iter(known.map(str::to_owned));
+    let mut entries = Vec::new();
+    for proposal in former_names::propose(api, mapping, &provider.name) {
+        let many = naming::plural(&proposal.name);
+        for (index, mut name) in [(proposal.read, proposal.name), (proposal.list, many)] {
+            let Some(index) = index.filter(|index| is_open(*index)) else {
+                continue;
+            };
+            while !taken.insert(name.clone()) {
+                name.push_str("_list");
+            }
+            entries.push((name, index));
+        }
+    }
+    entries
+}
+
+fn has_attributes(api: &Api, read: usize) -> bool {
+    api.operations[read].success().is_some_and(|response| {
+        let element = infer::elements(api, response).map(|(_, element)| element);
+        let object = infer::flat(api, element.as_ref().unwrap_or(response));
+        match &object.shape {
+            Shape::Object(object) => !object.properties.is_empty(),
+            shape => element.is_some() && infer::is_single(shape),
+        }
+    })
+}

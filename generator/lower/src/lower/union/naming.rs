@@ -1,0 +1,104 @@
+//! The final names of variants, by the mapping's version. Names that the mapping mentions stay.
+
+use super::by_content;
+use super::variant::Variant;
+use crate::mapping::version::{Rule, Version};
+use crate::naming::{self, Verb};
+use crate::openapi::Api;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Words that say which message a schema is for.
+const MESSAGES: &str =
+    "body dto input param params patched payload post req request response schema writable";
+
+#[derive(Default)]
+pub struct Naming<'a> {
+    pub version: Option<Version>,
+    pub mentioned: Vec<&'a str>,
+}
+
+impl Naming<'_> {
+    /// The new names of those `variants` that get one.
+    pub fn renamed(&self, api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
+        let follows = |rule| self.version.is_some_and(|version| version.follows(rule));
+        let mut renamed = BTreeMap::new();
+        if follows(Rule::PublishableNames)
+            && !self
+                .mentioned
+                .iter()
+                .any(|name| by_content::is_numbered(name))
+        {
+            renamed = by_content::names(api, variants);
+        }
+        if follows(Rule::PublishableAttributes) {
+            let short = shortened(variants, &renamed);
+            if !self.mentioned.iter().any(|name| short.contains_key(*name)) {
+                renamed.extend(short);
+            }
+        }
+        renamed
+    }
+}
+
+/// The names that come from schemas, without words for the message and without what all of them share.
+fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeMap<String, String> {
+    let (titled, others): (Vec<_>, Vec<_>) = variants.iter().partition(|one| one.is_titled);
+    let words = Vec::from_iter(titled.iter().map(|one| without_message(&one.name)));
+    let taken = others
+        .iter()
+        .map(|one| renamed.get(&one.name).unwrap_or(&one.name));
+    let taken: BTreeSet<String> = taken.cloned().collect();
+    let are_usable = |names: &Vec<String>| {
+        let mut taken = taken.clone();
+        names
+            .iter()
+            .all(|name| naming::is_legal(name) && taken.insert(name.clone()))
+    };
+    let choices = [without_shared(words.clone()), words];
+    let mut choices = choices
+        .into_iter()
+        .map(|all| all.iter().map(|one| one.join("_")).collect());
+    let names: Vec<String> = choices.find(are_usable).unwrap_or_default();
+    let pairs = titled.iter().map(|one| one.name.clone()).zip(names);
+    pairs.filter(|(old, new)| old != new).collect()
+}
+
+/// A leading verb is the request's only beside a word for the message, as in `create_disk_request`.
+fn without_message(name: &str) -> Vec<&str> {
+    let all = Vec::from_iter(name.split('_'));
+    let is_message = |word: &str| MESSAGES.split(' ').any(|one| one == word);
+    let is_write = |word: &str| {
+        Verb::certain(word).is_some_and(|verb| verb.may_create() || verb == Verb::Update)
+    };
+    let has_message = all.iter().any(|word| is_message(word));
+    let mut words = all.as_slice();
+    while let [rest @ .., last] = words
+        && !rest.is_empty()
+        && (is_message(last) || is_write(last))
+    {
+        words = rest;
+    }
+    while let [first, rest @ ..] = words
+        && !rest.is_empty()
+        && has_message
+        && (is_write(first) || matches!(*first, "patched" | "writable"))
+    {
+        words = rest;
+    }
+    words.to_vec()
+}
+
+fn without_shared(mut names: Vec<Vec<&str>>) -> Vec<Vec<&str>> {
+    // From the end, and then from the start.
+    for _ in 0..2 {
+        while names.len() > 1
+            && names
+                .iter()
+                .all(|one| one.len() > 1 && one.last() == names[0].last())
+        {
+            names.iter_mut().for_each(|one| one.truncate(one.len() - 1));
+        }
+        names.iter_mut().for_each(|one| one.reverse());
+    }
+    names
+}

@@ -1,0 +1,2 @@
+data_sources:
+  weather: GET /weather
