@@ -23,8 +23,8 @@ pub struct Budget {
     deepest: usize,
     made: Rc<Cell<usize>>,
     most: usize,
-    /// Whether some object was below that level.
-    cut: Rc<Cell<bool>>,
+    /// How often an object was below that level.
+    cuts: Rc<Cell<usize>>,
 }
 
 impl Default for Budget {
@@ -33,7 +33,7 @@ impl Default for Budget {
             deepest: usize::MAX,
             made: Rc::default(),
             most: MOST,
-            cut: Rc::default(),
+            cuts: Rc::default(),
         }
     }
 }
@@ -44,9 +44,21 @@ impl Budget {
         self.made.get()
     }
 
-    /// Whether objects below some level are JSON text.
-    pub fn limits_depth(&self) -> bool {
-        self.deepest != usize::MAX
+    /// How many levels there may be below this one.
+    pub fn room_below(&self, level: usize) -> usize {
+        match self.deepest {
+            usize::MAX => usize::MAX,
+            deepest => deepest.saturating_add(1).saturating_sub(level),
+        }
+    }
+
+    pub fn cuts(&self) -> usize {
+        self.cuts.get()
+    }
+
+    /// Notes that objects have become JSON text, if `is_cut`.
+    pub fn cut(&self, is_cut: bool) {
+        self.cuts.set(self.cuts.get() + usize::from(is_cut));
     }
 
     /// Counts attributes. False when there are too many: this tree will not be kept.
@@ -58,7 +70,7 @@ impl Budget {
     /// Whether an object inside so many others is JSON text.
     pub fn ends_at(&self, level: usize) -> bool {
         let ends = level > self.deepest;
-        self.cut.set(self.cut.get() || ends);
+        self.cut(ends);
         ends
     }
 
@@ -107,7 +119,7 @@ pub fn lower(
         }
     }
     // What has so many attributes of its own and no objects in it lacks nothing.
-    if inside.budget.cut.get() {
+    if inside.budget.cuts() > 0 {
         // One message is enough for all of them.
         inside
             .notes

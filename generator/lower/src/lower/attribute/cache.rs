@@ -1,7 +1,7 @@
 //! Nested objects that were lowered before. A document names a schema once and uses it in hundreds of
 //! places, and in most of them it becomes the same attributes.
 //!
-//! A result is reused only if nothing in it was cut or reported, so the cache never changes the model.
+//! A result is reused only if it does not depend on its place and nothing in it was reported, so the cache never changes the model.
 //! A new field of `Scope` that affects attributes belongs in [`rules`].
 
 use super::object;
@@ -45,6 +45,8 @@ struct Lowered {
     rules: (Updatable, ServerDefaults, Collections, usize),
     /// Deeper down, something of it might be too deep.
     depth: usize,
+    /// The levels that the budget left below it, and whether it has more.
+    room: (usize, bool),
     /// Inside one of these, it would contain itself.
     met: BTreeSet<Position>,
     attributes: Attributes,
@@ -89,6 +91,7 @@ impl Objects {
         }
         let before = (self.cuts.get(), inside.findings());
         let (made, likely) = (inside.budget.made(), inside.likely.borrow().len());
+        let cuts = inside.budget.cuts();
         self.met.borrow_mut().push(BTreeSet::new());
         let mut attributes = object::lower(api, shapes, inside).into();
         let met = self.met.borrow_mut().pop().unwrap_or_default();
@@ -112,6 +115,7 @@ impl Objects {
                 shapes: shapes.clone(),
                 rules: rules(inside),
                 depth: inside.open.len(),
+                room: (inside.budget.room_below(inside.open.len()), inside.budget.cuts() > cuts),
                 met,
                 attributes: attributes.clone(),
                 count: inside.budget.made() - made,
@@ -123,14 +127,17 @@ impl Objects {
 
     fn recall(&self, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Option<Attributes> {
         let all = self.lowered.borrow();
+        let room = inside.budget.room_below(inside.open.len());
         let known = all.get(&schema.position)?.iter().find(|known| {
             known.rules == rules(inside)
+                && (room == known.room.0 || room > known.room.0 && !known.room.1)
                 && known.depth >= inside.open.len()
                 && inside.open.iter().all(|open| !known.met.contains(open))
                 && known.shapes == *shapes
         })?;
         self.meet_all(&known.met);
         inside.budget.take(known.count);
+        inside.budget.cut(known.room.1);
         let here = |(address, place): &(String, Position)| {
             (format!("{}{address}", inside.address), place.clone())
         };

@@ -85,11 +85,10 @@ impl Scope {
         inside
     }
 
-    /// Whether these attributes are nested, and neither the mapping nor the budget makes them special.
+    /// Whether these attributes are nested, and the mapping does not make them special.
     pub fn is_ordinary(&self) -> bool {
         self.open.len() > 1
             && self.wishes.leaves_alone(&self.address)
-            && !self.budget.limits_depth()
     }
 
     pub fn follows(&self, rule: Rule) -> bool {

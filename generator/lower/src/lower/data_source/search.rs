@@ -9,7 +9,7 @@ use crate::lower::resource::list_resource;
 use crate::mapping::Lookups;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Argument, Attribute, DataSource, Presence, Reason, Resource, Search, Validator,
+    Argument, Attribute, DataSource, Operation, Presence, Reason, Resource, Search, Validator,
 };
 
 /// Lets the data source of one object look for it, where there is a list.
@@ -87,6 +87,7 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
         ),
     });
     add_arguments(source, key, &by);
+    add_parents(source, &call, &by);
     source.search = Some(Search { list: call, by });
 }
 
@@ -109,5 +110,23 @@ pub fn add_arguments(source: &mut DataSource, key: &String, by: &[String]) {
     }
     if let Some(argument) = source.arguments.get_mut(key) {
         argument.validators = vec![Validator::ExactlyOneOf(by.to_vec())];
+    }
+}
+
+/// The list may be below a parent that the read does not name. A lookup then needs that parent too.
+fn add_parents(source: &mut DataSource, list: &Operation, by: &[String]) {
+    let missing = list.inputs().filter(|name| !source.arguments.contains_key(*name));
+    let missing = Vec::from_iter(missing.map(str::to_owned));
+    for name in &missing {
+        if let Some(attribute) = source.attributes.get(name) {
+            let presence = Presence::Optional;
+            let argument = Attribute { presence, ..construct::argument(attribute) };
+            source.arguments.insert(name.clone(), argument);
+        }
+    }
+    for name in by.iter().filter(|_| !missing.is_empty()) {
+        if let Some(argument) = source.arguments.get_mut(name) {
+            argument.validators.push(Validator::Requires(missing.clone()));
+        }
     }
 }
