@@ -92,6 +92,8 @@ pub enum Rule {
     PublishableAttributes,
     /// A module's name is a prefix only where type names would collide.
     ModulePrefixes,
+    /// A whole set is a candidate if an association manages its elements too.
+    OneOwnerOfMembers,
 }
 
 impl Rule {
@@ -132,7 +134,8 @@ impl Rule {
             | Self::CredentialParameters
             | Self::ChosenDataSources
             | Self::PublishableAttributes
-            | Self::ModulePrefixes => Version::Four,
+            | Self::ModulePrefixes
+            | Self::OneOwnerOfMembers => Version::Four,
         }
     }
 }

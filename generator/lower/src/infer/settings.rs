@@ -43,7 +43,7 @@ pub fn doubt(
         ))
     } else if is_permanent && operation.path == own && is_command(api, proposal, create) {
         Some((
-            "create.command",
+            Fact::Command.rule(),
             "takes instructions that the read does not return",
         ))
     } else if is_permanent

@@ -114,6 +114,8 @@ facts! {
     Unread = "create.unread",
     /// A doubt: the create is a search, an action or an update. Only the mapping makes it a resource.
     Harmful = "create.harmful",
+    /// A doubt: the read does not seem to return what the create takes.
+    Command = "create.command",
     /// A doubt: the item has a `PUT` or `PATCH`, and the resource no update.
     UpdateUnused = "update.unused",
     /// A list across all parents.

@@ -115,7 +115,10 @@ impl Objects {
                 shapes: shapes.clone(),
                 rules: rules(inside),
                 depth: inside.open.len(),
-                room: (inside.budget.room_below(inside.open.len()), inside.budget.cuts() > cuts),
+                room: (
+                    inside.budget.room_below(inside.open.len()),
+                    inside.budget.cuts() > cuts,
+                ),
                 met,
                 attributes: attributes.clone(),
                 count: inside.budget.made() - made,

@@ -87,8 +87,7 @@ impl Scope {
 
     /// Whether these attributes are nested, and the mapping does not make them special.
     pub fn is_ordinary(&self) -> bool {
-        self.open.len() > 1
-            && self.wishes.leaves_alone(&self.address)
+        self.open.len() > 1 && self.wishes.leaves_alone(&self.address)
     }
 
     pub fn follows(&self, rule: Rule) -> bool {

@@ -115,18 +115,25 @@ pub fn add_arguments(source: &mut DataSource, key: &String, by: &[String]) {
 
 /// The list may be below a parent that the read does not name. A lookup then needs that parent too.
 fn add_parents(source: &mut DataSource, list: &Operation, by: &[String]) {
-    let missing = list.inputs().filter(|name| !source.arguments.contains_key(*name));
+    let missing = list
+        .inputs()
+        .filter(|name| !source.arguments.contains_key(*name));
     let missing = Vec::from_iter(missing.map(str::to_owned));
     for name in &missing {
         if let Some(attribute) = source.attributes.get(name) {
             let presence = Presence::Optional;
-            let argument = Attribute { presence, ..construct::argument(attribute) };
+            let argument = Attribute {
+                presence,
+                ..construct::argument(attribute)
+            };
             source.arguments.insert(name.clone(), argument);
         }
     }
     for name in by.iter().filter(|_| !missing.is_empty()) {
         if let Some(argument) = source.arguments.get_mut(name) {
-            argument.validators.push(Validator::Requires(missing.clone()));
+            argument
+                .validators
+                .push(Validator::Requires(missing.clone()));
         }
     }
 }

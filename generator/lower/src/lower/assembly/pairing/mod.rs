@@ -83,6 +83,12 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         }
     }
     if context.mapping.follows(Rule::SettingsBySchema) {
+        for proposal in proposals.iter_mut() {
+            let listed = settings::in_list_of_one(api, proposal);
+            if let Some(listed) = listed.filter(|one| lowered(context, one).is_some()) {
+                *proposal = listed;
+            }
+        }
         let found = settings::find(api, proposals);
         let found = Vec::from_iter(
             found

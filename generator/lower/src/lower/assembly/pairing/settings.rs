@@ -3,6 +3,7 @@
 use crate::infer::evidence::collection;
 use crate::infer::{self, Form, Proposal, json_pointer, wording};
 use crate::model::Fact;
+use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
 use serde_json::json;
 use std::collections::{HashMap, HashSet};
@@ -34,6 +35,28 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
         Some(proposal)
     };
     writes.into_iter().filter_map(pair).collect()
+}
+
+/// The singleton with its envelope, if its read returns the write's schema in a list, as the write itself does. At a
+/// plural, such a list would be that of all objects.
+pub fn in_list_of_one(api: &Api, known: &Proposal) -> Option<Proposal> {
+    let is_plain = known.form == Form::Singleton && known.create == known.update;
+    let (write, read) = known.create.zip(known.read).filter(|_| is_plain)?;
+    let (setter, getter) = (&api.operations[write], &api.operations[read]);
+    let last = naming::attribute(infer::fixed_segments(&getter.path).pop()?).ok()?;
+    let (list, element) = infer::elements(api, getter.success()?)?;
+    let (echo, _) = infer::elements(api, setter.success()?)?;
+    let request = api.schema(setter.body()?.schema.as_ref()?);
+    let is_one = api.schema(&element).position == request.position && echo == list;
+    (is_one && naming::singular(&last) == last).then_some(())?;
+    let step = |one: &Operation| json!({"call": one.call(), "unwrap": format!("{list}/0")});
+    let entry = json!({"create": step(setter), "read": step(getter), "update": step(setter)});
+    let mut proposal = known.clone();
+    proposal.doubts.retain(|one| !one.is(Fact::Command));
+    proposal
+        .reasons
+        .push(Fact::Paired.because(entry.to_string()));
+    Some(proposal)
 }
 
 /// Whether nothing suggests that each request adds an object.
