@@ -12,6 +12,7 @@ mod envelopes;
 mod evidence;
 mod identity;
 mod in_place;
+mod lookups;
 mod parts;
 mod rules;
 mod several_requests;

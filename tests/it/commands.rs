@@ -10,6 +10,7 @@ mod init;
 mod install;
 mod likely_secrets;
 mod mismatches;
+mod opt_in;
 mod preview;
 mod speakeasy;
 mod speakeasy_shapes;

@@ -3,6 +3,7 @@
 mod additions;
 mod handwritten;
 mod pages;
+mod readability;
 mod scripts;
 mod workflows;
 

@@ -66,6 +66,9 @@ data_sources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
 skipped:
+- subject: /beds/{bedId}
+  reason: 'only a data source: `POST /beds` takes `application/xml`, and XML is not supported'
+  deliberate: true
 - subject: /ponds/{pondId}
   reason: 'neither resource nor data source: its GET returns `text/xml`, and XML is not supported'
 - subject: GET /ponds/{pondId}

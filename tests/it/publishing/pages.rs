@@ -38,7 +38,8 @@ fn numbered(text: &str, number: usize) -> String {
     let text = text
         .replace("\"example\" {", &format!("\"e{number}\" {{"))
         .replace("variable \"", &format!("variable \"e{number}_"))
-        .replace("= var.", &format!("= var.e{number}_"));
+        .replace(" var.", &format!(" var.e{number}_"))
+        .replace("(var.", &format!("(var.e{number}_"));
     let lines = text.lines().map(|line| match line {
         _ if line.starts_with("provider \"") => format!("{line}\n  alias = \"e{number}\"\n\n"),
         _ if line.contains('"') => format!("{line}\n"),
@@ -157,9 +158,9 @@ fn pages_show_the_identity_that_the_provider_has() {
 fn examples_use_parents_and_the_values_of_the_document() {
     let model = crate::golden::model_of(include_str!("teams.yaml").to_owned(), None, "club");
     let files = generate(&model, &sdk()).expect("files");
-    // Teams and members need each other: the cycle ends at a literal.
+    // Teams and members need each other: the cycle ends at a variable.
     let expected = r#"resource "club_team" "example" {
-  team_member_id = "example"
+  team_member_id = var.team_member_id
 }
 
 resource "club_team_member" "example" {

@@ -151,10 +151,21 @@ impl<'a> Crate<'a> {
         let page = page::resource(self.model, name, file, resource, &lead);
         let mut view = resource::resource(name, module, page, resource, &self.speller);
         view.page.show(self.usage.resource(name));
-        view.page.descriptions.extend(self.unused_updates.get(name).map(|calls| {
+        let unused = self.unused_updates.get(name).map(|calls| {
             let calls = prose::code(calls);
             format!("~> Some changes replace the object, although the API has {calls}, which this provider does not use.")
-        }));
+        });
+        let doubt = resource
+            .doubts
+            .iter()
+            .find(|one| one.is(model::Fact::UpdateUnused));
+        let doubt = doubt.map(|doubt| {
+            format!(
+                "~> **Note** With this provider, {}.",
+                prose::line(&doubt.because)
+            )
+        });
+        view.page.descriptions.extend(unused.or(doubt));
         view
     }
 

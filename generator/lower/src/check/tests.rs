@@ -50,6 +50,25 @@ fn a_sound_model_passes() {
 }
 
 #[test]
+fn a_harmful_guess_is_found() {
+    let doubt = r#""doubts": [{"rule": "create.harmful", "because": "it pays", "confidence": "low"}], "import""#;
+    assert!(found(r#""import""#, doubt).contains("it pays"));
+    let text = SOUND
+        .replace(
+            r#""POST", "path": "/drinks""#,
+            r#""POST", "path": "/stands/drinks""#,
+        )
+        .replace(
+            r#""DELETE", "path": "/drinks"#,
+            r#""DELETE", "path": "/clerks/drinks"#,
+        );
+    let reason = |rule| format!(r#""reasons": [{{"rule": "{rule}", "because": ""}}], "import""#);
+    let with = |rule| found(SOUND, &text.replace(r#""import""#, &reason(rule)));
+    assert!(with("delete.evidence").contains("its delete is below another parent"));
+    assert_eq!(with("delete.mapping"), "");
+}
+
+#[test]
 fn broken_models_are_found() {
     for (from, to, expected) in [
         (

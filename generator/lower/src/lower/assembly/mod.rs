@@ -45,20 +45,26 @@ pub(super) fn add_types(
     let proposals = selection::select(api, proposals, mapping, &mut decided, sink);
     let mut proposals = selection::without_claimed(api, proposals, mapping);
     let named = named_sources::claim(context, &mut proposals, sink);
-    let reads = opt_in::reads(api, mapping, &context.objects.pinned, &proposals);
-    context.uncalled.make_opt_in(reads);
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
     proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
-    for proposal in &proposals {
+    let is_optional = opt_in::find(api, mapping, &proposals);
+    let (optional, others): (Vec<_>, Vec<_>) =
+        proposals.iter().zip(is_optional).partition(|(_, is)| *is);
+    for (proposal, is_optional) in others.into_iter().chain(optional) {
+        // An API without resources has nothing else to offer, and what was released stays.
+        if is_optional && !provider.resources.is_empty() {
+            let reads = [proposal.read, proposal.list].into_iter().flatten();
+            let pinned = &context.objects.pinned;
+            context
+                .uncalled
+                .make_opt_in(reads.filter(|read| !pinned.had_data_source(*read)));
+        }
         of_forms.extend(proposals::add(context, proposal, provider, &mut used, sink));
     }
     if only.is_some() {
         return constants_in_braces::restore(provider, mapping);
-    }
-    if provider.resources.is_empty() {
-        proposals::add_opt_in(context, &proposals, provider, sink);
     }
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);

@@ -79,27 +79,6 @@ pub fn add(
     Vec::new()
 }
 
-/// Adds the data sources that would be opt-in, for a provider whose resources have all failed.
-pub fn add_opt_in(
-    context: Context<'_>,
-    proposals: &[Proposal],
-    provider: &mut Provider,
-    sink: &mut Sink,
-) {
-    let reads = context.uncalled.take_opt_in();
-    for proposal in proposals {
-        if proposal.operations().any(|index| reads.contains(&index)) {
-            context.objects.pinned.enter(proposal.operations());
-            let subject = Subject {
-                context,
-                proposal,
-                own: None,
-            };
-            data_source::without_resource(subject, provider, sink);
-        }
-    }
-}
-
 /// Whether the mapping's `generate` may keep its types.
 fn is_wanted(subject: Subject<'_>) -> bool {
     subject.stated().is_some() || !extent::takes_only_listed(subject.context.mapping)

@@ -16,10 +16,6 @@ impl Uncalled {
         self.opt_in.borrow_mut().extend(reads);
     }
 
-    pub fn take_opt_in(&self) -> BTreeSet<usize> {
-        self.opt_in.take()
-    }
-
     pub fn is_opt_in(&self, index: Option<usize>) -> bool {
         index.is_some_and(|index| self.opt_in.borrow().contains(&index))
     }

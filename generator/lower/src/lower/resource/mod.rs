@@ -176,9 +176,13 @@ fn describe(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>) -> Strin
     let is_only_a_title = object.description.split(' ').count() < 6;
     let of_tag = (is_only_a_title && mapping.follows(Rule::PublishableAttributes))
         .then(|| description::of_tag(api, crud.create, &subject.proposal.name));
+    let with_title = |text: String| match object.description.trim().trim_end_matches('.') {
+        "" => text,
+        title => format!("{title}. {text}"),
+    };
     let texts = [
         extensions::description(&object),
-        of_tag.flatten().unwrap_or_default(),
+        of_tag.flatten().map(with_title).unwrap_or_default(),
         object.description.clone(),
         description::subject(&crud.reading.call.summary),
         description::subject(&crud.create.summary),

@@ -2,7 +2,6 @@
 
 use super::former_names;
 use crate::infer::{self, Proposal, catalogues};
-use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::version::Rule;
 use crate::mapping::{Extent, Mapping};
@@ -11,18 +10,15 @@ use crate::naming;
 use crate::openapi::{Api, Shape};
 use std::collections::BTreeSet;
 
-/// Their indexes. An API without resources has nothing else to offer, and what was released stays.
-pub fn reads(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &[Proposal]) -> Vec<usize> {
+/// For each proposal, whether its reads are such.
+pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
+    if !applies(mapping) {
+        return vec![false; proposals.len()];
+    }
     let is_managed =
         |one: &Proposal| infer::is_resource(one) || mapping.resources.contains_key(&one.name);
-    if !applies(mapping) || !proposals.iter().any(is_managed) {
-        return Vec::new();
-    }
     let all = proposals.iter().zip(catalogues::find(api, proposals));
-    let others = all.filter(|(one, is_catalogue)| !is_catalogue && !is_managed(one));
-    let reads = others.flat_map(|(one, _)| [one.read, one.list]).flatten();
-    reads
-        .filter(|read| !pinned.had_data_source(*read))
+    all.map(|(one, is_catalogue)| !is_catalogue && !is_managed(one))
         .collect()
 }
 
