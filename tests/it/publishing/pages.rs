@@ -78,7 +78,7 @@ fn validate_examples(unsupported: &[&str]) {
         for (number, text) in all.enumerate() {
             let ending = match &text {
                 _ if unsupported.iter().any(|syntax| text.contains(syntax)) => continue,
-                _ if text.starts_with("list") => "tfquery.hcl",
+                _ if text.lines().any(|line| line.starts_with("list ")) => "tfquery.hcl",
                 _ => "tf",
             };
             let text = match text.lines().find(|line| line.starts_with("      source =")) {
