@@ -9,7 +9,7 @@ resources:
   acme_widget:
     at: /widgets
     attributes:
-      channel_ids:
+      channels:
         wire: /channels/*/id
         sent_at: /channels
         kind:
@@ -24,7 +24,7 @@ resources:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
         - rule: collection.unordered
-          because: servers often reorder collections of this name
+          because: it refers to other objects, which servers often reorder
         - rule: field.expanded
           because: responses have it at `channels.*.id`
       id:

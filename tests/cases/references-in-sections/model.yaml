@@ -70,7 +70,7 @@ resources:
           because: servers set properties of this name only once
         - rule: identity.path_parameter
           because: it fills the path parameter `{id}`
-      keeper_ids:
+      keepers:
         wire: /keepers/*/id
         sent_at: /keepers
         kind:
@@ -85,7 +85,7 @@ resources:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
         - rule: collection.unordered
-          because: servers often reorder collections of this name
+          because: it refers to other objects, which servers often reorder
         - rule: field.expanded
           because: responses have it at `keepers.*.id`
       metadata:

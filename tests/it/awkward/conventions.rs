@@ -84,10 +84,10 @@ async fn references_and_expanded_ids_are_written_and_read_back() {
         json!({"id": "1", "rack": stored["rack"], "editors": editors, "lead": team(&stored["lead_id"])})
     };
     let mut server = Server::start(&document(&request, &response), "", respond).await;
-    let config = json!({"rack_id": "r1", "editor_ids": [4, 9], "lead_id": 3});
+    let config = json!({"rack_id": "r1", "editors": [4, 9], "lead_id": 3});
     let sent = json!({"rack": {"id": "r1"}, "editors": [4, 9], "lead_id": 3});
     assert_eq!(server.apply(&config).await, sent);
-    let config = json!({"rack_id": "r2", "editor_ids": [4, 9], "lead_id": 3});
+    let config = json!({"rack_id": "r2", "editors": [4, 9], "lead_id": 3});
     assert_eq!(server.apply(&config).await, json!({"rack": {"id": "r2"}}));
     server.reads_back(&config, "/lead_id", Json::Null).await;
     server.apply(&config).await;
@@ -180,7 +180,7 @@ fn request_fields_are_found_in_responses_of_the_usual_shapes() {
         (
             json!({"teams": ["integer"]}),
             json!({"teams": [{"team": named}]}),
-            "id team_ids</teams/*/team/id",
+            "id teams</teams/*/team/id",
         ),
         (
             json!({"state": text}),

@@ -64,20 +64,20 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
     Ok((messages + text, facts))
 }
 
-/// The lines of `wanted.txt` that apply to a version. A line may start with `until v1: `, `since v2: ` or both.
+/// The lines of `wanted.txt` that apply to a version. A line may start with `until v1: ` or `since v2: `.
 fn wanted_in(text: &str, version: Version) -> String {
-    fn applied(line: &str, number: u8) -> Option<&str> {
+    let number = version as u8;
+    let lines = text.lines().filter_map(|line| {
         let bound = |prefix| {
             let (bound, fact) = line.strip_prefix(prefix)?.split_once(": ")?;
             Some((bound.parse::<u8>().ok()?, fact))
         };
         match (bound("until v"), bound("since v")) {
-            (Some((last, fact)), _) => applied(fact, number).filter(|_| number <= last),
-            (_, Some((first, fact))) => applied(fact, number).filter(|_| number >= first),
+            (Some((last, fact)), _) => (number <= last).then_some(fact),
+            (_, Some((first, fact))) => (number >= first).then_some(fact),
             _ => Some(line),
         }
-    }
-    let lines = text.lines().filter_map(|line| applied(line, version as u8));
+    });
     Vec::from_iter(lines).join("\n")
 }
 

@@ -80,8 +80,8 @@ pub fn project(table: &mut Table<'_>) {
         let is_id = steps
             .last()
             .is_some_and(|key| id::OF_REFERENCES.contains(&key.as_str()));
-        if is_id && source == at && wanted.keys.is_empty() {
-            name_as_reference(table, at, wanted.is_list);
+        if is_id && source == at && wanted.keys.is_empty() && !wanted.is_list {
+            name_as_reference(table, at);
         }
         let row = &mut table.rows[at];
         row.read_from(api, &copy, &steps);
@@ -97,9 +97,9 @@ pub fn project(table: &mut Table<'_>) {
 }
 
 /// `rack` becomes `rack_id`, unless the mapping or a path parameter has either name.
-fn name_as_reference(table: &mut Table<'_>, at: usize, is_list: bool) {
+fn name_as_reference(table: &mut Table<'_>, at: usize) {
     let (row, site) = (&table.rows[at], table.site);
-    let name = references::id_name(&row.name, is_list);
+    let name = references::id_name(&row.name, false);
     let is_parameter = site
         .parameters
         .item
