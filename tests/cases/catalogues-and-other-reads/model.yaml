@@ -462,6 +462,67 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+  garden_pest:
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes:
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /pests
+      body: by_method
+      unwraps: /pests
+      among:
+        name: name
+    reasons:
+    - rule: data_source.search.name
+      because: '`GET /pests` returns the `name` of all objects'
+  garden_pests:
+    lookup:
+      many: pests
+    arguments: {}
+    attributes:
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /pests
+      body: by_method
+      unwraps: /pests
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
   garden_soil:
     lookup: one
     arguments:
@@ -575,6 +636,9 @@ skipped:
 - subject: /climates/{id}
   reason: 'only a data source: no operation creates it'
   deliberate: true
+- subject: /pests
+  reason: 'only a plural data source: no operation creates it'
+  deliberate: true
 - subject: /soils
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
@@ -597,5 +661,8 @@ skipped:
   reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true
 - subject: GET /reports/dry/beds
+  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  deliberate: true
+- subject: GET /tips/{topic}
   reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
   deliberate: true

@@ -58,6 +58,12 @@ paths:
     get:
       parameters: [{name: day, in: query, required: true, schema: {type: string}}]
       responses: {"200": {description: Done., content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Forecast"}}}}}}
+  /pests:
+    get:
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {pests: {type: array, items: {type: object, properties: {name: {type: string}}}}}}}}}}
+  /tips/{topic}:
+    get:
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: array, items: {type: object, properties: {text: {type: string}}}}}}}}
   /weather:
     get:
       responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {wind: {type: integer}}}}}}}

@@ -341,6 +341,32 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.resets
           because: removing it lets the server choose the value again
+      filter:
+        wire: filter
+        kind:
+          object:
+            created_by:
+              wire: created_by
+              kind: string
+              presence: optional_computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.optional_in_answer
+                because: it is optional in requests, and responses return the server's value if it is omitted
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: integer
@@ -477,7 +503,7 @@ resources:
     - rule: read.get_item
       because: '`GET /sheds/{id}` scores 10: GET on the item (10); runner-up `GET /sheds` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /sheds/{id}` scores 9: PATCH on the item with 8 of the create''s 8 fields (9)'
+      because: '`PATCH /sheds/{id}` scores 9: PATCH on the item with 9 of the create''s 9 fields (9)'
     - rule: delete.item
       because: '`DELETE /sheds/{id}` scores 10: DELETE on the item (10)'
     - rule: list.collection
@@ -762,6 +788,33 @@ data_sources:
           object:
             mode:
               wire: mode
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request accepts it
+              - rule: plan.never_updated
+                because: the object is never updated
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      filter:
+        wire: filter
+        kind:
+          object:
+            created_by:
+              wire: created_by
               kind: string
               presence: computed
               plan: keeps_prior_value

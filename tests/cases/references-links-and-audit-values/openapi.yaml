@@ -60,6 +60,7 @@ components:
         self: {type: string}
         created_by: {type: string}
         last_modified_date_time: {type: string}
+        filter: {type: object, properties: {created_by: {type: string}}}
         creation: {type: object, properties: {mode: {type: string}}}
         keeper: {type: object, required: [id], properties: {id: {type: integer}, summary: {type: string}, html_url: {type: string}}}
         rack: {type: object, properties: {id: {type: integer}, name: {type: string}}}

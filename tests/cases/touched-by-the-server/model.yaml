@@ -58,18 +58,19 @@ resources:
             last_modified:
               wire: last_modified
               kind: string
-              presence: computed
+              presence: optional_computed
               plan: changes_on_update
               sent: always
               returned: always
-              equality: exact
+              equality:
+                form: timestamp
               reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.volatile
-                because: an update of the object may change it
-              - rule: field.server_owned
-                because: the server records each change
+              - rule: presence.optional_in_answer
+                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: plan.touched_name
+                because: servers set properties of this name on every update, although requests list it
+              - rule: format.date-time
+                because: many servers also accept times without a zone or with a space, so values are only compared as instants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always

@@ -1,8 +1,8 @@
 //! Catalogues: collections that can only be read, and whose objects a configuration names, such as regions and sizes.
 
 use super::{
-    Proposal, candidates, elements, fixed_segments, flat, is_page_parameter, is_resource, key,
-    settings, without_format,
+    Form, Proposal, candidates, elements, fixed_segments, flat, is_page_parameter, is_resource,
+    key, settings, without_format,
 };
 use crate::model::Fact;
 use crate::naming;
@@ -10,6 +10,21 @@ use crate::openapi::{Api, Location, Method, Operation};
 use crate::source::Position;
 use std::collections::HashMap;
 use tfsdk_conventions::id;
+
+/// Makes a list of a lone read that returns a collection in a wrapper, without pages.
+pub fn as_list(api: &Api, proposal: &mut Proposal) {
+    let is_lone = proposal.form == Form::Singleton && proposal.operations().count() == 1;
+    let is_list = |read: &usize| {
+        let read = &api.operations[*read];
+        let is_wrapper = read
+            .success()
+            .is_some_and(|one| flat(api, one).properties().len() == 1);
+        is_lone && is_wrapper && is_plain_collection(read) && element(api, read).is_some()
+    };
+    if let Some(read) = proposal.read.take_if(|read| is_list(read)) {
+        (proposal.list, proposal.form) = (Some(read), Form::Item);
+    }
+}
 
 /// For each proposal, whether it is a catalogue.
 pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
@@ -81,13 +96,20 @@ fn has_name(api: &Api, element: &Position, noun: &str) -> bool {
 /// The attribute by which people would look an object up, among those that it `has`.
 pub fn unique_name(noun: &str, has: impl Fn(&str) -> bool) -> Option<String> {
     let own = format!("{noun}_name");
-    let usual = [
-        id::UNIQUE,
-        &["username", "login"],
-        id::DISPLAYED,
-        &["email"],
-    ]
-    .concat();
-    let mut names = ["name", own.as_str()].into_iter().chain(usual);
+    // The `domain` of a domain is its name, but the `key` of a key is not.
+    let itself = Some(noun).filter(|noun| !id::UNIQUE.contains(noun));
+    let is_person = ["user", "member", "account"]
+        .iter()
+        .any(|one| noun.ends_with(one));
+    let logins = ["username", "login", "email"];
+    let first = ["name", own.as_str(), "slug"]
+        .into_iter()
+        .chain(logins.into_iter().filter(|_| is_person));
+    let mut names = first
+        .chain(["label", "title"])
+        .chain(itself)
+        .chain(id::UNIQUE.iter().copied())
+        .chain(["display_name"])
+        .chain(logins);
     names.find(|name| has(name)).map(str::to_owned)
 }

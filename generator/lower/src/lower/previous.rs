@@ -130,6 +130,11 @@ impl Pinned {
         self.bound.get(&proposal.create?)
     }
 
+    /// Whether the operation was read as one object, and not as a list.
+    pub fn was_single(&self, read: Option<usize>) -> bool {
+        self.name(read, Role::One).is_some() && self.name(read, Role::Many).is_none()
+    }
+
     pub fn had_data_source(&self, read: usize) -> bool {
         let mut formers = self.formers(read);
         formers.any(|one| matches!(one.role, Role::One | Role::Many))

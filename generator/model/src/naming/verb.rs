@@ -104,7 +104,7 @@ const WORDS: [(Verb, [&str; 3]); 10] = [
         [
             "",
             "",
-            "accept acknowledge analyse analyze anonymise anonymize approve authenticate calculate cancel capture \
+            "accept acknowledge analyse analyze anonymise anonymize approve archive authenticate calculate cancel capture \
              charge check combine complete compute confirm convert decline detect dispatch estimate evaluate execute \
              flush invoke login logout merge move notify pay predict preview process purge quote reboot redact redeem \
              refresh refund reject render report resend reset restart restore retry review rollback rotate scan send \

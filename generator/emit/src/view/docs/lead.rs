@@ -11,7 +11,7 @@ const WIRE_TALK: &str =
     "api body class dto endpoint json mixin payload request response returned schema serializer";
 /// Words that add nothing to a name.
 const FILLERS: &str = "a about an by data description detail existing for id info information its model new object of on one \
-    representation represent resource single specific specified the this";
+    representation represent representing resource single specific specified the this";
 
 /// Beginnings of sentences that need the one before.
 const SEQUELS: [&str; 6] = ["For example", "However", "It ", "These ", "They ", "This "];
@@ -20,6 +20,8 @@ pub struct Leads<'a> {
     provider: &'a Provider,
     /// Words that the document does not write in lower case, such as `SSH` and `GitHub`.
     spellings: BTreeMap<String, &'a str>,
+    /// Sentences of a base schema, which say nothing about any one resource.
+    shared: BTreeSet<&'a str>,
 }
 
 impl<'a> Leads<'a> {
@@ -27,6 +29,7 @@ impl<'a> Leads<'a> {
         Self {
             provider,
             spellings: spellings(provider),
+            shared: shared_sentences(provider),
         }
     }
 
@@ -115,7 +118,8 @@ impl<'a> Leads<'a> {
         let mut is_kept = true;
         let sentences = sentences(first).into_iter().filter(|one| {
             let goes_on = SEQUELS.iter().any(|word| one.starts_with(word));
-            is_kept = (is_kept || !goes_on) && tells_more(one, &known);
+            is_kept =
+                (is_kept || !goes_on) && !self.shared.contains(one) && tells_more(one, &known);
             is_kept
         });
         let sentences = sentences.map(|one| match one.ends_with(['.', '!', '?', ':', '|']) {
@@ -230,6 +234,23 @@ fn tells_more(sentence: &str, known: &BTreeSet<String>) -> bool {
         && words.get(1).is_none_or(|next| next != "of")
         && (Verb::leading(&first).is_some() || matches!(first.as_str(), "check" | "return"));
     !new.is_empty() && !is_wire_talk && !describes_operation
+}
+
+fn shared_sentences(provider: &Provider) -> BTreeSet<&str> {
+    const LEAST: usize = 4;
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for resource in provider.resources.values() {
+        let first = resource
+            .description
+            .split("\n\n")
+            .next()
+            .unwrap_or_default();
+        sentences(first)
+            .into_iter()
+            .for_each(|one| *counts.entry(one).or_default() += 1);
+    }
+    counts.retain(|_, count| *count >= LEAST);
+    counts.into_keys().collect()
 }
 
 /// A full stop ends a sentence before a capital, outside of brackets and code.

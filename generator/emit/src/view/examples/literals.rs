@@ -85,7 +85,7 @@ fn leaf(
                 .into_iter()
                 .find(fits)
         }
-        Sample::List(all) if all.is_empty() => None,
+        Sample::List(_) | Sample::Map(_) => None,
         other => Some(other.clone()),
     }
 }

@@ -1,7 +1,7 @@
 //! The resource that an argument refers to, by its name and type: `team_ids`, `project_key`, or a UUID called `login_flow`.
 
 use super::parents::{Target, converts};
-use crate::model::{Attribute, Fact, Form, Kind, Provider, Resource, Validator};
+use crate::model::{Attribute, Fact, Form, Kind, Literal, Provider, Resource, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
 use std::collections::BTreeMap;
@@ -30,17 +30,23 @@ impl<'a> References<'a> {
         let name = naming::singular(name);
         let keyed = name.rsplit_once('_');
         let keyed = keyed.filter(|(_, key)| id::OPAQUE.contains(key) || id::is_name(key));
-        let is_typed = is_uuid(argument) || *element(&argument.kind) == Kind::Integer;
-        let bare = (is_typed || argument.is(Fact::PathParameter)).then_some((name.as_str(), "id"));
+        let is_typed = is_uuid(argument)
+            || *element(&argument.kind) == Kind::Integer
+            || is_described_as_id(argument);
+        let is_in_path = argument.is(Fact::PathParameter) || argument.is(Fact::FillsParent);
+        let bare = (is_typed || is_in_path).then_some((name.as_str(), "id"));
         let (stem, key) = keyed.or(bare)?;
         // A role may precede the noun. Not so in an integer's name, such as `max_users`, or in that of a name.
         let may_have_role = id::OPAQUE.contains(&key) && (keyed.is_some() || is_uuid(argument));
         let mut nouns = std::iter::successors(Some(stem), |noun| {
             Some(noun.split_once('_').filter(|_| may_have_role)?.1)
         });
-        let type_name = nouns.find_map(|noun| self.called(owner, noun, keyed.is_some()))?;
+        let type_name =
+            nouns.find_map(|noun| self.called(owner, noun, keyed.is_some() && !is_in_path))?;
         let resource = &self.provider.resources[type_name];
-        let key = key_for(resource, keyed.map(|(_, key)| key), argument)?;
+        let is_name = !is_typed && first_words(argument).any(|word| word == "name");
+        let key = keyed.map(|(_, key)| key).or(is_name.then_some("name"));
+        let key = key_for(resource, key, argument)?;
         (type_name != owner).then_some((type_name, key))
     }
 
@@ -102,6 +108,29 @@ fn element(kind: &Kind) -> &Kind {
     }
 }
 
+fn first_words(attribute: &Attribute) -> impl Iterator<Item = String> {
+    let sentence = attribute
+        .description
+        .split(['.', '\n'])
+        .next()
+        .unwrap_or_default();
+    let words = sentence.split(|one: char| !one.is_ascii_alphanumeric());
+    words
+        .filter(|word| !word.is_empty())
+        .take(8)
+        .map(str::to_ascii_lowercase)
+}
+
+/// By the start of its description, or by a long number as the example of a string.
+fn is_described_as_id(attribute: &Attribute) -> bool {
+    let is_number = |text: &String| text.len() > 3 && text.bytes().all(|one| one.is_ascii_digit());
+    let has_name = || first_words(attribute).any(|word| word == "name" || word == "slug");
+    first_words(attribute).any(|word| ["id", "ids", "gid", "gids"].contains(&word.as_str()))
+        && !has_name()
+        || matches!(&attribute.example, Some(Literal::String(text)) if is_number(text))
+            && attribute.validators.is_empty()
+}
+
 fn is_uuid(attribute: &Attribute) -> bool {
     attribute.validators.contains(&Validator::Form(Form::Uuid))
         || attribute.equality == crate::model::Equality::Form(Form::Uuid)
@@ -114,5 +143,8 @@ pub fn is_id(name: &str, attribute: &Attribute) -> bool {
         element(&attribute.kind),
         Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
     );
-    is_key && (id::OPAQUE.contains(&last.strip_suffix('s').unwrap_or(last)) || is_uuid(attribute))
+    is_key
+        && (id::OPAQUE.contains(&last.strip_suffix('s').unwrap_or(last))
+            || is_uuid(attribute)
+            || is_described_as_id(attribute))
 }

@@ -222,6 +222,21 @@ impl Configuration<'_> {
                 }
             }
         }
+        // What a parent has of the same path, such as the owner of a repository, is the child's too.
+        for (_, (parent, _)) in self.usage.parents.of(subject) {
+            let attributes = &self.usage.provider.resources[parent].attributes;
+            for name in subject.operation.path_parameters.values() {
+                let both = attributes.get(name).zip(subject.attributes.get(name));
+                let is_shared = both.is_some_and(|(theirs, own)| {
+                    theirs.kind == own.kind && theirs.is(Fact::FillsParent)
+                });
+                if is_shared && self.finished.get(parent) == Some(&true) {
+                    given
+                        .entry(name.clone())
+                        .or_insert_with(|| format!("{parent}.example.{name}"));
+                }
+            }
+        }
         members.sort_by(|a, b| a.name.cmp(&b.name));
         let place = Place {
             type_name: subject.type_name,

@@ -20,7 +20,7 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
         *wanted.entry(&proposal.name).or_default() += 1;
         if let Some(part) = part {
             *sizes.entry(&part.module).or_default() += usize::from(part.is_unspoken);
-            *wanted.entry(&part.rest).or_default() += 1;
+            *wanted.entry(&part.rest).or_default() += usize::from(part.rest != proposal.name);
         }
     }
     let is_clear = |part: &&Parts| {
@@ -32,7 +32,8 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
     };
     let clear = Vec::from_iter(parts.iter().map(|part| part.as_ref().filter(is_clear)));
     for (proposal, part) in proposals.iter_mut().zip(clear) {
-        let Some(Parts { module, rest, .. }) = part else {
+        let Some(Parts { module, rest, .. }) = part.filter(|part| part.rest != proposal.name)
+        else {
             continue;
         };
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
@@ -50,17 +51,15 @@ struct Parts {
     is_unspoken: bool,
 }
 
-/// `None` unless the name of a resource begins with the segment before its plural noun.
+/// `None` unless it is a resource whose plural noun follows a fixed segment.
 fn split(api: &Api, proposal: &Proposal) -> Option<Parts> {
     proposal.create?;
     let words = words(&rest_path(api, proposal));
     let [.., module, noun] = &words[..] else {
         return None;
     };
-    let rest = proposal
-        .name
-        .strip_prefix(&module.singular)?
-        .strip_prefix('_')?;
+    let rest = proposal.name.strip_prefix(&format!("{}_", module.singular));
+    let rest = rest.unwrap_or(&proposal.name);
     (module.is_group && noun.is_plural && naming::is_legal(rest)).then(|| Parts {
         module: module.singular.clone(),
         rest: rest.to_owned(),

@@ -27,9 +27,52 @@ pub fn is_search(api: &Api, operation: &Operation) -> bool {
     let is_named = || {
         let mut verbs = leading_verbs(operation).chain(last_segment(operation));
         // The names of some generators are wrong, but not those of an operation that returns 201.
-        verbs.any(|(_, verb)| verb.is_read()) && !wording::has_status(operation, "201")
+        (verbs.any(|(_, verb)| verb.is_read()) || is_described_as_read(operation))
+            && !wording::has_status(operation, "201")
     };
     operation.method == Method::Post && (is_named() || is_shaped_like_search(api, operation))
+}
+
+/// Whether its summary or its description begins like that of a read, and neither speaks of a new object.
+fn is_described_as_read(operation: &Operation) -> bool {
+    let start = |text: &str| {
+        let sentence = text.split(['.', '\n']).next().unwrap_or_default();
+        Vec::from_iter(
+            naming::words(sentence)
+                .unwrap_or_default()
+                .iter()
+                .map(|word| naming::singular(word)),
+        )
+    };
+    let texts = [start(&operation.summary), start(&operation.description)];
+    let reads = |words: &Vec<String>| match Vec::from_iter(words.iter().map(String::as_str))[..] {
+        ["look", "up", ..] => true,
+        // What follows tells a verb from a noun, as in "Search settings".
+        [first, "a" | "all" | "an" | "for" | "the", ..] => {
+            first == "return" || Verb::of(first).is_some_and(Verb::is_read)
+        }
+        _ => false,
+    };
+    let writes =
+        |word: &String| is_write(word) || word.starts_with("creat") || word.starts_with("new");
+    // Beside a summary, a description often says only what is returned.
+    let is_result = texts[1].first().is_some_and(|word| word == "return") && !texts[0].is_empty();
+    (reads(&texts[0]) || reads(&texts[1]) && !is_result)
+        && !texts.iter().flatten().any(writes)
+        && !wording::creates(operation)
+}
+
+/// Whether it is said to link an object that exists to another.
+pub fn links_existing(operation: &Operation) -> bool {
+    let is_add = leading_verbs(operation).any(|(_, verb)| verb == Verb::Add);
+    let sentence = operation.description.split('.').next().unwrap_or_default();
+    let words = naming::words(&format!("{} {sentence}", operation.summary)).unwrap_or_default();
+    let noun = fixed_segments(&operation.path)
+        .pop()
+        .map(|one| naming::singular(&naming::fold(one)));
+    let is_existing =
+        |pair: &[String]| pair[0] == "existing" && Some(naming::singular(&pair[1])) == noun;
+    is_add && words.windows(2).any(is_existing)
 }
 
 /// The word that calls it an action. What can be updated or deleted may well be started.

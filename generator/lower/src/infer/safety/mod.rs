@@ -33,6 +33,9 @@ pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
             None if is_on_item && proposal.delete.is_some() && undo::edits_by_id(create) => Some(
                 "updates an object that exists already, which a destroy would delete".to_owned(),
             ),
+            None if undo::outlasts_link(api, create, proposal) => {
+                Some("links an object that exists already, which a destroy would delete".to_owned())
+            }
             None => None,
         };
         if let Some(because) = found {

@@ -98,3 +98,28 @@ pub fn weakly_joined<'a>(
         && proposal.list.is_none())
     .then_some(delete)
 }
+
+/// Whether the create puts an existing object into a parent, and the delete ends that object everywhere.
+pub fn outlasts_link(api: &Api, create: &Operation, proposal: &Proposal) -> bool {
+    let Some(delete) = proposal.delete.map(|index| &api.operations[index]) else {
+        return false;
+    };
+    let noun = infer::fixed_segments(&create.path)
+        .pop()
+        .map(naming::singular)
+        .unwrap_or_default();
+    let takes_only_id = || {
+        let request = create
+            .body()
+            .and_then(|body| Some(infer::flat(api, body.schema.as_ref()?)));
+        request.is_some_and(
+            |one| matches!(one.properties(), [only] if own_key(&only.name, &noun) == Some("id")),
+        )
+    };
+    let parents = infer::parameters(&create.path).len();
+    let is_elsewhere = !infer::key(&delete.path).starts_with(&infer::key(&create.path));
+    parents > 0
+        && is_elsewhere
+        && infer::parameters(&delete.path).len() <= parents
+        && (super::intent::links_existing(create) || takes_only_id())
+}

@@ -39,7 +39,8 @@ pub(super) fn add_types(
     }
     additions::apply(api, mapping, &mut proposals);
     safety::screen(api, &mut proposals);
-    let proposals = entities::apply(api, mapping, proposals, sink);
+    let mut proposals = entities::apply(api, mapping, proposals, sink);
+    opt_in::find_lists(api, mapping, &context.objects.pinned, &mut proposals);
     authentication::decide(api, mapping, &mut decided);
     let proposals = context.objects.pinned.proposals(api, mapping, proposals);
     let proposals = selection::select(api, proposals, mapping, &mut decided, sink);

@@ -10,6 +10,7 @@ use crate::lower::reference::{lookup, methods};
 use crate::lower::selection::mapped_resources;
 use crate::mapping::ResourceMapping;
 use crate::model::Provider;
+use crate::openapi::Shape;
 
 /// An entry with the operation that it names, as `read` or as `list`.
 pub type Named<'a> = (Proposal, &'a ResourceMapping);
@@ -29,10 +30,14 @@ pub fn claim<'a>(
         };
         let operation = &api.operations[index];
         let is_stated = call.pagination.is_some() || call.unwrap.is_some();
-        let is_list = (is_stated || proposals.iter().all(|one| one.read != Some(index)))
-            && list_response::elements(api, operation, Some(call))
-                .or_else(|| list_response::values(api, operation, Some(call)))
-                .is_some();
+        let is_array = operation
+            .success()
+            .is_some_and(|one| matches!(api.schema(one).shape, Shape::Array(_)));
+        let is_list =
+            (is_stated || is_array || proposals.iter().all(|one| one.read != Some(index)))
+                && list_response::elements(api, operation, Some(call))
+                    .or_else(|| list_response::values(api, operation, Some(call)))
+                    .is_some();
         let mut proposal = mapped_resources::empty(name);
         let (verb, slot) = match is_list {
             true => ("list", &mut proposal.list),

@@ -2,6 +2,7 @@
 
 use super::former_names;
 use crate::infer::{self, Proposal, catalogues};
+use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::version::Rule;
 use crate::mapping::{Extent, Mapping};
@@ -9,6 +10,18 @@ use crate::model::Provider;
 use crate::naming;
 use crate::openapi::{Api, Shape};
 use std::collections::BTreeSet;
+
+/// Lets wrapped collections be lists, unless they were released as objects.
+pub fn find_lists(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &mut [Proposal]) {
+    for proposal in proposals
+        .iter_mut()
+        .filter(|_| mapping.follows(Rule::ChosenDataSources))
+    {
+        if !pinned.was_single(proposal.read) && !mapping.resources.contains_key(&proposal.name) {
+            catalogues::as_list(api, proposal);
+        }
+    }
+}
 
 /// For each proposal, whether its reads are such.
 pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
@@ -44,7 +57,8 @@ pub fn entries(api: &Api, mapping: &Mapping, provider: &Provider) -> Vec<(String
     let known = known.filter_map(|name| name.strip_prefix(&prefix));
     let mut taken = BTreeSet::from_iter(known.map(str::to_owned));
     let mut entries = Vec::new();
-    for proposal in former_names::propose(api, mapping, &provider.name) {
+    for mut proposal in former_names::propose(api, mapping, &provider.name) {
+        catalogues::as_list(api, &mut proposal);
         let many = naming::plural(&proposal.name);
         for (index, mut name) in [(proposal.read, proposal.name), (proposal.list, many)] {
             let Some(index) = index.filter(|index| is_open(*index)) else {

@@ -164,7 +164,18 @@ fn improved(
     let before = known
         .filter(|known| infer::is_resource(known))
         .and_then(|known| lowered(context, known));
-    let after = Merit::of(&lowered(context, &paired)?, &found.structure);
+    let resource = lowered(context, &paired)?;
+    // An element with a guessed key may be only a part of the object.
+    let is_guessed = resource
+        .doubts
+        .iter()
+        .any(|one| Topic::IDENTITY.has_rule(&one.rule));
+    let mut inner = found.structure.read.unwrap.iter().flatten().skip(1);
+    let is_element = paired.read.is_some() && inner.any(|step| step == gen_search::tree::FIRST);
+    if is_guessed && is_element {
+        return None;
+    }
+    let after = Merit::of(&resource, &found.structure);
     let is_better =
         before.is_none_or(|before| after.surpasses(&Merit::of(&before, &found.structure)));
     is_better.then_some(paired)

@@ -49,6 +49,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
     let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
     let is_kubernetes = has(&["api_version", "kind", "metadata"]);
     let has_id = has(&["id"]);
+    let has_key = table.site.is_root || has_id;
     let is_object_meta = has(&["resource_version", "managed_fields"]);
     let is_shared = (shapes.request().zip(shapes.read.as_ref()))
         .is_some_and(|(request, response)| request.position == response.position);
@@ -75,7 +76,11 @@ pub(super) fn withhold(table: &mut Table<'_>) {
             "self" if table.site.is_publishable && is_shared && has_id => {
                 (Fact::ServerOwned, "it is the object's own URL")
             }
-            _ if let Some(found) = audited(name).filter(|_| table.site.is_publishable) => found,
+            _ if let Some(found) = audited(name)
+                .filter(|_| table.site.is_publishable && has_key && is_inherited(row)) =>
+            {
+                found
+            }
             _ if is_filled_by_server(api, row) => {
                 (Fact::ServerOwned, "all its properties are read-only")
             }
@@ -105,6 +110,18 @@ fn audited(name: &str) -> Option<(Fact, &'static str)> {
         }
         _ => None,
     }
+}
+
+/// Whether requests have it only through the response's own definition. One of their own means it.
+fn is_inherited(row: &Row) -> bool {
+    let bodies = &row.field.bodies;
+    let mut requests = bodies.create.iter().chain(&bodies.update);
+    requests.all(|one| {
+        bodies
+            .read
+            .as_ref()
+            .is_some_and(|read| read.schema == one.schema)
+    })
 }
 
 fn is_required(row: &Row) -> bool {
