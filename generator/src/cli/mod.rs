@@ -25,6 +25,7 @@ mod watch;
 pub use arguments::{Arguments, Command};
 
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
+use install::uninstall;
 use std::process::ExitCode;
 
 /// Everything was done.
@@ -35,6 +36,7 @@ const WRONG: u8 = 1;
 const DIFFERS: u8 = 3;
 
 const INSTALL: &str = "install";
+const UNINSTALL: &str = "uninstall";
 const GUIDE: &str = "guide";
 
 /// Runs the command of this process.
@@ -55,13 +57,21 @@ pub fn main_built_from(commit: Option<&str>) -> ExitCode {
 }
 
 fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
-    let mut command = command();
-    if let Some(commit) = commit {
-        command = command.version(&*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak());
-    }
-    let matches = command.try_get_matches()?;
+    let release = match commit {
+        Some(commit) => &*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak(),
+        None => env!("CARGO_PKG_VERSION"),
+    };
+    let matches = command().version(release).try_get_matches()?;
     if let Some(own) = matches.subcommand_matches(INSTALL) {
-        return Ok(install::run(&install::Arguments::from_arg_matches(own)?));
+        return Ok(install::run(
+            &install::Arguments::from_arg_matches(own)?,
+            release,
+        ));
+    }
+    if let Some(own) = matches.subcommand_matches(UNINSTALL) {
+        return Ok(uninstall::run(&uninstall::Arguments::from_arg_matches(
+            own,
+        )?));
     }
     if matches.subcommand_matches(GUIDE).is_some() {
         return Ok(guide::run());
@@ -87,10 +97,13 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
 fn command() -> clap::Command {
     let install = install::Arguments::augment_args(clap::Command::new(INSTALL));
     let install = install.about("Install the provider for `terraform init`, without Rust");
+    let uninstall = uninstall::Arguments::augment_args(clap::Command::new(UNINSTALL));
+    let uninstall = uninstall.about("Remove the packages of a provider that `gen install` wrote");
     let guide = clap::Command::new(GUIDE)
         .about("Print a short guide to writing a mapping")
         .after_help("Example:\n  gen guide | less");
     Arguments::command()
         .subcommand(install.display_order(0))
+        .subcommand(uninstall)
         .subcommand(guide.display_order(3))
 }

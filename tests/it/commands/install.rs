@@ -9,16 +9,26 @@ use tfsdk_testing::terraform::{Mirror, Workspace};
 
 const INSTALL: &str = "install --mirror mirror";
 
-fn project(size: &str) -> Project {
+pub(super) fn project(size: &str) -> Project {
     Project::new(&widgets(size))
 }
 
-fn widgets(size: &str) -> String {
+pub(super) fn widgets(size: &str) -> String {
     document("put", json!({"size": {"type": size}})).to_string()
 }
 
 fn package(installed: &Json) -> PathBuf {
     installed["package"].as_str().unwrap().into()
+}
+
+pub(super) fn version(installed: &Json) -> &str {
+    installed["version"].as_str().unwrap()
+}
+
+/// How many installs have changed the provider.
+fn count(installed: &Json) -> u64 {
+    let patch = version(installed).strip_prefix("0.0.").unwrap();
+    patch.parse::<u64>().unwrap() / 1_000_000
 }
 
 /// The model of this package, for Terraform and for OpenTofu.
@@ -46,44 +56,47 @@ fn workspace(installed: &Json, configuration: &str) -> Workspace {
 fn a_changed_provider_gets_the_next_version_and_an_equal_one_none() {
     let project = project("integer");
     let first = project.json(INSTALL);
-    assert_eq!(
-        (&first["version"], &first["written"]),
-        (&json!("0.0.1"), &json!(true))
-    );
+    assert_eq!((count(&first), &first["written"]), (1, &json!(true)));
     let model = fs::read(&models(&first)[1]).unwrap();
     assert_eq!(project.json(INSTALL)["written"], false);
     assert_has(
         &project.text(INSTALL),
-        &["acme = {", "source  = \"acme/acme\"", ">= 0.0.1"],
+        &[
+            "acme = {",
+            "source  = \"acme/acme\"",
+            &format!(">= {}", version(&first)),
+        ],
     );
 
-    // A lock file may have recorded this one too.
-    let foreign = package(&first).join("../../terraform-provider-acme_0.0.2_linux_arm64.zip");
-    fs::write(foreign, "").unwrap();
     project.write("openapi.yaml", &widgets("string"));
     let second = project.json(INSTALL);
-    assert_eq!(second["version"], "0.0.3");
+    assert_eq!(count(&second), 2);
     assert_has(
         &fs::read_to_string(&models(&second)[0]).unwrap(),
         &["schema_version: 1"],
     );
     assert_eq!(fs::read(&models(&first)[1]).unwrap(), model);
-    assert_eq!(project.json(INSTALL)["version"], "0.0.3");
+    assert_eq!(project.json(INSTALL)["version"], second["version"]);
 }
 
 #[test]
-fn the_block_is_written_only_after_an_install_and_only_to_its_own_file() {
+fn the_entry_is_written_only_after_an_install_and_only_beside_the_others() {
     let (project, install) = (project("integer"), format!("{INSTALL} --out versions.tf"));
+    project.write("versions.tf", "# mine");
     assert_eq!(project.text(&install), "");
+    let first = project.read("versions.tf");
+    assert_has(&first, &["# mine\n", "version = \"0.0.1"]);
     project.write("openapi.yaml", "paths: [");
     project.error(&install);
-    assert_has(&project.read("versions.tf"), &[">= 0.0.1"]);
+    assert_eq!(project.read("versions.tf"), first);
     project.write("openapi.yaml", &widgets("string"));
     project.text(&install);
-    assert_has(&project.read("versions.tf"), &[">= 0.0.2"]);
-    project.write("versions.tf", "# mine");
-    assert_has(&project.error(&install), &["did not write it"]);
-    assert_eq!(project.read("versions.tf"), "# mine");
+    assert_has(&project.read("versions.tf"), &["version = \"0.0.2"]);
+    let elsewhere = project.error(&format!("{INSTALL} --out other.tf"));
+    assert_has(&elsewhere, &["--out versions.tf"]);
+    project.write("versions.tf", "terraform {");
+    assert_has(&project.error(&install), &["not valid HCL at line 1"]);
+    assert_eq!(project.read("versions.tf"), "terraform {");
 }
 
 #[test]
@@ -96,13 +109,10 @@ fn another_namespace_is_another_provider() {
         "provider: {registry: tf.example.com/other/acme}",
     );
     let other = project.json(INSTALL);
-    assert_eq!(
-        (&other["version"], &other["changes"]),
-        (&json!("0.0.1"), &json!([]))
-    );
+    assert_eq!((count(&other), &other["changes"]), (1, &json!([])));
     assert_has(
         other["package"].as_str().unwrap(),
-        &["mirror/tf.example.com/other/acme/0.0.1/"],
+        &["mirror/tf.example.com/other/acme/0.0.1"],
     );
 }
 
@@ -134,19 +144,19 @@ fn a_failed_install_leaves_the_mirror_as_it_was() {
 }
 
 #[test]
-fn a_damaged_version_is_succeeded_only_if_its_history_survives() {
+fn a_damaged_package_is_written_again_only_if_its_history_survives() {
     let project = project("integer");
-    fs::write(&models(&project.json(INSTALL))[0], "").unwrap();
-    let second = project.json(INSTALL);
-    assert_eq!(second["version"], "0.0.2");
-    for model in models(&second) {
+    let first = project.json(INSTALL);
+    let good = fs::read(&models(&first)[0]).unwrap();
+    fs::write(&models(&first)[0], "").unwrap();
+    assert_eq!(project.json(INSTALL)["version"], first["version"]);
+    assert_eq!(fs::read(&models(&first)[0]).unwrap(), good);
+    for model in models(&first) {
         fs::write(model, "").unwrap();
     }
-    assert_has(&project.error(INSTALL), &["0.0.2 is damaged", "--no-lock"]);
-    assert_eq!(
-        project.json(&format!("{INSTALL} --no-lock"))["version"],
-        "0.0.3"
-    );
+    fs::remove_file(project.0.path().join("acme_acme.lock.yaml")).unwrap();
+    assert_has(&project.error(INSTALL), &["is damaged", "--no-lock"]);
+    assert_eq!(count(&project.json(&format!("{INSTALL} --no-lock"))), 2);
 }
 
 #[test]
@@ -202,14 +212,14 @@ data "acme_widget" "none" {{
         "mapping.yaml",
         "resources: {widget: {at: /widgets, attributes: {size: {type: string}}}}",
     );
-    assert_eq!(project.json(INSTALL)["version"], "0.0.2");
+    let second = project.json(INSTALL);
     drop(fs::remove_file(project.0.path().join("openapi.yaml")));
     // The lock file still holds for the first version.
     workspace.init().success();
     workspace.expect_empty_plan();
     assert_has(
         &workspace.run(&["init", "-upgrade"]).success().text(),
-        &["v0.0.2"],
+        &[&format!("v{}", version(&second))],
     );
     workspace
         .run(&["apply", "-refresh-only", "-auto-approve"])

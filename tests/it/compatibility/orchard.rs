@@ -94,11 +94,17 @@ fn the_next_install_keeps_the_package_and_its_state_upgrade() {
     let mirror = folder.path().join("mirror");
     copy(&frozen("orchard"), folder.path());
     copy(&frozen("orchard/package"), &package(&mirror, "0.0.2"));
-    succeed(folder.path(), "install --spec openapi.yaml --mirror mirror");
+    let installed = succeed(
+        folder.path(),
+        "install --spec openapi.yaml --mirror mirror --format json",
+    );
+    let installed: Json = serde_json::from_str(&installed).expect("JSON");
     let model =
         |version| fs::read_to_string(package(&mirror, version).join("model.yaml")).expect(version);
     assert_eq!(model("0.0.2"), read("orchard/package/model.yaml"));
-    let next: Json = serde_yaml::from_str(&model("0.0.3")).expect("YAML");
+    let next: Json =
+        serde_yaml::from_str(&model(installed["version"].as_str().expect("a version")))
+            .expect("YAML");
     assert_eq!(
         next["resources"]["orchard_ladder"]["state"]["upgrades"],
         json!([{"version": 1, "derived": [{"to_integer": "rungs"}]}])

@@ -86,8 +86,12 @@ fn gen_from_the_wheel_installs_a_provider_whose_state_moves_to_the_crate() {
     let (_, document) = server.call("GET", "/api/docs", KEY, "");
     std::fs::write(home.join("api.yaml"), document).expect("a file");
     let block = generate("install --spec api.yaml --name power-dns");
+    let installed = block
+        .split('"')
+        .find_map(|part| part.strip_prefix(">= "))
+        .expect("a version");
     let package = format!(
-        ".terraform.d/plugins/registry.terraform.io/acme/power-dns/0.0.1/{}",
+        ".terraform.d/plugins/registry.terraform.io/acme/power-dns/{installed}/{}",
         platform()
     );
     generate(&format!(
@@ -123,7 +127,7 @@ fn gen_from_the_wheel_installs_a_provider_whose_state_moves_to_the_crate() {
     run(build::standalone_cargo(&home.join("crate")).args(["build", "--locked"]));
     install_provider(&home.join("crate"), home);
     let switch_to = |version: &str| {
-        let pinned = block.replace(">= 0.0.1", version);
+        let pinned = block.replace(&format!(">= {installed}"), version);
         workspace.write("main.tf", &[&pinned, &provider, ZONE].concat());
         let output = workspace.run(&["init", "-upgrade"]).success().text();
         assert!(output.contains(&format!("v{version}")), "{output}");
@@ -131,7 +135,7 @@ fn gen_from_the_wheel_installs_a_provider_whose_state_moves_to_the_crate() {
         workspace.apply().success();
     };
     switch_to("0.1.0");
-    switch_to("0.0.1");
+    switch_to(installed);
     workspace.destroy().success();
     assert_eq!(zone_status(), 404);
 }

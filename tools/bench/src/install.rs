@@ -38,17 +38,18 @@ pub fn measure(root: &Path) -> Result<()> {
     if crate::plan::without_terraform("install") {
         return Ok(());
     }
-    let generator = crate::build::generator(root)?;
+    let generator = published(root)?;
     let scratch = tempfile::tempdir()?;
     let github = root.join("../shared/specs/github/api.github.com.json");
     let [program, github] = [&generator, &github].map(|path| path.to_string_lossy());
     let install = |round: usize| {
-        let mirror = round.to_string();
+        let (mirror, project) = ("mirror", scratch.path().join(round.to_string()));
+        std::fs::create_dir(&project)?;
         run(
             1,
-            scratch.path(),
+            &project,
             &[],
-            &[&program, "install", "--spec", &github, "--mirror", &mirror],
+            &[&program, "install", "--spec", &github, "--mirror", mirror],
         )
     };
     let costs = (0..RUNS).map(install).collect::<Result<Vec<_>>>()?;
@@ -59,6 +60,34 @@ pub fn measure(root: &Path) -> Result<()> {
     CASES
         .iter()
         .try_for_each(|case| compare(root, &generator, case))
+}
+
+/// `gen` for the target of its archive and its wheel, which is static on Linux.
+fn published(root: &Path) -> Result<PathBuf> {
+    let target = output(Command::new(root.join("scripts/target")).current_dir(root))?;
+    let mut cargo = Command::new("cargo");
+    cargo.args([
+        "build",
+        "--release",
+        "--package",
+        "generator",
+        "--bin",
+        "gen",
+    ]);
+    cargo.args(["--message-format", "json", "--target", target.trim()]);
+    let messages = output(cargo.current_dir(root))?;
+    let mut messages = messages
+        .lines()
+        .filter_map(|line| serde_json::from_str::<Json>(line).ok());
+    let path = messages.find_map(|one| one["executable"].as_str().map(PathBuf::from));
+    path.context("no executable")
+}
+
+/// That of the package in the JSON output of `gen install`.
+pub fn executable(installed: &Json, name: &str) -> Result<PathBuf> {
+    let text = |key: &str| installed[key].as_str().context("no package");
+    let file = format!("terraform-provider-{name}_v{}", text("version")?);
+    Ok(Path::new(text("package")?).join(file))
 }
 
 fn compare(root: &Path, generator: &Path, case: &Case) -> Result<()> {
@@ -76,8 +105,7 @@ fn compare(root: &Path, generator: &Path, case: &Case) -> Result<()> {
         "install", "--mirror", ".", "--format", "json",
     ]))?;
     let installed: Json = serde_json::from_str(&installed)?;
-    let installed = Path::new(installed["package"].as_str().context("no package")?)
-        .join(format!("terraform-provider-{}_v0.0.1", case.name));
+    let installed = executable(&installed, case.name)?;
     let mock = Mock::start(command(&["mock", "--lenient"]))?;
     let Case {
         name,

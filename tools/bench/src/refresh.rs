@@ -49,8 +49,7 @@ fn install(root: &Path, folder: &Path) -> Result<PathBuf> {
     install.arg("--mirror").arg(folder).current_dir(folder);
     let spec = root.join("specs/powerdns/openapi.yaml");
     let report: Json = serde_json::from_str(&output(install.arg("--spec").arg(spec))?)?;
-    let package = report["package"].as_str().context("no package")?;
-    Ok(Path::new(package).join("terraform-provider-powerdns_v0.0.1"))
+    crate::install::executable(&report, "powerdns")
 }
 
 /// The requests and the seconds of a plan, which fails if it has changes.

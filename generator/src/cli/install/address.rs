@@ -1,4 +1,4 @@
-//! A provider's source address and version, which are folder names in a mirror.
+//! A provider's source address, which is a path in a mirror.
 
 use crate::files::Problem;
 use std::fmt;
@@ -46,6 +46,11 @@ impl Address {
         hosts.into_iter().map(qualified).collect()
     }
 
+    /// Whether it is the one that a provider has until its author states another.
+    pub fn is_placeholder(&self) -> bool {
+        self.to_string() == crate::naming::default_address(&self.name).to_ascii_lowercase()
+    }
+
     pub fn folders(&self, mirror: &Path) -> Vec<PathBuf> {
         Vec::from_iter(self.qualified().iter().map(|path| mirror.join(path)))
     }
@@ -64,27 +69,6 @@ impl fmt::Display for Address {
             write!(f, "{host}/")?;
         }
         write!(f, "{}/{}", self.namespace, self.name)
-    }
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Version(u32, u32, u64);
-
-impl Version {
-    pub fn parse(text: &str) -> Option<Self> {
-        let mut numbers = text.split('.').map(|number| number.parse::<u32>().ok());
-        let version = Self(numbers.next()??, numbers.next()??, numbers.next()??.into());
-        (version.to_string() == text).then_some(version)
-    }
-
-    pub fn next(self) -> Self {
-        Self(self.0, self.1, self.2 + 1)
-    }
-}
-
-impl fmt::Display for Version {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}.{}", self.0, self.1, self.2)
     }
 }
 

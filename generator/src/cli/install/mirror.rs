@@ -1,10 +1,11 @@
 //! A filesystem mirror in Terraform's unpacked layout: `HOST/NAMESPACE/NAME/VERSION/OS_ARCH`.
 //!
-//! A lock file may have recorded the checksum of any package, so none is ever changed. Versions count up from 0.0.1,
-//! and so stay below that of a crate, which starts at 0.1.0.
+//! Terraform's lock file may have recorded the checksum of any package, so an intact one is never changed.
 
-use super::address::{Address, Version};
+use super::address::Address;
+use super::home;
 use super::package::{self, MODEL, Package};
+use super::version::Version;
 use crate::files::Problem;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -15,12 +16,18 @@ use std::path::{Path, PathBuf};
 const STAGING: &str = ".gen-install";
 
 #[derive(Clone)]
-pub struct Mirror(PathBuf);
+pub struct Mirror {
+    root: PathBuf,
+    /// Whether all of the user's projects share it.
+    pub is_in_home: bool,
+}
 
 pub struct Installed {
     pub version: Version,
     pub folder: PathBuf,
     pub is_written: bool,
+    /// Whether its executable is from another build of this release of `gen`.
+    pub is_of_other_build: bool,
     pub has_predecessor: bool,
     /// Whether the mirror has no higher version, such as that of a crate.
     pub is_newest: bool,
@@ -30,104 +37,118 @@ pub struct Installed {
 type Versions = BTreeMap<Version, Vec<PathBuf>>;
 
 impl Mirror {
-    /// Without a `folder`, the one in which Terraform and OpenTofu look by default.
+    /// Without a `folder`, one in which Terraform and OpenTofu look by default.
     pub fn at(folder: Option<&Path>) -> Result<Self, Problem> {
-        let implied = || Some(home()?.join(".terraform.d/plugins"));
-        let root = folder.map(Path::to_owned).or_else(implied);
-        let root = root.and_then(|root| std::path::absolute(root).ok());
-        root.map(Self).ok_or_else(|| Problem {
+        Self::all(folder).into_iter().next().ok_or_else(|| Problem {
             sentence: "there is no folder to install into".to_owned(),
             help: "set `HOME`, or name one with `--mirror`".to_owned(),
         })
     }
 
+    /// `folder`, or else all that are searched by default.
+    pub fn all(folder: Option<&Path>) -> Vec<Self> {
+        let implied = home::mirrors();
+        let roots = match folder {
+            Some(folder) => Vec::from_iter(std::path::absolute(folder).ok()),
+            None => implied.clone(),
+        };
+        let mirror = |root: PathBuf| Self {
+            is_in_home: implied.contains(&root),
+            root,
+        };
+        roots.into_iter().map(mirror).collect()
+    }
+
     pub fn root(&self) -> &Path {
-        &self.0
+        &self.root
     }
 
-    /// An intact model of the newest installed version.
-    pub fn previous_model(&self, address: &Address) -> Option<PathBuf> {
-        let versions = self.versions(address);
-        let mut packages = newest(&versions)?.1.iter();
-        let intact = packages.find(|folder| package::is_intact(folder).unwrap_or(false))?;
-        Some(intact.join(MODEL))
-    }
-
-    /// Fails if the names and state upgrades of the newest version are lost.
-    pub fn check_previous(&self, address: &Address) -> Result<(), Problem> {
-        match newest(&self.versions(address)) {
-            Some((version, [folder, ..])) if self.previous_model(address).is_none() => Err(Problem {
-                sentence: format!(
-                    "the model of the installed version {version} is damaged: `{}`",
-                    folder.join(MODEL).display()
-                ),
-                help: "restore it, or pass `--lock` the folder of an earlier version. `--no-lock` starts from the \
-                        document alone, which fits existing states only if no name or type has changed since the \
-                        first install; nothing was installed"
-.to_owned(),
-            }),
-            _ => Ok(()),
-        }
-    }
-
-    pub fn install(&self, address: &Address, package: &Package) -> Result<Installed, Problem> {
-        self.install_alone(address, package).map_err(|error| Problem {
-            sentence: format!("cannot install into `{}`: {error}", self.0.display()),
+    pub fn install(
+        &self,
+        address: &Address,
+        package: &Package,
+        version: Version,
+    ) -> Result<Installed, Problem> {
+        self.install_alone(address, package, version).map_err(|error| Problem {
+            sentence: format!("cannot install into `{}`: {error}", self.root.display()),
             help: "check that it is a writable folder with free space, or name another with `--mirror`; installed \
                 versions are unchanged"
                 .to_owned(),
         })
     }
 
-    fn install_alone(&self, address: &Address, package: &Package) -> io::Result<Installed> {
-        fs::create_dir_all(&self.0)?;
-        let exclusive = File::open(&self.0)?;
+    fn install_alone(
+        &self,
+        address: &Address,
+        package: &Package,
+        version: Version,
+    ) -> io::Result<Installed> {
+        fs::create_dir_all(&self.root)?;
+        let exclusive = File::open(&self.root)?;
         // Some network file systems cannot lock a folder. A rename still replaces no package there.
         let _ = exclusive.lock();
         let versions = self.versions(address);
-        let version = self.choose(address, package, &versions);
-        let targets = self.targets(address, version);
+        let (targets, executable) = (
+            self.targets(address, version),
+            package::executable(&address.name, version),
+        );
+        for target in targets.iter().filter(|one| one.exists()) {
+            discard_if_damaged(package, target, &executable)?;
+        }
         let missing = Vec::from_iter(targets.iter().filter(|one| !one.exists()));
-        let staging = self.0.join(STAGING);
+        let is_of_other_build = targets[0].exists() && !package.is_in(&targets[0], &executable);
+        let staging = self.root.join(STAGING);
         let _ = fs::remove_dir_all(&staging);
-        let executable = package::executable(&address.name, version);
         let placed = place(package, &executable, &staging, &missing);
         let _ = fs::remove_dir_all(&staging);
         placed.map(|()| Installed {
             version,
             folder: targets[0].clone(),
             is_written: !missing.is_empty(),
+            is_of_other_build,
             has_predecessor: versions.keys().any(|other| *other != version),
             is_newest: versions.keys().all(|other| *other <= version),
         })
     }
 
-    /// The newest version if it is this package, or lacks only this platform. Otherwise the next free one.
-    fn choose(&self, address: &Address, package: &Package, versions: &Versions) -> Version {
-        let (last, packages) = newest(versions).unwrap_or_default();
-        let executable = package::executable(&address.name, last);
-        let fits = |target: &PathBuf| !target.exists() || package.is_in(target, &executable);
-        if !packages.is_empty()
-            && packages.iter().all(|folder| package.has_model_of(folder))
-            && self.targets(address, last).iter().all(fits)
-        {
-            return last;
+    /// Deletes the packages that `gen install` wrote, and the folders that this leaves empty. Returns their versions.
+    pub fn uninstall(&self, address: &Address) -> io::Result<Vec<Version>> {
+        let mut versions = self.versions(address);
+        versions.retain(|_, packages| !packages.is_empty());
+        // The mere existence of `~/.terraform.d` changes what OpenTofu reads.
+        let top = self
+            .root
+            .parent()
+            .filter(|_| self.is_in_home)
+            .unwrap_or(&self.root);
+        for folder in versions.values().flatten() {
+            fs::remove_dir_all(folder)?;
+            let mut above = folder
+                .ancestors()
+                .skip(1)
+                .take_while(|one| one.starts_with(top));
+            above.find(|one| fs::remove_dir(one).is_err());
         }
-        let mut version = last.next();
-        while versions.contains_key(&version) {
-            version = version.next();
-        }
-        version
+        Ok(versions.into_keys().collect())
     }
 
     fn targets(&self, address: &Address, version: Version) -> Vec<PathBuf> {
         let below = Path::new(&version.to_string()).join(package::platform());
-        Vec::from_iter(address.folders(&self.0).iter().map(|one| one.join(&below)))
+        Vec::from_iter(
+            address
+                .folders(&self.root)
+                .iter()
+                .map(|one| one.join(&below)),
+        )
     }
 
-    fn versions(&self, address: &Address) -> Versions {
+    pub fn versions(&self, address: &Address) -> Versions {
         let mut versions = Versions::new();
-        for entry in address.folders(&self.0).iter().flat_map(|one| entries(one)) {
+        for entry in address
+            .folders(&self.root)
+            .iter()
+            .flat_map(|one| entries(one))
+        {
             let name = entry.file_name().unwrap_or_default().to_string_lossy();
             // A folder, or the packed layout's `terraform-provider-NAME_VERSION_OS_ARCH.zip`.
             if let Some(version) = name.split('_').find_map(Version::parse) {
@@ -141,7 +162,7 @@ impl Mirror {
 
     /// The block of the CLI configuration that takes this provider from here, and all others from their registries.
     pub fn configuration(&self, address: &Address) -> String {
-        let path = serde_json::Value::from(self.0.to_string_lossy());
+        let path = serde_json::Value::from(self.root.to_string_lossy());
         let names = serde_json::Value::from(address.qualified());
         format!(
             "provider_installation {{\n  filesystem_mirror {{\n    path    = {path}\n    include = {names}\n  }}\n  \
@@ -150,28 +171,16 @@ impl Mirror {
     }
 }
 
-/// Whether the CLI configuration names its own mirrors, which turns the default one off.
-pub fn is_configured_explicitly() -> bool {
-    let files = match std::env::var_os("TF_CLI_CONFIG_FILE").filter(|path| !path.is_empty()) {
-        Some(path) => vec![PathBuf::from(path)],
-        None => Vec::from_iter(
-            home()
-                .iter()
-                .flat_map(|home| [home.join(".terraformrc"), home.join(".tofurc")]),
-        ),
-    };
-    let texts = files.iter().filter(|path| path.is_file());
-    let mut texts = texts.filter_map(|path| fs::read_to_string(path).ok());
-    texts.any(|text| text.contains("provider_installation"))
-}
-
-fn home() -> Option<PathBuf> {
-    std::env::home_dir().filter(|home| home.is_absolute())
-}
-
-fn newest(versions: &Versions) -> Option<(Version, &[PathBuf])> {
-    let mut all = versions.iter().map(|(version, own)| (*version, &own[..]));
-    all.rfind(|(_, own)| !own.is_empty())
+/// A version has one model, so a damaged package can be written again.
+fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io::Result<()> {
+    match package.has_model_of(folder) {
+        true if package::is_executable(&folder.join(executable)) => Ok(()),
+        false if package::is_intact(folder).unwrap_or(false) => Err(io::Error::other(format!(
+            "`{}` has another provider of this version",
+            folder.display()
+        ))),
+        _ => fs::remove_dir_all(folder),
+    }
 }
 
 fn entries(folder: &Path) -> Vec<PathBuf> {

@@ -1,64 +1,83 @@
 //! `gen install`: a provider that Terraform can install, without a compiler.
 
 mod address;
-mod block;
+mod announcement;
+mod edits;
+mod history;
+mod home;
+mod lock_file;
 mod mirror;
 mod package;
+mod required_providers;
 mod serve;
+pub mod uninstall;
+mod version;
 
 pub use address::HOSTS;
 pub use serve::serve_if_installed;
 
-use super::arguments::{Format, InputArguments};
+use super::arguments::InputArguments;
 use super::input::{self, Understood};
-use super::{DONE, WRONG, regenerate, report};
+use super::{DIFFERS, DONE, WRONG, regenerate, report};
 use crate::declared;
-use crate::evolve::{Change, Lock};
+use crate::evolve::Lock;
 use crate::files::Problem;
 use crate::model::Provider;
 use address::Address;
-use mirror::{Installed, Mirror};
+use announcement::Announcement;
+use edits::Edits;
+use history::History;
+use mirror::Mirror;
 use package::Package;
-use std::path::PathBuf;
+use required_providers::Requirements;
+use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
-It prints the `required_providers` block, or writes it to `--out`. Installing again keeps names and
-derives state upgrades; a provider that has changed gets the next version, which
-`terraform init -upgrade` selects.
+It prints the `required_providers` block, or updates its entry in `--out`. A lock in the project,
+NAMESPACE_NAME.lock.yaml, keeps names and state upgrades: commit it. A provider that has changed gets
+a higher version, which `terraform init -upgrade` selects.
 
 Examples:
-  gen install --spec openapi.yaml --out versions.tf
-  gen install --spec openapi.yaml --mirror providers    # to share, or to use in CI";
+  gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf
+  gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf --locked    # in CI
+  gen install --spec openapi.yaml --out versions.tf    # into the home folder
+
+Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("lock", |lock| lock.help("A generated crate or an installed package whose names are kept [default: the newest installed version]")))]
+#[command(mut_arg("lock", |lock| lock.help("A generated crate or an installed package whose names are kept [default: the project's lock]")))]
 pub struct Arguments {
-    /// The filesystem mirror to write into [default: ~/.terraform.d/plugins, which needs no configuration]
+    /// The filesystem mirror to write into [default: one in the home folder, which needs no configuration]
     #[arg(long, value_name = "FOLDER")]
     mirror: Option<PathBuf>,
 
-    /// Write the `required_providers` block to this file, once the provider is installed [default: print it]
+    /// Add or update the provider's entry in this .tf file, once it is installed [default: print the block]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 
-    /// Ignore the installed versions: for a provider that no state depends on
+    /// Ignore the lock and the installed versions: for a provider that no state depends on
     #[arg(long, conflicts_with = "lock")]
     no_lock: bool,
+
+    /// Install the version of the lock, and fail if the lock or the file of `--out` would change
+    #[arg(long, conflicts_with_all = ["lock", "no_lock"])]
+    locked: bool,
 
     #[command(flatten)]
     input: InputArguments,
 }
 
-pub fn run(arguments: &Arguments) -> u8 {
-    install(arguments).unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
+/// `release` is the version and the commit of this program.
+pub fn run(arguments: &Arguments, release: &str) -> u8 {
+    install(arguments, release)
+        .unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
 }
 
-fn install(arguments: &Arguments) -> Result<u8, Problem> {
+fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     let input = &arguments.input;
-    let mirror = Mirror::at(arguments.mirror.as_deref())?;
-    arguments.out.as_deref().map_or(Ok(()), block::check)?;
-    let lock = lock(arguments, &mirror);
+    let history = history(arguments)?;
+    let lock = lock(arguments, &history);
     let Some(Understood {
         model, complete, ..
     }) = input::understand_with(input, &lock, &mut Vec::new(), |_, _| {})
@@ -66,10 +85,13 @@ fn install(arguments: &Arguments) -> Result<u8, Problem> {
         return Ok(WRONG);
     };
     refuse_hand_written(&model)?;
-    let address = Address::parse(&model.registry)?;
-    if !arguments.no_lock && input.lock.is_none() {
-        mirror.check_previous(&address)?;
-    }
+    let (address, package) = (
+        Address::parse(&model.registry)?,
+        Package::of(&model, release)?,
+    );
+    let is_overridden = arguments.no_lock || input.lock.is_some();
+    let version = history.version(&address, &package, is_overridden)?;
+    let is_first = lock.previous().is_none();
     let Some(changes) = regenerate::changes(lock, &model, input, "accept it") else {
         return Ok(WRONG);
     };
@@ -77,26 +99,68 @@ fn install(arguments: &Arguments) -> Result<u8, Problem> {
         report::err(&report::summary(&model, usize::MAX));
         return Ok(WRONG);
     }
-    let installed = mirror.install(&address, &Package::of(&model)?)?;
-    if let Some(path) = &arguments.out {
-        block::write(path, &block::text(&model, &address, &installed))?;
+    let edits = Edits::of(&history, &model, &address, &package, version)?;
+    if arguments.locked
+        && let Some(problem) = edits.refusal(release)
+    {
+        report::problem(&problem, input.format);
+        return Ok(DIFFERS);
     }
-    announce(arguments, &model, &address, &mirror, &installed, &changes);
+    let installed = history.mirror.install(&address, &package, version)?;
+    edits.write()?;
+    let announcement = Announcement {
+        arguments,
+        model: &model,
+        address: &address,
+        mirror: &history.mirror,
+        installed: &installed,
+        changes: &changes,
+        lock: &edits.lock_path,
+        is_lock_written: edits.lock.is_some(),
+        is_first,
+    };
+    announcement.print();
     // The process ends; freeing a large model takes time.
     std::mem::forget(model);
     Ok(DONE)
 }
 
-fn lock(arguments: &Arguments, mirror: &Mirror) -> Lock {
+/// A new lock goes beside the file of `--out`, or else into the current folder.
+fn history(arguments: &Arguments) -> Result<History, Problem> {
+    let out = arguments.out.as_deref();
+    let input = &arguments.input;
+    let inputs = input
+        .mapping
+        .iter()
+        .chain(input.spec.first())
+        .filter_map(|file| file.parent());
+    let folders = out
+        .and_then(Path::parent)
+        .into_iter()
+        .chain([Path::new("")])
+        .chain(inputs);
+    Ok(History {
+        folders: folders.map(Path::to_owned).collect(),
+        mirror: Mirror::at(arguments.mirror.as_deref())?,
+        requirements: out.map(Requirements::read).transpose()?,
+    })
+}
+
+fn lock(arguments: &Arguments, history: &History) -> Lock {
     if arguments.input.lock.is_some() {
         return input::lock(&arguments.input);
     }
-    let mirror = mirror.clone();
-    let lock = Lock::by_address(move |source| mirror.previous_model(&Address::parse(source).ok()?));
+    let history = history.clone();
+    let lock = Lock::by_address(move |source| history.model(&Address::parse(source).ok()?));
     match arguments.no_lock {
         true => lock.ignored(),
         false => lock,
     }
+}
+
+/// Terraform takes a type's prefix, up to its first underscore, as the local name.
+fn local_name(model: &Provider) -> &str {
+    model.name.split('_').next().unwrap_or_default()
 }
 
 fn refuse_hand_written(model: &Provider) -> Result<(), Problem> {
@@ -113,59 +177,4 @@ fn refuse_hand_written(model: &Provider) -> Result<(), Problem> {
             `custom` from the mapping; nothing was installed"
             .to_owned(),
     })
-}
-
-fn announce(
-    arguments: &Arguments,
-    model: &Provider,
-    address: &Address,
-    mirror: &Mirror,
-    installed: &Installed,
-    changes: &[Change],
-) {
-    let block = block::text(model, address, installed);
-    if arguments.input.format == Format::Json {
-        return report::json(&serde_json::json!({
-            "source": address.to_string(),
-            "version": installed.version.to_string(),
-            "mirror": mirror.root().to_string_lossy(),
-            "package": installed.folder.to_string_lossy(),
-            "written": installed.is_written,
-            "changes": changes,
-            "required_providers": block,
-        }));
-    }
-    let mut text = report::summary(model, report::shown(arguments.input.verbose));
-    if !changes.is_empty() {
-        text += &format!(
-            "since the previous version: {}\n",
-            regenerate::tally(changes)
-        );
-    }
-    let state = match installed.is_written {
-        true => "is installed",
-        false => "is already installed",
-    };
-    let (version, folder) = (installed.version, installed.folder.display());
-    text += &format!("{address} {version} {state} in {folder}\n");
-    let init = match installed.has_predecessor {
-        true => "terraform init -upgrade",
-        false => "terraform init",
-    };
-    text += &match arguments.out {
-        Some(_) => format!("Next, run `{init}`.\n"),
-        None => format!("Put the `terraform` block into a .tf file, and run `{init}`.\n"),
-    };
-    if arguments.mirror.is_some() || mirror::is_configured_explicitly() {
-        text += &format!(
-            "Pass it `-plugin-dir={}`, unless the CLI configuration (~/.terraformrc, or the file in \
-            TF_CLI_CONFIG_FILE) has this:\n\n",
-            mirror.root().display()
-        );
-        text += &mirror.configuration(address);
-    }
-    report::err(&format!("{}\n", crate::diagnostic::harmless(&text)));
-    if arguments.out.is_none() {
-        report::out(&block);
-    }
 }

@@ -1,6 +1,7 @@
 //! The two files of an installed provider: a copy of this program, and the model with its checksum.
 
-use super::address::Version;
+use super::lock_file::{self, LockFile};
+use super::version::Version;
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::source;
@@ -18,19 +19,46 @@ pub const PREFIX: &str = "terraform-provider-";
 const HEADER: &str = "# Written by `gen install`. Do not edit. CRC-32: ";
 
 pub struct Package {
+    /// The header and the YAML.
     model: String,
+    release: String,
     program: PathBuf,
 }
 
 impl Package {
-    pub fn of(model: &Provider) -> Result<Self, Problem> {
+    pub fn of(model: &Provider, release: &str) -> Result<Self, Problem> {
         let yaml = source::to_yaml(model).map_err(|error| Problem::bug(&error))?;
         let program = std::env::current_exe().map_err(|error| Problem {
             sentence: format!("`gen` cannot find its own executable: {error}"),
             help: "run it from a file that it can read".to_owned(),
         })?;
         let model = format!("{HEADER}{:08x}\n{yaml}", crc32fast::hash(yaml.as_bytes()));
-        Ok(Self { model, program })
+        Ok(Self {
+            model,
+            release: release.to_owned(),
+            program,
+        })
+    }
+
+    fn yaml(&self) -> &str {
+        self.model.split_once('\n').unwrap_or_default().1
+    }
+
+    /// The same on every platform.
+    pub fn checksum(&self) -> u32 {
+        lock_file::checksum(&self.release, self.yaml())
+    }
+
+    pub fn is_locked_by(&self, lock: &LockFile) -> bool {
+        lock.release == self.release && lock.model == self.yaml()
+    }
+
+    pub fn lock(&self, version: Version) -> LockFile {
+        LockFile {
+            version,
+            release: self.release.clone(),
+            model: self.yaml().to_owned(),
+        }
     }
 
     pub fn has_model_of(&self, folder: &Path) -> bool {
@@ -40,9 +68,8 @@ impl Package {
     /// Whether `folder` has exactly this package.
     pub fn is_in(&self, folder: &Path, executable: &str) -> bool {
         let copy = folder.join(executable);
-        let is_executable = |one: fs::Metadata| one.permissions().mode() & 0o100 != 0;
         self.has_model_of(folder)
-            && copy.metadata().is_ok_and(is_executable)
+            && is_executable(&copy)
             && are_equal(&self.program, &copy).unwrap_or(false)
     }
 
@@ -59,6 +86,11 @@ impl Package {
         model.write_all(self.model.as_bytes())?;
         model.sync_all()
     }
+}
+
+pub fn is_executable(path: &Path) -> bool {
+    path.metadata()
+        .is_ok_and(|one| one.permissions().mode() & 0o100 != 0)
 }
 
 pub fn executable(name: &str, version: Version) -> String {

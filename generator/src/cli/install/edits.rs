@@ -1,0 +1,95 @@
+//! The changes that an install makes in the project.
+
+use super::address::Address;
+use super::history::History;
+use super::local_name;
+use super::lock_file::LockFile;
+use super::package::Package;
+use super::required_providers::{Entry, Requirements};
+use super::version::Version;
+use crate::files::Problem;
+use crate::model::Provider;
+use std::path::PathBuf;
+
+pub struct Edits<'a> {
+    pub lock_path: PathBuf,
+    present: Option<LockFile>,
+    pub lock: Option<LockFile>,
+    requirements: Option<(&'a Requirements, String)>,
+}
+
+impl<'a> Edits<'a> {
+    pub fn of(
+        history: &'a History,
+        model: &Provider,
+        address: &Address,
+        package: &Package,
+        version: Version,
+    ) -> Result<Self, Problem> {
+        let lock_path = history.lock_path(address);
+        let present = LockFile::read(&lock_path).ok().flatten();
+        let is_current = present
+            .as_ref()
+            .is_some_and(|lock| lock.version == version && package.is_locked_by(lock));
+        // A mirror may have higher versions, of other projects and branches.
+        let entry = Entry {
+            name: local_name(model),
+            address,
+            constraint: version.to_string(),
+        };
+        let mut requirements = None;
+        if let Some(file) = &history.requirements {
+            let text = file.with(&entry, |other| history.lock_path(other).exists())?;
+            requirements = text.map(|text| (file, text));
+        }
+        Ok(Self {
+            lock: (!is_current).then(|| package.lock(version)),
+            lock_path,
+            present,
+            requirements,
+        })
+    }
+
+    /// Why `--locked` fails.
+    pub fn refusal(&self, release: &str) -> Option<Problem> {
+        let path = self.lock_path.display();
+        let sentence = match (&self.present, &self.lock, &self.requirements) {
+            (None, ..) => format!("there is no lock `{path}`"),
+            (Some(present), ..) if present.release != release => {
+                format!(
+                    "`{path}` was written by gen {}, and this is gen {release}",
+                    present.release
+                )
+            }
+            (_, Some(_), _) => {
+                format!("the document or the mapping has changed since `{path}` was written")
+            }
+            (_, _, Some((file, _))) => format!(
+                "`{}` does not require the version in `{path}`",
+                file.path.display()
+            ),
+            _ => return None,
+        };
+        let help = "run `gen install` without `--locked`, with the release of `gen` that runs here, and commit what it \
+            changes; nothing was installed";
+        Some(Problem {
+            sentence,
+            help: help.to_owned(),
+        })
+    }
+
+    pub fn write(&self) -> Result<(), Problem> {
+        if let Some(lock) = &self.lock {
+            lock.write(&self.lock_path).map_err(|error| Problem {
+                sentence: format!(
+                    "the provider is installed, but `{}` cannot be written: {error}",
+                    self.lock_path.display()
+                ),
+                help: "run `gen install` in a writable folder of the project".to_owned(),
+            })?;
+        }
+        self.requirements
+            .as_ref()
+            .map_or(Ok(()), |(file, text)| file.write(text))
+    }
+}

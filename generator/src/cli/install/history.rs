@@ -1,0 +1,125 @@
+//! The predecessor of an install, and the version that follows from it.
+
+use super::address::Address;
+use super::lock_file::{self, LockFile};
+use super::mirror::Mirror;
+use super::package::{self, MODEL, Package};
+use super::required_providers::Requirements;
+use super::version::Version;
+use crate::files::Problem;
+use std::path::PathBuf;
+
+/// Where earlier installs have left their traces.
+#[derive(Clone)]
+pub struct History {
+    /// Those that may have the lock.
+    pub folders: Vec<PathBuf>,
+    pub mirror: Mirror,
+    /// The file of `--out`.
+    pub requirements: Option<Requirements>,
+}
+
+pub enum Predecessor {
+    Locked(LockFile),
+    /// A package in the mirror, in a project without a lock.
+    Adopted(Version, PathBuf),
+}
+
+impl History {
+    pub fn lock_path(&self, address: &Address) -> PathBuf {
+        lock_file::path(&self.folders, address)
+    }
+
+    pub fn predecessor(&self, address: &Address) -> Result<Option<Predecessor>, Problem> {
+        if let Some(lock) = LockFile::read(&self.lock_path(address))? {
+            return Ok(Some(Predecessor::Locked(lock)));
+        }
+        let Some((version, packages)) = self.newest_own(address) else {
+            return Ok(None);
+        };
+        match packages.iter().find(|folder| package::is_intact(folder).unwrap_or(false)) {
+            Some(intact) => Ok(Some(Predecessor::Adopted(version, intact.clone()))),
+            None => Err(Problem {
+                sentence: format!(
+                    "the model of the installed version {version} is damaged: `{}`",
+                    packages[0].join(MODEL).display()
+                ),
+                help: "restore it, or pass `--lock` the folder of an earlier version. `--no-lock` starts from the \
+                    document alone, which fits existing states only if no name or type has changed since the \
+                    first install; nothing was installed"
+                    .to_owned(),
+            }),
+        }
+    }
+
+    /// In the home folder, a version that has a lock is another project's unless this one requires it.
+    fn newest_own(&self, address: &Address) -> Option<(Version, Vec<PathBuf>)> {
+        let required = self.required(address);
+        let is_own = |version: Version| {
+            !self.mirror.is_in_home || version.is_counted() || Some(version) == required
+        };
+        let mut all = self.mirror.versions(address).into_iter();
+        all.rfind(|(version, packages)| !packages.is_empty() && is_own(*version))
+    }
+
+    /// The file with the predecessor's model, if that is intact.
+    pub fn model(&self, address: &Address) -> Option<PathBuf> {
+        Some(match self.predecessor(address).ok()?? {
+            Predecessor::Locked(_) => self.lock_path(address),
+            Predecessor::Adopted(_, folder) => folder.join(MODEL),
+        })
+    }
+
+    fn required(&self, address: &Address) -> Option<Version> {
+        self.requirements.as_ref()?.least_version(address)
+    }
+
+    /// The version of `package`. With `is_overridden`, the user has said where its names and upgrades come from.
+    pub fn version(
+        &self,
+        address: &Address,
+        package: &Package,
+        is_overridden: bool,
+    ) -> Result<Version, Problem> {
+        let predecessor = match self.predecessor(address) {
+            Err(_) if is_overridden => None,
+            other => other?,
+        };
+        let (last, is_same) = match &predecessor {
+            Some(Predecessor::Locked(lock)) => (lock.version, package.is_locked_by(lock)),
+            Some(Predecessor::Adopted(version, folder)) => (
+                *version,
+                package.is_in(folder, &package::executable(&address.name, *version)),
+            ),
+            None => (self.newest_own(address).unwrap_or_default().0, false),
+        };
+        let version = if is_same {
+            last
+        } else {
+            last.next(package.checksum())
+        };
+        let required = self.required(address).filter(|required| {
+            *required > last && *required != version && *required != Version::FIRST_COUNTED
+        });
+        match required {
+            None => Ok(version),
+            Some(required) if is_overridden && !required.is_of_install() => Ok(version),
+            Some(required) if is_overridden => Ok(required.next(package.checksum())),
+            Some(required) => Err(self.missing(address, required)),
+        }
+    }
+
+    fn missing(&self, address: &Address, required: Version) -> Problem {
+        let lock = self.lock_path(address);
+        Problem {
+            sentence: format!(
+                "the configuration requires version {required} of `{address}`, whose names and state upgrades are not in `{}`",
+                lock.display()
+            ),
+            help: "have the person who installed that version run `gen install` and commit the lock, or pass `--lock` \
+                the folder of that version's package or crate. If no state has been written by that version, remove the \
+                `version` line; nothing was installed"
+                .to_owned(),
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! The versions of installed providers.
+//!
+//! The patch number is a count of the installs that changed something, followed by digits of the package's checksum. So
+//! versions rise, stay below a crate's 0.1.0, and differ between two projects or branches that have the same count.
+
+use std::fmt;
+
+/// The values that the digits of the checksum have.
+const FINGERPRINTS: u64 = 1_000_000;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Version(u32, u32, u64);
+
+impl Version {
+    /// The first version of releases that only counted. It has no state upgrades.
+    pub const FIRST_COUNTED: Self = Self(0, 0, 1);
+
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut numbers = text.split('.').map(str::parse::<u64>).map(Result::ok);
+        let mut small = || u32::try_from(numbers.next()??).ok();
+        let version = Self(small()?, small()?, numbers.next()??);
+        (version.to_string() == text && version.2 < 1 << 62).then_some(version)
+    }
+
+    /// The highest version that a constraint such as `>= 0.0.3, < 0.1.0` requires at least.
+    pub fn least_of(constraint: &str) -> Option<Self> {
+        let parts = constraint.split(',').map(str::trim);
+        let lower = parts.filter(|part| !part.starts_with(['<', '!']));
+        lower
+            .filter_map(|part| Self::parse(part.trim_start_matches(['>', '=', '~', ' '])))
+            .max()
+    }
+
+    /// The successor, for a package with this checksum.
+    pub fn next(self, checksum: u32) -> Self {
+        let count = if self.is_of_install() {
+            self.2 / FINGERPRINTS
+        } else {
+            0
+        };
+        Self(
+            0,
+            0,
+            (count + 1) * FINGERPRINTS + u64::from(checksum) % FINGERPRINTS,
+        )
+    }
+
+    pub fn is_of_install(self) -> bool {
+        (self.0, self.1) == (0, 0)
+    }
+
+    /// Whether a release wrote it that kept no lock in the project.
+    pub fn is_counted(self) -> bool {
+        self.is_of_install() && self.2 < FINGERPRINTS
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}", self.0, self.1, self.2)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Version;
+    use proptest::prelude::*;
+
+    #[test]
+    fn a_constraint_has_a_least_version() {
+        for (constraint, least) in [
+            ("0.0.3", Some("0.0.3")),
+            (">= 0.0.3, < 0.1.0, != 0.0.9", Some("0.0.3")),
+            ("~> 0.0.2000001", Some("0.0.2000001")),
+            ("< 1.0.0", None),
+            ("", None),
+        ] {
+            assert_eq!(
+                Version::least_of(constraint),
+                least.and_then(Version::parse)
+            );
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn versions_rise_and_stay_below_that_of_a_crate(first in 0..5_000_000_u64, checksums: [u32; 8]) {
+            let mut version = Version(0, 0, first);
+            for checksum in checksums {
+                let next = version.next(checksum);
+                prop_assert!(version < next && next < Version(0, 1, 0) && !next.is_counted());
+                prop_assert_eq!(Version::parse(&next.to_string()), Some(next));
+                version = next;
+            }
+        }
+    }
+}
