@@ -17,6 +17,10 @@ const UNUSED: &[(&str, &str)] = &[
         "Extensions::refreshed_from_list",
         "see `convergence::shared_lists`",
     ),
+    (
+        "Extensions::default_values",
+        "see `convergence::default_values`",
+    ),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (

@@ -17,10 +17,14 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     let keys = schemes
         .iter()
         .filter_map(|(name, one)| Some((text(name), source(one.private_key_jwt.as_ref()?))));
+    let defaults = model.extensions.default_values.iter();
+    let defaults =
+        defaults.map(|(name, types)| (text(name), slice(types.iter().map(|one| text(one)))));
     let unused = model.unused_updates();
     declared::Extensions::new()
         .controls()
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
+        .default_values(slice(defaults))
         .layouts(slice(layouts))
         .unused_updates(slice(
             unused

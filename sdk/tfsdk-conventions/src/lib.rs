@@ -5,6 +5,7 @@
 //! changing an entry that the generator uses, put the change behind a mapping version.
 
 pub mod control;
+pub mod default_values;
 pub mod envelope;
 pub mod id;
 pub mod placeholder;

@@ -98,7 +98,8 @@ fn the_next_install_keeps_the_package_and_its_state_upgrade() {
         folder.path(),
         "install --spec openapi.yaml --mirror mirror --format json",
     );
-    let installed: Json = serde_json::from_str(&installed).expect("JSON");
+    let installed: Json =
+        serde_json::from_str(installed.lines().next().unwrap_or_default()).expect("JSON");
     let model =
         |version| fs::read_to_string(package(&mirror, version).join("model.yaml")).expect(version);
     assert_eq!(model("0.0.2"), read("orchard/package/model.yaml"));

@@ -4,6 +4,7 @@ mod absence;
 mod addressing;
 pub(crate) mod api;
 mod controls;
+mod default_values;
 mod denials;
 mod identity;
 mod imports;

@@ -38,6 +38,10 @@ impl Reader<'_> {
                 "auth" => provider.auth = self.auth(value, &place),
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
+                "default_values" => {
+                    provider.hooks.default_values =
+                        self.places(value, &place, "the name of an attribute")
+                }
                 "tls" => self.tls(value, &place, &mut provider.connection),
                 "http" => self.http(value, &place, &mut provider.connection),
                 "extra_headers" => {

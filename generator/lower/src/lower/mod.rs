@@ -51,7 +51,7 @@ use self::context::undeleted::Undeleted;
 use self::operation::arguments;
 use self::overrides::rules;
 use self::provider::server::Servers;
-use self::provider::{authentication, block, connection, path_defaults};
+use self::provider::{authentication, block, connection, default_values, path_defaults};
 use self::reference::operation_index::Calls;
 use self::selection::extent;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -144,6 +144,7 @@ pub(crate) fn lower_part(
     (provider.variables, provider.servers) = servers.found();
     custom::add(&mut provider, mapping, sink);
     path_defaults::others(&mut provider, &mapping.provider);
+    default_values::add(&mut provider, &mapping.provider, sink);
     block::report(&provider, &mapping.provider, sink);
     undeleted.report(&provider, sink);
     provider.skipped.sort();

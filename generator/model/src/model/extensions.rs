@@ -23,6 +23,9 @@ pub struct Extensions {
     /// What the document says of how a credential is written, by its attribute.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub formats: BTreeMap<String, String>,
+    /// The resource types whose attribute of this name takes the entries of the provider's `default_NAME`.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub default_values: BTreeMap<String, Vec<String>>,
 }
 
 /// How a scheme differs from its plain kind.
@@ -69,6 +72,13 @@ impl SchemeExtension {
 impl Extensions {
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+
+    /// The attributes of a resource type that take default values.
+    pub fn defaulted<'a>(&'a self, type_name: &'a str) -> impl Iterator<Item = &'a str> {
+        let all = self.default_values.iter();
+        all.filter(move |(_, types)| types.iter().any(|one| one == type_name))
+            .map(|(name, _)| name.as_str())
     }
 
     /// The first attributes of the schemes that use digest authentication.

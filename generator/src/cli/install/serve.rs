@@ -16,7 +16,10 @@ const REINSTALL: &str = "Restore the package from a copy. Otherwise run `gen ins
 
 /// `None` unless this executable has the name of a provider.
 pub fn serve_if_installed() -> Option<ExitCode> {
-    let program = std::env::current_exe().ok()?;
+    // Linux tells the former through `/proc`, which a chroot may lack.
+    let program = std::env::current_exe()
+        .ok()
+        .or_else(|| Some(std::env::args_os().next()?.into()))?;
     let name = program.file_name()?.to_str()?.strip_prefix(PREFIX)?;
     let (name, version) = name.split_once("_v").unwrap_or((name, ""));
     let model = load(program.parent()?);

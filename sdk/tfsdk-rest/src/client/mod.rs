@@ -79,6 +79,8 @@ pub struct Client {
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
     pub(crate) unwritten: unwritten::Unwritten,
+    /// The provider block's `default_NAME`, by `NAME`.
+    pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -102,6 +104,7 @@ impl Client {
             successes: AtomicU64::new(0),
             recent: recent::Recent::default(),
             unwritten: unwritten::Unwritten::default(),
+            default_values: BTreeMap::new(),
             observer: None,
         }
     }

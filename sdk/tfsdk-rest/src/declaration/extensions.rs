@@ -19,6 +19,7 @@ pub struct Extensions {
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
     pub(crate) refreshed_from_list: &'static [&'static str],
+    pub(crate) default_values: &'static [(&'static str, &'static [&'static str])],
 }
 
 impl Extensions {
@@ -35,6 +36,7 @@ impl Extensions {
             arguments: &[],
             has_controls: false,
             refreshed_from_list: &[],
+            default_values: &[],
         }
     }
 
@@ -49,6 +51,16 @@ impl Extensions {
     /// [`controls`](Self::controls), users can turn that off with `refresh_from_list = false`.
     pub const fn refreshed_from_list(mut self, type_names: &'static [&'static str]) -> Self {
         self.refreshed_from_list = type_names;
+        self
+    }
+
+    /// Adds `default_NAME` to the provider block, and `NAME_all` to resources. Each entry has the name of a map or a
+    /// set of strings, and the resource types that have it and update it in place.
+    pub const fn default_values(
+        mut self,
+        attributes: &'static [(&'static str, &'static [&'static str])],
+    ) -> Self {
+        self.default_values = attributes;
         self
     }
 
@@ -120,6 +132,16 @@ impl Extensions {
     pub(crate) fn unused_updates_of(&self, type_name: &str) -> Option<&'static str> {
         let mut all = self.unused_updates.iter();
         all.find_map(|(name, operations)| (*name == type_name).then_some(*operations))
+    }
+
+    /// The attributes of a resource type that take default values.
+    pub(crate) fn defaulted(
+        &self,
+        type_name: &'static str,
+    ) -> impl Iterator<Item = &'static str> + use<> {
+        let all = self.default_values.iter();
+        all.filter(move |(_, types)| types.contains(&type_name))
+            .map(|(name, _)| *name)
     }
 
     pub(crate) fn layout(&self, type_name: &str) -> Option<&'static Layout> {

@@ -2,6 +2,7 @@
 
 mod controls;
 mod credentials;
+mod default_values;
 mod introduction;
 pub(crate) mod serve;
 
@@ -16,6 +17,7 @@ use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
+use crate::resource::default_values::WithDefaultsType;
 use crate::resource::layout::LaidOutType;
 use crate::resource::{RestResourceType, listing};
 use async_trait::async_trait;
@@ -247,6 +249,10 @@ impl Provider for RestProvider {
             let attribute = controls::attribute(control, self.declaration.name);
             attributes.insert(Cow::Borrowed(control.name), attribute);
         }
+        attributes.extend(default_values::attributes(
+            self.declaration,
+            &self.extensions,
+        ));
         Schema::new(Block {
             attributes,
             description: Cow::Borrowed(self.declaration.doc),
@@ -316,7 +322,9 @@ impl Provider for RestProvider {
         if diagnostics.has_errors() {
             return None;
         }
-        Some(Client::new(settings).observed_by(self.observer.clone()))
+        let mut client = Client::new(settings);
+        client.default_values = default_values::configured(&self.extensions, request.config);
+        Some(client.observed_by(self.observer.clone()))
     }
 
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {
@@ -324,10 +332,15 @@ impl Provider for RestProvider {
         resources
             .map(|resource| {
                 let plain = RestResourceType::extended(resource, &self.extensions);
-                match self.extensions.layout(resource.type_name) {
-                    Some(layout) => Box::new(LaidOutType::new(plain, layout)) as _,
-                    None => Box::new(plain) as _,
-                }
+                let laid_out: Box<dyn ResourceType<Client>> =
+                    match self.extensions.layout(resource.type_name) {
+                        Some(layout) => Box::new(LaidOutType::new(plain, layout)),
+                        None => Box::new(plain),
+                    };
+                let defaulted = self.extensions.defaulted(resource.type_name);
+                defaulted.fold(laid_out, |inner, name| {
+                    Box::new(WithDefaultsType::new(inner, name))
+                })
             })
             .chain(self.own(|custom| custom.resources).iter().map(|own| own()))
             .collect()

@@ -1,11 +1,12 @@
 //! Listing the objects that exist, for `list` blocks and imports of many.
 
 use super::RestResource;
+use super::default_values::Split;
 use super::evidence::Source;
 use super::layout::Translator;
 use crate::client::{Client, parameters};
 use crate::convergence::{Against, compare};
-use crate::declaration::{self, Attribute, Extensions, Layout, Operation};
+use crate::declaration::{self, Attribute, Extensions, Operation};
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
@@ -29,7 +30,7 @@ use tfsdk_conventions::id;
 pub struct RestListResourceType {
     declaration: &'static declaration::Resource,
     list: &'static Operation,
-    layout: Option<&'static Layout>,
+    extensions: Extensions,
 }
 
 impl RestListResourceType {
@@ -46,7 +47,7 @@ impl RestListResourceType {
         super::named::schema(declaration).map(|_| Self {
             declaration,
             list,
-            layout: None,
+            extensions: Extensions::new(),
         })
     }
 }
@@ -91,12 +92,16 @@ impl ListResourceType<Client> for RestListResourceType {
     }
 
     fn list_resource(&self, data: Option<Arc<Client>>) -> Box<dyn ListResource> {
+        let type_name = self.declaration.type_name;
+        let layout = self.extensions.layout(type_name);
+        let defaulted = self.extensions.defaulted(type_name);
         Box::new(RestListResource {
+            splits: defaulted
+                .map(|name| Split::new(name, data.as_deref()))
+                .collect(),
             resource: RestResource::new(self.declaration, data),
             list: self.list,
-            translator: self
-                .layout
-                .map(|layout| Translator::new(self.declaration, layout)),
+            translator: layout.map(|layout| Translator::new(self.declaration, layout)),
         })
     }
 }
@@ -105,6 +110,7 @@ impl ListResourceType<Client> for RestListResourceType {
 struct RestListResource {
     resource: RestResource,
     translator: Option<Translator>,
+    splits: Vec<Split>,
     list: &'static Operation,
 }
 
@@ -254,12 +260,17 @@ impl RestListResource {
                 .shown_text(known.next().unwrap_or_default())
                 .to_string(),
             identity,
-            resource: Some(match &self.translator {
-                Some(translator) => translator.presented(state, &Value::Null),
-                None => state,
-            }),
+            resource: Some(self.presented(state)),
             ..ListItem::default()
         }))
+    }
+
+    fn presented(&self, mut state: Value) -> Value {
+        if let Some(translator) = &self.translator {
+            state = translator.presented(state, &Value::Null);
+        }
+        let splits = self.splits.iter();
+        splits.fold(state, |state, split| split.presented(state, &Value::Null))
     }
 }
 
@@ -284,7 +295,7 @@ pub(crate) fn types(
         .iter()
         .filter_map(|resource| RestListResourceType::new(resource));
     let laid_out = listed.map(|listed| RestListResourceType {
-        layout: extensions.layout(listed.declaration.type_name),
+        extensions: *extensions,
         ..listed
     });
     laid_out.map(|listed| Box::new(listed) as _).collect()

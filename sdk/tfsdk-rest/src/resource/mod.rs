@@ -2,6 +2,7 @@
 
 mod absence;
 mod create;
+pub(crate) mod default_values;
 mod delete;
 pub mod dry_run;
 mod echo;

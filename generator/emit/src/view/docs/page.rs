@@ -8,6 +8,7 @@ use crate::view::examples::example;
 use crate::view::{IndexView, PageView, manifest};
 use std::collections::BTreeSet;
 use tfsdk_conventions::control::{self, EXISTS, IGNORE_NOT_FOUND};
+use tfsdk_conventions::default_values;
 
 /// The page of a resource.
 pub fn resource(
@@ -17,7 +18,17 @@ pub fn resource(
     resource: &model::Resource,
     lead: &str,
 ) -> PageView {
-    let all = timeouts::shown(resource);
+    let mut all = timeouts::shown(resource);
+    for name in provider.extensions.defaulted(type_name) {
+        let with_defaults = resource.attributes.get(name).map(|own| model::Attribute {
+            kind: own.kind.clone(),
+            sensitive: own.sensitive,
+            presence: model::Presence::Computed,
+            description: default_values::all_description(name),
+            ..Default::default()
+        });
+        all.extend(with_defaults.map(|one| (default_values::all_name(name), one)));
+    }
     let all = schema::shelf(&all, Shown::Configured);
     let mut description = block(lead);
     if !resource.deprecated.is_empty() {
@@ -296,6 +307,23 @@ pub fn index(provider: &model::Provider) -> IndexView {
     {
         let (name, environment) = argument.source;
         arguments.push(item(name, argument.options, &argument.text, environment));
+    }
+    for (name, types) in &provider.extensions.default_values {
+        let mut own = types
+            .iter()
+            .filter_map(|one| provider.resources.get(one)?.attributes.get(name));
+        let is_set = own.any(|one| matches!(one.kind, model::Kind::Set(_)));
+        let kind = if is_set {
+            "Set of String"
+        } else {
+            "Map of String"
+        };
+        arguments.push(item(
+            &default_values::default_name(name),
+            kind,
+            &default_values::default_description(name),
+            "",
+        ));
     }
     let settings = provider.settings();
     for control in control::of_provider(provider.refreshed_from_list().next().is_some()) {

@@ -76,5 +76,10 @@ pub fn extensions(text: &str) -> Extensions {
     extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
     extensions.before_request = true;
     extensions.arguments = [("region".to_owned(), argument)].into();
+    extensions.default_values = [(
+        "labels".to_owned(),
+        vec!["sink_a".to_owned(), "sink_b".to_owned()],
+    )]
+    .into();
     extensions
 }

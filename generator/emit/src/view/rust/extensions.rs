@@ -61,6 +61,14 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));
     all = listing(all, "unused_updates", unused.collect());
+    let defaults = model.default_values.iter();
+    let defaults = defaults.map(|(name, types)| {
+        tuple([
+            string(name),
+            slice(types.iter().map(|one| string(one)).collect::<Vec<_>>()),
+        ])
+    });
+    all = listing(all, "default_values", defaults.collect());
     all = listing(all, "digest", model.digest().map(string).collect());
     all = listing(all, "discovery", discovery.collect());
     all = listing(all, "private_key_jwt", keys.collect());

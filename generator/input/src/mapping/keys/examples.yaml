@@ -369,6 +369,9 @@ provider:
   tls: [ca_certificate]
   http: {retry: {codes: [429, 503], max: 8}, timeout: 2m, rate_limit: 5/s, concurrency: 4}
 ---
+# The provider block gets `default_tags`.
+provider: {default_values: [tags]}
+---
 # Your own Rust signs each request with a secret of the provider block.
 provider:
   hooks: [before_request]

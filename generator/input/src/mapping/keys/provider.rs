@@ -40,6 +40,7 @@ blocks! {
         "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
         "http": Object(&HTTP) => "Retries and limits of requests.";
         "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
+        "default_values": TEXTS => "Maps or sets of strings, such as `labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result.";
         "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
         "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
     }

@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
+    /// It belongs into `ProviderMapping`, which is released and cannot grow.
+    pub default_values: Vec<crate::mapping::Placed<String>>,
     /// It belongs into `Defaults`, which is released and cannot grow.
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }

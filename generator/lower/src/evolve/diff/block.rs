@@ -3,6 +3,7 @@
 use super::{Log, Rule, attribute, code, validation};
 use crate::evolve::pairs::Pairs;
 use crate::model::{Provider, Validator};
+use tfsdk_conventions::default_values::default_name;
 
 pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
     if old.name != new.name {
@@ -23,6 +24,7 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
         let advice = "Update `required_providers` and run `terraform state replace-provider`.";
         log.breaking("", Rule::Renamed, &what, advice);
     }
+    default_values(old, new, log);
     let (old, new) = (old.settings(), new.settings());
     let [old, new] = [&old, &new].map(|all| all.iter().map(|one| (one.name, one)));
     let pairs = Pairs::new(old, new)
@@ -55,5 +57,33 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
         let [old, new] = [old, new]
             .map(|one| (!one.values.is_empty()).then(|| Validator::OneOf(one.values.to_vec())));
         validation::compare(old.as_slice(), new.as_slice(), name, log);
+    }
+}
+
+fn default_values(old: &Provider, new: &Provider, log: &mut Log) {
+    let (before, now) = (
+        &old.extensions.default_values,
+        &new.extensions.default_values,
+    );
+    for name in now.keys().filter(|name| !before.contains_key(*name)) {
+        log.added(&default_name(name));
+    }
+    for (name, types) in before {
+        let Some(kept) = now.get(name) else {
+            log.removed(&default_name(name));
+            continue;
+        };
+        for lost in types
+            .iter()
+            .filter(|one| !kept.contains(one) && new.resources.contains_key(*one))
+        {
+            let what = format!("no longer applies to {}", code(lost));
+            log.breaking(
+                &default_name(name),
+                Rule::Removed,
+                &what,
+                "Add the entries to the resource.",
+            );
+        }
     }
 }

@@ -1,0 +1,51 @@
+//! The arguments that add entries to the maps and sets of all resources, such as `default_labels`.
+
+use crate::declaration::{Extensions, Kind, Provider};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use tfsdk::schema::{Attribute, AttributeKind, Presence};
+use tfsdk::{Type, Value};
+use tfsdk_conventions::default_values::{default_description, default_name};
+
+pub(super) fn attributes(
+    provider: &Provider,
+    extensions: &Extensions,
+) -> Vec<(Cow<'static, str>, Attribute)> {
+    let attribute = |(name, types): &(&str, &[&str])| {
+        let resources = provider
+            .resources
+            .iter()
+            .filter(|one| types.contains(&one.type_name));
+        let own = resources
+            .flat_map(|one| one.attributes)
+            .find(|one| one.name == *name)?;
+        let kind = match own.kind {
+            Kind::Set(_) => Type::set(Type::String),
+            _ => Type::map(Type::String),
+        };
+        let attribute = Attribute::new(AttributeKind::Type(kind), Presence::Optional);
+        Some((
+            default_name(name).into(),
+            attribute.description(default_description(name)),
+        ))
+    };
+    extensions
+        .default_values
+        .iter()
+        .filter_map(attribute)
+        .collect()
+}
+
+/// By the name of the resources' attribute. A null entry is none.
+pub(super) fn configured(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
+    let value = |name: &str| match config.attribute(&default_name(name)).cloned() {
+        _ if config.is_unknown() => Value::unknown(),
+        Some(Value::Map(all)) => Value::map(all.into_iter().filter(|(_, one)| !one.is_null())),
+        other => other.unwrap_or_default(),
+    };
+    extensions
+        .default_values
+        .iter()
+        .map(|(name, _)| (*name, value(name)))
+        .collect()
+}
