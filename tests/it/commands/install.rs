@@ -94,6 +94,10 @@ fn the_entry_is_written_only_after_an_install_and_only_beside_the_others() {
     assert_has(&project.read("versions.tf"), &["version = \"0.0.2"]);
     let elsewhere = project.error(&format!("{INSTALL} --out other.tf"));
     assert_has(&elsewhere, &["--out versions.tf"]);
+    assert_has(
+        &project.error(&format!("{INSTALL} --out v.tf.json")),
+        &["is JSON"],
+    );
     project.write("versions.tf", "terraform {");
     assert_has(&project.error(&install), &["not valid HCL at line 1"]);
     assert_eq!(project.read("versions.tf"), "terraform {");

@@ -234,3 +234,23 @@ fn terraform_finds_an_install_in_the_xdg_folders() {
     assert!(!Path::new(machine.home.path()).join(".terraform.d").exists());
     succeeds(Command::new(require_terraform()).arg("init"));
 }
+
+#[test]
+fn a_project_without_a_lock_brings_its_history_from_the_home_folder() {
+    let machine = Machine::new();
+    machine.install("install --out versions.tf");
+    machine.change("string");
+    let second = machine.install("install --out versions.tf");
+    fs::remove_file(machine.project.0.path().join(LOCK)).unwrap();
+    let versions = machine.project.read("versions.tf");
+    machine
+        .project
+        .write("versions.tf", &versions.replace("\"0.0.", "\">= 0.0."));
+    assert_has(
+        &Machine::cloning(&machine).generate(INSTALL, 1),
+        &["requires version"],
+    );
+    assert_eq!(machine.install(INSTALL)["version"], second["version"]);
+    assert_has(&machine.project.read(LOCK), &["schema_version: 1"]);
+    assert_eq!(machine.project.read("versions.tf"), versions);
+}

@@ -5,7 +5,7 @@
 use crate::api::Api;
 use crate::plan::{Ground, ours};
 use crate::takeover::server::output;
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use serde_json::Value as Json;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -82,6 +82,11 @@ impl Announcement<'_> {
                     written by one of them, install again with `--lock` and the folder of that package"
                 )
             }),
+            (!is_in_home && !installed.is_newest).then(|| {
+                "the mirror has a later version. If that has written the state, restore its lock, and undo only the \
+                changes of the document and the mapping"
+                    .to_owned()
+            }),
             (is_dynamic && !is_in_home).then(|| {
                 "this `gen` is linked dynamically, so the package needs glibc and does not run on Alpine. The `gen` of the \
                 archive and the wheel is static"
@@ -134,7 +139,7 @@ impl Announcement<'_> {
         let root = self.mirror.root();
         if !self.mirror.is_in_home && !root.ends_with(IN_MODULE) || home::has_explicit_mirrors() {
             text += &format!(
-                "Pass it `-plugin-dir={}`, unless the CLI configuration (~/.terraformrc, or the file in \
+                "Pass it `-plugin-dir={}`, unless the CLI configuration (~/.terraformrc, OpenTofu's tofurc, or the file in \
                 TF_CLI_CONFIG_FILE) has this:\n\n",
                 root.display()
             );

@@ -52,14 +52,26 @@ impl History {
         }
     }
 
-    /// In the home folder, a version that has a lock is another project's unless this one requires it.
+    /// In the home folder, a version that has a lock is another project's unless this one requires it. A project that
+    /// has left the home folder finds only that version there.
     fn newest_own(&self, address: &Address) -> Option<(Version, Vec<PathBuf>)> {
         let required = self.required(address);
-        let is_own = |version: Version| {
-            !self.mirror.is_in_home || version.is_counted() || Some(version) == required
+        let is_own = |version: &Version| {
+            !self.mirror.is_in_home || version.is_counted() || Some(*version) == required
         };
-        let mut all = self.mirror.versions(address).into_iter();
-        all.rfind(|(version, packages)| !packages.is_empty() && is_own(*version))
+        let own = self
+            .mirror
+            .versions(address)
+            .into_iter()
+            .filter(|(version, _)| is_own(version));
+        let in_home = Mirror::all(None)
+            .into_iter()
+            .flat_map(|home| home.versions(address));
+        let in_home = in_home.filter(|(version, _)| Some(*version) == required);
+        let all = in_home
+            .chain(own)
+            .filter(|(_, packages)| !packages.is_empty());
+        all.max_by_key(|(version, _)| *version)
     }
 
     /// The file with the predecessor's model, if that is intact.

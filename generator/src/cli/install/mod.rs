@@ -90,7 +90,10 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         Package::of(&model, release)?,
     );
     let is_overridden = arguments.no_lock || input.lock.is_some();
-    let version = history.version(&address, &package, is_overridden)?;
+    let version = match history.version(&address, &package, is_overridden) {
+        Err(problem) if arguments.locked => return Ok(differs(&problem, input)),
+        other => other?,
+    };
     let is_first = lock.previous().is_none();
     let Some(changes) = regenerate::changes(lock, &model, input, "accept it") else {
         return Ok(WRONG);
@@ -103,8 +106,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     if arguments.locked
         && let Some(problem) = edits.refusal(release)
     {
-        report::problem(&problem, input.format);
-        return Ok(DIFFERS);
+        return Ok(differs(&problem, input));
     }
     let installed = history.mirror.install(&address, &package, version)?;
     edits.write()?;
@@ -123,6 +125,11 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     // The process ends; freeing a large model takes time.
     std::mem::forget(model);
     Ok(DONE)
+}
+
+fn differs(problem: &Problem, input: &InputArguments) -> u8 {
+    report::problem(problem, input.format);
+    DIFFERS
 }
 
 /// A new lock goes beside the file of `--out`, or else into the current folder.

@@ -66,9 +66,14 @@ impl Requirements {
         let problem = |what: String| {
             Problem {
             sentence: format!("`{}` {what}", path.display()),
-            help: "name a valid `.tf` file with `--out`, or omit it and copy the printed block; nothing was installed".to_owned(),
+            help: "correct it or resolve its merge conflict, name another `.tf` file with `--out`, or omit that and copy the printed block; nothing was installed".to_owned(),
         }
         };
+        if is_json(path) {
+            return Err(problem(
+                "is JSON, and `--out` writes the native syntax".to_owned(),
+            ));
+        }
         let text = match path.exists() {
             true => fs::read_to_string(path)
                 .map_err(|error| problem(format!("cannot be read: {error}")))?,
@@ -96,10 +101,13 @@ impl Requirements {
                     "a module may have one `required_providers` block, and `{}` has it",
                     other.display()
                 ),
-                help: format!(
-                    "pass `--out {}`; its other entries stay as they are",
-                    other.display()
-                ),
+                help: match is_json(&other) {
+                    true => "omit `--out`, and copy the printed entry into that file".to_owned(),
+                    false => format!(
+                        "pass `--out {}`; its other entries stay as they are",
+                        other.display()
+                    ),
+                },
             }),
         }
     }
@@ -193,10 +201,7 @@ impl Requirements {
         let mut edits =
             Vec::from_iter((!is_same).then(|| (place(source), format!("\"{}\"", entry.address))));
         edits.push(match member(own, "version") {
-            Some(version) => (
-                place(version),
-                format!("\"{}\"", constraint_like(version, entry)),
-            ),
+            Some(version) => (place(version), format!("\"{}\"", entry.constraint)),
             None => added_version(text, place(source).end, &entry.constraint),
         });
         Ok(edits)
@@ -211,14 +216,6 @@ impl Requirements {
             help: "check its folder and permissions, or omit `--out`".to_owned(),
         })
     }
-}
-
-/// An entry that admits later versions goes on doing so.
-fn constraint_like(present: &Expression, entry: &Entry<'_>) -> String {
-    let is_open = present
-        .as_str()
-        .is_some_and(|text| text.trim_start().starts_with(">="));
-    format!("{}{}", if is_open { ">= " } else { "" }, entry.constraint)
 }
 
 /// After the source, which ends at `end`.
@@ -288,10 +285,9 @@ fn has_source(entry: &Attribute, address: &Address) -> bool {
 /// Another file of the module with a `required_providers` block. An override file may repeat it.
 fn other_file(path: &Path) -> Option<PathBuf> {
     let is_main = |path: &Path| {
-        let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-        path.extension().is_some_and(|one| one == "tf")
-            && stem != "override"
-            && !stem.ends_with("_override")
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let stem = name.strip_suffix(".tf").or(name.strip_suffix(".tf.json"));
+        stem.is_some_and(|stem| stem != "override" && !stem.ends_with("_override"))
     };
     let folder = path.parent().filter(|one| !one.as_os_str().is_empty());
     let entries = fs::read_dir(folder.unwrap_or(Path::new(".")))
@@ -304,6 +300,9 @@ fn other_file(path: &Path) -> Option<PathBuf> {
         let text = fs::read_to_string(other)
             .ok()
             .filter(|text| text.contains("required_providers"));
+        if is_json(other) {
+            return text.is_some_and(|text| text.contains("\"required_providers\""));
+        }
         let body = text.and_then(|text| {
             hcl_edit::parser::parse_body(text.trim_start_matches(BYTE_ORDER_MARK)).ok()
         });
@@ -313,6 +312,10 @@ fn other_file(path: &Path) -> Option<PathBuf> {
         .filter(|other| is_main(other) && other != path)
         .filter(has_block)
         .min()
+}
+
+fn is_json(path: &Path) -> bool {
+    path.extension().is_some_and(|one| one == "json")
 }
 
 /// The white space that begins the line of this place.

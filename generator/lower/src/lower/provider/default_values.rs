@@ -92,7 +92,7 @@ fn obstacle(
     if own.kind != *kind || own.write_only {
         Some((
             "its attribute has another type",
-            "give it that of the others with `type`, or `rename` it",
+            "`rename` it; defaults need a map of strings in every resource, or else a set",
         ))
     } else if own.replaces
         || !own.replaces_when.is_empty()

@@ -42,7 +42,7 @@ fn an_entry_is_added_or_updated() {
         (one_line(""), one_line(", version = \"0.0.7\"")),
         (
             one_line(", version = /* a */ \">= 0.0.1\""),
-            one_line(", version = /* a */ \">= 0.0.7\""),
+            one_line(", version = /* a */ \"0.0.7\""),
         ),
     ] {
         assert_eq!(edited(&before), Ok(Some(after)), "{before}");
