@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 const UNUSED: &[(&str, &str)] = &[
     ("Form::Quantity", "see `awkward::conventions`"),
     ("Operation::supplies", "see `awkward::several_requests`"),
+    ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::maybe_returned", "see `awkward::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),

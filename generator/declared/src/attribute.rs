@@ -67,6 +67,9 @@ fn attribute(
     if attribute.is(model::Fact::MaybeReturned) {
         made = made.maybe_returned();
     }
+    if attribute.is(model::Fact::AcceptsSimilar) {
+        made = made.accepts_similar();
+    }
     if attribute.is(model::Fact::SurvivesRenames) {
         made = made.survives_renames();
     }

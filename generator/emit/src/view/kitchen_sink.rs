@@ -62,6 +62,7 @@ pub fn attributes(text: &str) -> Attributes {
                 reasons: vec![
                     Fact::SurvivesRenames.because(text),
                     Fact::MaybeReturned.because(text),
+                    Fact::AcceptsSimilar.because(text),
                     Fact::Key.because(text),
                 ]
                 .into(),

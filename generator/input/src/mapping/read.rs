@@ -6,7 +6,7 @@ mod invalid;
 pub(super) mod shape;
 mod syntax;
 
-use super::attribute::equality::{EQUALITIES, equality};
+use super::attribute::equality::{EQUALITIES, SIMILAR, equality};
 use super::keys::{Block, FAMILIES};
 use super::resource::destroy::literal;
 use super::version::Version;
@@ -293,6 +293,7 @@ impl Reader<'_> {
                     Tree::Null => self.wrong(&place, value, "a value, or `server`"),
                     value => attribute.default = Some(literal(value)),
                 },
+                "equal" if value.as_str() == Some(SIMILAR) => {}
                 "equal" => match value.as_str().and_then(equality) {
                     Some(equality) => attribute.equality = Some(equality),
                     None => self.wrong(&place, value, EQUALITIES),

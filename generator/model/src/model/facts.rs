@@ -66,6 +66,8 @@ facts! {
     Unordered = "collection.unordered",
     /// The mapping sets `equal: exact`, which the default equality is not.
     StrictlyEqual = "equality.exact",
+    /// The mapping sets `equal: similar`.
+    AcceptsSimilar = "equality.similar",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
     /// The document does not say whether responses have it.

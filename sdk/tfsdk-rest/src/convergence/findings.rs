@@ -1,6 +1,7 @@
 //! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
 
 use crate::failure::{Remedy, Setting};
+use crate::value::Resemblance;
 use tfsdk::{AttributePath, Step, Value};
 
 /// How a response differs from the plan.
@@ -13,6 +14,13 @@ pub enum Mismatch {
     Missing,
     /// The API has another value.
     Changed,
+    /// The API has a value that resembles the planned one, and may mean something else. It is no diff.
+    Similar,
+}
+
+/// Whether a provider reports [`Mismatch::Similar`] if the API stores `stored` for the string `sent`.
+pub fn is_similar(sent: &str, stored: &str) -> bool {
+    Resemblance::of(sent, stored) == Resemblance::Similar
 }
 
 /// A value that differs from the plan.

@@ -20,6 +20,8 @@ pub(super) enum Fact {
     Configured,
     /// The server does not keep the order of this list.
     Unordered,
+    /// The server changes the letter case of the keys of this map.
+    FoldsKeys,
     /// [`Fact::Stored`] is another value than [`Fact::Sent`], and no update can change it.
     Substituted,
     /// A value appeared here that the last update did not send. It is drift, and may be the server's own. Of the
@@ -40,6 +42,7 @@ impl Fact {
             Self::Default => "default",
             Self::Configured => "configured",
             Self::Unordered => "unordered",
+            Self::FoldsKeys => "folds_keys",
             Self::Substituted => "substituted",
             Self::Unexplained => "unexplained",
             Self::Imported => "imported",

@@ -2,11 +2,13 @@
 
 use super::findings::{Difference, Mismatch};
 use super::removal;
-use crate::declaration::{Attribute, Clear, Form, Kind, Method, Presence, Resource, Validator};
+use crate::declaration::{
+    Attribute, Clear, Equality, Form, Kind, Method, Presence, Resource, Validator,
+};
 use crate::failure::{Remedy, Setting};
 use crate::schema::is_valid;
 use crate::value::secrets::Secrets;
-use crate::value::{decode_exactly, elements, enum_members, format, is_zero, pointer};
+use crate::value::{View, decode_exactly, elements, enum_members, equal, format, is_zero, pointer};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Step, Value};
 use tfsdk_conventions::suggestion;
@@ -88,6 +90,7 @@ impl Case<'_> {
                 .all(|one| elements(returned).contains(one))
         });
         let setting = match (difference.mismatch, attribute.kind) {
+            (Mismatch::Similar, _) => Setting::Similar(narrowest_equality(attribute, values)),
             _ if attribute.presence == Presence::Computed => Setting::Volatile,
             (Mismatch::Kept, _) if is_ignored && self.plan.is_none() => {
                 return self.of_removal(attribute);
@@ -256,6 +259,31 @@ impl Case<'_> {
         };
         Some(self.set(setting))
     }
+}
+
+/// The value of `equal` that accepts both `values`, and as little else as possible.
+fn narrowest_equality(attribute: &Attribute, values: Option<&(Value, Value)>) -> &'static str {
+    const FORMATS: [(Form, &str); 4] = [
+        (Form::Decimal, "decimal"),
+        (Form::DnsName, "dns_name"),
+        (Form::Duration, "duration"),
+        (Form::Quantity, "quantity"),
+    ];
+    let is_plain =
+        matches!(attribute.kind, Kind::String) && attribute.sameness() == Equality::Exact;
+    let accepts = |form| {
+        values.is_some_and(|(sent, stored)| {
+            equal(
+                &attribute.kind,
+                Equality::Form(form),
+                sent,
+                stored,
+                View::Whole,
+            )
+        })
+    };
+    let format = FORMATS.iter().find(|(form, _)| is_plain && accepts(*form));
+    format.map_or("similar", |(_, word)| word)
 }
 
 /// Adds the pointers of the members below `json` that are sought.

@@ -76,6 +76,8 @@ const SURVIVES_RENAMES: u8 = 1;
 const MAYBE_RETURNED: u8 = 2;
 /// The value identifies the object, although no path has it.
 const IDENTIFIES: u8 = 4;
+/// A similar value in the response to a write needs no warning.
+const ACCEPTS_SIMILAR: u8 = 8;
 
 /// An attribute of a resource, data source or nested object.
 ///
@@ -122,7 +124,7 @@ pub struct Attribute {
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
-    /// [`SURVIVES_RENAMES`], [`MAYBE_RETURNED`] and [`IDENTIFIES`], in one byte to keep attributes small.
+    /// [`SURVIVES_RENAMES`] and the constants after it, in one byte to keep attributes small.
     flags: u8,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
@@ -265,6 +267,13 @@ impl Attribute {
     /// path parameter, and must be a part of the import ID.
     pub const fn identifies(mut self) -> Self {
         self.flags |= IDENTIFIES;
+        self
+    }
+
+    /// States that the API stores the value in a form of its own, such as with a suffix or as a slug. A write that
+    /// returns a similar value then does not warn.
+    pub const fn accepts_similar(mut self) -> Self {
+        self.flags |= ACCEPTS_SIMILAR;
         self
     }
 
@@ -422,6 +431,10 @@ impl Attribute {
         self.flags & SURVIVES_RENAMES == 0
             && self.presence == Presence::Computed
             && matches!(self.kind, Kind::String)
+    }
+
+    pub(crate) fn may_be_similar(&self) -> bool {
+        self.flags & ACCEPTS_SIMILAR != 0
     }
 
     pub(crate) fn is_key(&self) -> bool {

@@ -46,6 +46,8 @@ pub(crate) enum Setting {
     NeverRead,
     /// The number format, as the mapping names it.
     Rounded(&'static str),
+    /// The value of `equal` that accepts a similar string.
+    Similar(&'static str),
     Subset,
     OwnListed,
     Replace,
@@ -107,7 +109,7 @@ impl Setting {
             Self::Default(value) => one("default", value.clone()),
             Self::SendEmpty => one("clear", "send_empty".into()),
             Self::NeverRead => one("read", "never".into()),
-            Self::Rounded(format) => one("equal", (*format).into()),
+            Self::Rounded(word) | Self::Similar(word) => one("equal", (*word).into()),
             Self::Subset => one("equal", "subset".into()),
             Self::OwnListed => one("own", "listed".into()),
             Self::Replace => one("replace", true.into()),
@@ -128,6 +130,7 @@ impl Setting {
                 "if only another value replaces it",
                 " Its value should be that of a new object.",
             ),
+            Self::Similar(_) => ("if such values always mean the same", ""),
             Self::SendEmpty => ("if an empty value clears it", ""),
             Self::NeverRead => (ALWAYS, " Plans then show no drift in it."),
             Self::ReplaceWhenUnset => ("if no update can remove it", ""),

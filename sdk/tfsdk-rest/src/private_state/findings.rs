@@ -5,10 +5,11 @@ use crate::convergence::findings::{Finding, Mismatch};
 use tfsdk::PrivateState;
 use tfsdk::value::json::Json;
 
-const NAMES: [(Mismatch, &str); 3] = [
+const NAMES: [(Mismatch, &str); 4] = [
     (Mismatch::Kept, "kept"),
     (Mismatch::Missing, "missing"),
     (Mismatch::Changed, "changed"),
+    (Mismatch::Similar, "similar"),
 ];
 
 impl Finding {

@@ -3,7 +3,8 @@
 use super::RestResource;
 use crate::declaration::{Attribute, Operation, Presence, Sent};
 use crate::failure::Place;
-use crate::value::{declared, from_text, is_respelling, look_up, pointer};
+use crate::value::secrets::mask;
+use crate::value::{Resemblance, declared, from_text, look_up, pointer};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
 use tfsdk::Value;
@@ -282,7 +283,11 @@ impl Likeness {
             }
             likeness.different += 1;
             let is_truncated = found.len() >= SHORTEST_LIMIT && expected.starts_with(&found);
-            if !is_truncated && !is_respelling(&expected, &found) {
+            let is_masked = mask::covers(&found, &expected);
+            if !is_truncated
+                && !is_masked
+                && Resemblance::of(&expected, &found) == Resemblance::Different
+            {
                 likeness.unrelated += 1;
                 likeness.has_other_name |=
                     id::UNIQUE.contains(&attribute.name) || id::DISPLAYED.contains(&attribute.name);

@@ -1,6 +1,8 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
-use crate::convergence::{Against, Memory, compare, is_respelled, is_unread, substitutes};
+use crate::convergence::{
+    Against, Memory, compare, is_proven_equal, is_respelled, is_unread, substitutes,
+};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
 use crate::value::secrets::may_be_secret;
@@ -105,8 +107,7 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
             );
             let is_same = !attribute.is_strict()
                 && !attribute.sensitive
-                && plan.as_str().is_some()
-                && is_respelled(plan, prior);
+                && (is_respelled(plan, prior) || is_proven_equal(&attribute.kind, plan, prior));
             attribute.returned && (is_same || compared.differences.is_empty())
         }
     }

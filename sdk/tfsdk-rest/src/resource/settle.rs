@@ -1,7 +1,7 @@
 //! The last step of a create, an update and a read: from the object on the server to the state.
 
 use super::RestResource;
-use crate::convergence::findings::Finding;
+use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
     keep_secrets, substitutes,
@@ -107,9 +107,10 @@ impl RestResource {
         let Compared {
             value,
             differences,
+            similar,
             learned,
         } = observed.compared;
-        let differences = differences.iter().chain(&not_reset);
+        let differences = differences.iter().chain(&not_reset).chain(&similar);
         let findings: Vec<_> = differences
             .map(|one| self.warn(written, one, diagnostics))
             .collect();
@@ -268,10 +269,15 @@ impl RestResource {
                 .get(path)
                 .filter(|value| !value.is_null() && !value.is_unknown())
         });
+        let is_similar = difference.mismatch == Mismatch::Similar;
         let is_removed = prior.is_some() && plan.is_none();
         let (summary, cause) = match is_removed
             || written.requests.iter().any(|request| request.has(path))
         {
+            _ if is_similar => (
+                "The API stored a similar value",
+                " The provider cannot prove that both mean the same.",
+            ),
             true => ("The API did not store a value as planned", ""),
             false => (
                 "The API has a value that was not planned",
@@ -280,6 +286,10 @@ impl RestResource {
         };
         let contrast = contrast(&planned, &returned);
         let action = match (config, is_removed) {
+            _ if is_similar => {
+                "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
+                 a value that the API keeps."
+            }
             (Some(_), _) => {
                 "If the next plan shows a diff, configure a value that the API keeps, or add the attribute \
      to `ignore_changes`."

@@ -34,14 +34,18 @@ impl RestResource {
             content.prior,
             &self.own_part(state, stored),
         ];
-        let mut memory = compare_write(
+        let compared = compare_write(
             attributes,
             &Memory::default(),
             values,
             &Carried::Everything,
             Leniency::Usual,
-        )
-        .learned;
+        );
+        // Nothing has warned of a similar value, so the next plan must show it.
+        let mut memory = match compared.similar.is_empty() {
+            true => compared.learned,
+            false => Memory::default(),
+        };
         memory.mark_missed_write();
         self.private.get().memory = memory.into();
     }

@@ -37,6 +37,6 @@ pub(crate) use equality::{
 };
 pub(crate) use pairing::pair;
 pub(crate) use parse::typed;
-pub(crate) use respelling::is_respelling;
+pub(crate) use respelling::Resemblance;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

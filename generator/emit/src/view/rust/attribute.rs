@@ -131,6 +131,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.is(model::Fact::MaybeReturned) {
         words = words.method("maybe_returned", []);
     }
+    if attribute.is(model::Fact::AcceptsSimilar) {
+        words = words.method("accepts_similar", []);
+    }
     if attribute.is(model::Fact::SurvivesRenames) {
         words = words.method("survives_renames", []);
     }

@@ -1,8 +1,20 @@
 //! The words for when two spellings of a value mean the same.
 
+use super::AttributeMapping;
 use crate::model::{Equality, Form};
 
-pub const EQUALITIES: &str = "`exact`, `json`, `json_text`, `subset`, `case_insensitive`, `timestamp`, `date`, \
+/// It adds to the attribute's equality, and so is no [`Equality`].
+pub const SIMILAR: &str = "similar";
+
+impl AttributeMapping {
+    /// Whether it has `equal: similar`.
+    pub fn accepts_similar(&self) -> bool {
+        let mut written = self.written.iter();
+        written.any(|(key, value)| **key == *"equal" && value.as_str() == Some(SIMILAR))
+    }
+}
+
+pub const EQUALITIES: &str = "`exact`, `similar`, `json`, `json_text`, `subset`, `case_insensitive`, `timestamp`, `date`, \
      `duration`, `uuid`, `ip`, `cidr`, `mac_address`, `base64`, `decimal`, `url`, `dns_name`, `quantity`, \
      `float32` or `float64`";
 

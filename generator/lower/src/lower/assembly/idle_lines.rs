@@ -302,11 +302,12 @@ fn reduce_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 7] = [
+    const FACTS: [Fact; 8] = [
         Fact::Key,
         Fact::MaybeReturned,
         Fact::SurvivesRenames,
         Fact::StrictlyEqual,
+        Fact::AcceptsSimilar,
         Fact::ReadAs,
         Fact::SentAs,
         Fact::RefreshesFromList,

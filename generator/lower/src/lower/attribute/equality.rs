@@ -146,6 +146,14 @@ pub fn set(attribute: &mut Attribute, equality: &Equality) {
     }
 }
 
+/// Applies `equal: similar`. A format still decides what is equal.
+pub fn accept_similar(attribute: &mut Attribute) {
+    let because = "a similar value that a write returns counts as the same";
+    attribute
+        .reasons
+        .push(Fact::AcceptsSimilar.because(because));
+}
+
 /// The equality of a value of any type that answers have as text.
 pub fn of_json_text(shapes: &Shapes, kind: &Kind) -> Option<(Equality, Option<Reason>)> {
     let anything = shapes

@@ -83,7 +83,7 @@ pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, si
             written: entry
                 .written
                 .iter()
-                .filter(|(key, _)| **key != *"to")
+                .filter(|(key, _)| !matches!(&**key, "to" | "equal"))
                 .cloned()
                 .collect(),
             validators: Vec::new(),
@@ -152,6 +152,9 @@ fn change(
     super::wire_form::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
     if let Some(equality) = &entry.equality {
         equality::set(attribute, equality);
+    }
+    if entry.accepts_similar() {
+        equality::accept_similar(attribute);
     }
     match &entry.order {
         // A map has no order to begin with.

@@ -124,7 +124,7 @@ fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
         ("clear", entry.clear.is_some()),
         ("default", entry.server_default),
         ("order", entry.order.is_some()),
-        ("equal", entry.equality.is_some()),
+        ("equal", entry.equality.is_some() || entry.accepts_similar()),
     ];
     let said = said.into_iter().filter(|(_, is_said)| *is_said);
     said.map(|(key, _)| key)

@@ -4,6 +4,7 @@ use super::node::{Node, Role, UNKNOWN};
 use super::rules::{Verdict, configures_objects, has_keyed_parts};
 use super::walk::known;
 use super::{Against, Comparison};
+use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind};
 use crate::value::pairing::{Pairing, pair};
 use crate::value::{collection, elements};
@@ -102,7 +103,7 @@ impl Comparison<'_> {
             return node.is_ordered();
         };
         if self.is_learning() && self.reorders(node, partners, &origins.before) {
-            self.learn_unordered(node);
+            self.learn(node, Fact::Unordered);
             return false;
         }
         !self.is_unordered(node)

@@ -68,7 +68,7 @@ impl Comparison<'_> {
         if matches!(node.kind, Kind::List(_))
             && (!node.is_ordered() || is_reordered(sent, node.stored))
         {
-            self.learn_unordered(node);
+            self.learn(node, Fact::Unordered);
         }
         let learned = &mut self.result.learned;
         learned.record(
@@ -88,9 +88,9 @@ impl Comparison<'_> {
         }
     }
 
-    pub(super) fn learn_unordered(&mut self, node: &Node<'_>) {
+    pub(super) fn learn(&mut self, node: &Node<'_>, fact: Fact) {
         if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) {
-            self.result.learned.mark(&keys.new, Fact::Unordered);
+            self.result.learned.mark(&keys.new, fact);
         }
     }
 }

@@ -9,13 +9,14 @@
 mod carried;
 mod elements;
 mod learn;
+mod map_keys;
 mod node;
 mod rules;
 mod tolerance;
 mod walk;
 
 pub(crate) use carried::Carried;
-pub(crate) use tolerance::is_respelled;
+pub(crate) use tolerance::{is_proven_equal, is_respelled};
 
 use super::Memory;
 use super::findings::Difference;
@@ -48,6 +49,8 @@ pub(crate) struct Compared {
     pub value: Value,
     /// Where the server differs from the plan.
     pub differences: Vec<Difference>,
+    /// Where it has a similar value, which this write is the first to show. The memory accepts it.
+    pub similar: Vec<Difference>,
     /// What a write has shown.
     pub learned: Memory,
 }

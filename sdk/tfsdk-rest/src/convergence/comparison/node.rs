@@ -65,6 +65,8 @@ pub(super) struct Within {
     pub omitted: bool,
     /// Part of a value whose equality is declared as exact.
     pub strict: bool,
+    /// Part of a value for which the mapping accepts a similar one.
+    pub accepts_similar: bool,
     /// A configurable collection of collections, where Terraform has no computed members.
     pub plain_type: bool,
 }
@@ -114,6 +116,7 @@ impl<'a> Node<'a> {
                 secret: self.within.secret || attribute.sensitive,
                 create_only: self.within.create_only || attribute.replaces,
                 withheld: self.within.withheld || attribute.may_be_withheld(),
+                accepts_similar: self.within.accepts_similar || attribute.may_be_similar(),
                 plain_type: self.within.plain_type || is_plain,
                 strict: self.within.strict || attribute.is_strict() && !named.expected.is_null(),
                 ..self.within

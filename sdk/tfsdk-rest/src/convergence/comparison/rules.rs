@@ -1,7 +1,7 @@
 //! Classifies the difference between an expected and a stored value.
 //!
-//! `classify` decides what counts as drift, and `is_harmless` what a write may learn. `tolerance` recognises
-//! respellings for it.
+//! `classify` decides what counts as drift, and `judge_write` what a write may learn, silently or with a warning.
+//! `tolerance` recognises respellings for it.
 
 use super::node::{Keys, Node, Role, Step};
 use super::tolerance::{Write, includes};
@@ -11,7 +11,7 @@ use crate::convergence::secrets::is_unread;
 use crate::declaration::{Clear, Equality, Kind};
 use crate::value::equality::json_text;
 use crate::value::secrets::mask;
-use crate::value::{View, elements, enum_members, equal, is_empty, is_zero, member};
+use crate::value::{Resemblance, View, elements, enum_members, equal, is_empty, is_zero, member};
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
 
@@ -20,6 +20,10 @@ pub(super) enum Verdict {
     Same,
     /// The server stores this value in its own way.
     Normalised(Value),
+    /// The same, but nothing proves that both mean the same, so the write warns.
+    Similar(Value),
+    /// The stored map, with its keys in the letter case of the configuration.
+    Rekeyed(Value),
     /// Only this part of the stored document counts.
     Subset(Value),
     /// Nothing was expected, so the server chooses.
@@ -33,8 +37,8 @@ pub(super) enum Verdict {
 impl Comparison<'_> {
     /// The first rule that applies decides.
     pub(super) fn classify(&self, node: &Node<'_>) -> Verdict {
-        if let Some(sent) = self.normalised_from(node) {
-            return Verdict::Normalised(sent);
+        if let Some(verdict) = self.normalisation(node) {
+            return verdict;
         }
         if node.equality == Equality::Subset
             && node.role != Role::OneSidedEntry
@@ -81,7 +85,7 @@ impl Comparison<'_> {
 
     /// The value that was sent, if the stored one is the server's way of keeping it. A write decides that again, and a
     /// read goes by what the last write has shown.
-    fn normalised_from(&self, node: &Node<'_>) -> Option<Value> {
+    fn normalisation(&self, node: &Node<'_>) -> Option<Verdict> {
         let keys = node
             .keys
             .as_ref()
@@ -90,18 +94,34 @@ impl Comparison<'_> {
         if node.within.strict && !is_empty(node.stored) && !is_substituted {
             return None;
         }
+        if let Some(stored) = self.rekeyed(node, keys) {
+            return Some(Verdict::Rekeyed(stored));
+        }
         if !self.is_learning() {
             let state = Some(node.expected).filter(|state| !state.is_unknown());
             let values = [state.unwrap_or(&Value::Null), node.stored];
-            return self.memory.sent(&keys.old, node.kind, values);
+            return self
+                .memory
+                .sent(&keys.old, node.kind, values)
+                .map(Verdict::Normalised);
         }
         let is_subset = node.equality == Equality::Subset && !node.config.is_null();
-        let is_normalised = self.is_learned_whole(node, keys)
-            && !is_subset
-            && !is_substituted
-            && !is_equal(node, node.config)
-            && self.is_harmless(node, keys);
-        is_normalised.then(|| node.config.clone())
+        if !self.is_learned_whole(node, keys)
+            || is_subset
+            || is_substituted
+            || is_equal(node, node.config)
+        {
+            return None;
+        }
+        match self.judge_write(node, keys) {
+            Resemblance::Different => None,
+            Resemblance::Similar if !node.within.accepts_similar => {
+                Some(Verdict::Similar(node.config.clone()))
+            }
+            Resemblance::Similar | Resemblance::Equal => {
+                Some(Verdict::Normalised(node.config.clone()))
+            }
+        }
     }
 
     /// Whether the value is judged as a whole, and not by its parts.
@@ -116,15 +136,32 @@ impl Comparison<'_> {
     }
 
     /// Whether a write that stored another value than the configured one was carried out.
-    fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> bool {
+    fn judge_write(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        if let Some(is_harmless) = self.is_harmless(node, keys) {
+            return Resemblance::equal_if(is_harmless);
+        }
+        let stored_before = self.stored_before(node, keys);
+        let write = Write {
+            may_merge: self.carried.is_partial() && !node.within.list,
+            ..Write::of(node, &stored_before)
+        };
+        write
+            .verdict(node.attribute, node.kind)
+            .max(self.judge_survivor(node, keys))
+    }
+
+    /// What the circumstances of the write decide; `None` if it depends on the two values.
+    fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> Option<bool> {
         let (sent, stored, within) = (node.config, node.stored, node.within);
         let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
         if within.omitted {
             // A state that was taken over has null for the server's 0.
-            return sent.is_null() && node.prior.is_null() && is_zero(stored)
-                || self.is_as_before(node, keys)
-                || self.is_back_at_default(node, keys)
-                || self.was_in_filled_map(node);
+            return Some(
+                sent.is_null() && node.prior.is_null() && is_zero(stored)
+                    || self.is_as_before(node, keys)
+                    || self.is_back_at_default(node, keys)
+                    || self.was_in_filled_map(node),
+            );
         }
         if node.role == Role::ExtraElements {
             let is_removed = |one| {
@@ -132,13 +169,13 @@ impl Comparison<'_> {
                     .iter()
                     .any(|prior| includes(one, prior))
             };
-            return !elements(stored).iter().any(is_removed);
+            return Some(!elements(stored).iter().any(is_removed));
         }
         if self.is_back_at_default(node, keys)
             || self.is_as_before(node, keys)
-            || self.is_survivor(node, keys)
+            || self.judge_survivor(node, keys) == Resemblance::Equal
         {
-            return true;
+            return Some(true);
         }
         // The plan has kept the object, so the secret is one that its import could not read.
         if within.create_only
@@ -146,25 +183,16 @@ impl Comparison<'_> {
             && !sent.is_null()
             && is_unread(node.attribute, stored, sent)
         {
-            return true;
+            return Some(true);
         }
         // A secret is often not returned. Nor would a replacement make a create-only value appear.
         if within.secret && is_empty(stored)
             || (within.create_only || within.withheld) && stored.is_null()
         {
-            return node.prior.is_null() || recalled(node.prior).is_some();
+            return Some(node.prior.is_null() || recalled(node.prior).is_some());
         }
-        if (self.memory.has_missed_write() || self.is_unordered(node))
-            && has_same_elements(node, sent)
-        {
-            return true;
-        }
-        let stored_before = self.stored_before(node, keys);
-        let write = Write {
-            may_merge: self.carried.is_partial() && !within.list,
-            ..Write::of(node, &stored_before)
-        };
-        write.was_accepted(node.attribute, node.kind)
+        let may_reorder = self.memory.has_missed_write() || self.is_unordered(node);
+        (may_reorder && has_same_elements(node, sent)).then_some(true)
     }
 
     /// Whether an earlier write has shown that the server stores this for the configured value.
@@ -188,21 +216,22 @@ impl Comparison<'_> {
     }
 
     /// Whether the server has kept a value of unknown origin, against every way of removing it.
-    fn is_survivor(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let is_unseen = || {
-            let is_clearable = node.within.collection && node.stored.as_str().is_some()
-                || node.attribute.clear == Clear::Null;
-            self.memory.has_missed_write() && node.config.is_null() && is_clearable
-        };
-        let has_appeared = || {
+    fn judge_survivor(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        let is_clearable = node.within.collection && node.stored.as_str().is_some()
+            || node.attribute.clear == Clear::Null;
+        if self.leniency != Some(Leniency::Survivors) {
+            Resemblance::Different
+        } else if self.memory.has_missed_write() && node.config.is_null() && is_clearable {
+            Resemblance::Equal
+        } else if self.memory.has_around(&keys.old, Fact::Unexplained) {
             let first = Write {
                 sent_before: &Value::Null,
                 ..Write::of(node, &Value::Null)
             };
-            self.memory.has_around(&keys.old, Fact::Unexplained)
-                && first.was_accepted(node.attribute, node.kind)
-        };
-        self.leniency == Some(Leniency::Survivors) && (is_unseen() || has_appeared())
+            first.verdict(node.attribute, node.kind)
+        } else {
+            Resemblance::Different
+        }
     }
 
     /// Whether drift only consists of values that the write did not mention.
@@ -210,8 +239,8 @@ impl Comparison<'_> {
         match node.within.omitted {
             true => node.config.is_null() && node.role != Role::LeftToServer,
             false if matches!(node.kind, Kind::Json) && self.carried.is_partial() => {
-                Write::of(node, &self.stored_before(node, keys))
-                    .was_accepted(node.attribute, node.kind)
+                Write::of(node, &self.stored_before(node, keys)).verdict(node.attribute, node.kind)
+                    != Resemblance::Different
             }
             false => false,
         }

@@ -3,15 +3,33 @@
 use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::equality::json_text;
-use crate::value::{decode_quietly, elements, enum_members, is_respelling, is_zero, member};
+use crate::value::format::unit::lowercase_outside_units;
+use crate::value::secrets::mask;
+use crate::value::{Resemblance, decode_quietly, elements, enum_members, is_zero, member};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::secret;
 
-/// Whether two strings differ only in letter case, spaces, or a final dot or slash.
+/// Whether two strings differ only in letter case outside a unit, spaces, or a final dot or slash.
 pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
     folded(left) == folded(right)
+}
+
+/// Whether two scalars of `kind` are one value, whoever has written them.
+pub(crate) fn is_proven_equal(kind: &Kind, left: &Value, right: &Value) -> bool {
+    match (left, right) {
+        (Value::String(left), Value::String(right)) => {
+            Resemblance::of(left, right) == Resemblance::Equal
+        }
+        (Value::Number(left), Value::Number(right)) => {
+            // An integer that has lost digits, such as an id, is another one.
+            let may_round = matches!(kind, Kind::Number) || left.to_i128().is_none();
+            left == right
+                || may_round && left.to_f64().is_normal() && left.to_f64() == right.to_f64()
+        }
+        _ => left == right,
+    }
 }
 
 /// Whether `whole` has every value that is set in `part`.
@@ -29,7 +47,9 @@ fn folded(value: &Value) -> Value {
         return value.clone();
     };
     let words: Vec<_> = text.split_whitespace().collect();
-    Value::String(words.join(" ").trim_end_matches(['.', '/']).to_lowercase())
+    Value::String(lowercase_outside_units(
+        words.join(" ").trim_end_matches(['.', '/']),
+    ))
 }
 
 /// One value before and after a write.
@@ -44,6 +64,8 @@ pub(super) struct Write<'a> {
     pub is_secret: bool,
     /// Whether the server may have merged a document into one to which someone else had added.
     pub may_merge: bool,
+    /// That of the scalars in the value.
+    pub scalars: &'static Kind,
 }
 
 impl<'a> Write<'a> {
@@ -55,6 +77,7 @@ impl<'a> Write<'a> {
             stored_before,
             is_secret: node.within.secret,
             may_merge: false,
+            scalars: innermost(node.kind),
         }
     }
 
@@ -69,35 +92,28 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Whether the server carried out the write, in its own spelling.
-    pub(super) fn was_accepted(self, attribute: &Attribute, kind: &Kind) -> bool {
+    /// Whether the server carried out the write, and how surely with the same meaning.
+    pub(super) fn verdict(self, attribute: &Attribute, kind: &Kind) -> Resemblance {
+        let is_member = |text| enum_members(attribute).contains(&text);
         match kind {
-            Kind::Object(members) if self.sent.is_null() => members
-                .iter()
-                .filter(|one| {
-                    matches!(one.presence, Presence::Required | Presence::Optional)
-                        || one.is_enforced()
-                })
-                .all(|one| {
-                    let own = self.member(one.name);
-                    one.server_default().as_ref() == Some(own.stored)
-                        || own.was_accepted(one, &one.kind)
-                }),
-            Kind::Json => self.is_same_document(),
-            // Members such as `m` and `M` differ.
-            _ if !self.sent.is_null()
-                && self
-                    .stored
-                    .as_str()
-                    .is_some_and(|text| enum_members(attribute).contains(&text)) =>
-            {
-                false
+            Kind::Object(members) if self.sent.is_null() => {
+                let cleared = members.iter().filter(|one| {
+                    (matches!(one.presence, Presence::Required | Presence::Optional)
+                        || one.is_enforced())
+                        && one.server_default().as_ref() != Some(member(self.stored, one.name))
+                });
+                least(cleared.map(|one| self.member(one.name).verdict(one, &one.kind)))
             }
-            _ => self.is_tolerable(!enum_members(attribute).is_empty()),
+            Kind::Json => self.of_documents(),
+            // Members such as `m` and `M` differ.
+            _ if !self.sent.is_null() && self.stored.as_str().is_some_and(is_member) => {
+                Resemblance::Different
+            }
+            _ => self.of_values(!enum_members(attribute).is_empty()),
         }
     }
 
-    fn is_same_document(self) -> bool {
+    fn of_documents(self) -> Resemblance {
         let all = [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
         let [sent, stored, sent_before, stored_before] = all.each_ref();
         let write = Write {
@@ -107,54 +123,73 @@ impl<'a> Write<'a> {
             stored_before,
             ..self
         };
-        write.is_tolerable(false)
+        write.of_values(false)
     }
 
-    fn is_tolerable(self, is_enum: bool) -> bool {
+    fn of_values(self, is_enum: bool) -> Resemblance {
         match (self.sent.undynamic(), self.stored.undynamic()) {
-            (sent, stored) if is_respelled(sent, stored) || is_zero(sent) && is_zero(stored) => {
-                true
+            (sent, stored)
+                if is_proven_equal(self.scalars, sent, stored)
+                    || is_zero(sent) && is_zero(stored) =>
+            {
+                Resemblance::Equal
             }
-            (Value::Null, _) => {
+            (Value::Null, _) => Resemblance::equal_if(
                 self.sent_before.is_null()
-                    || self.stored != self.stored_before && !self.keeps_all_elements()
-            }
-            (Value::String(sent), Value::String(stored)) => {
-                let is_document = |text| json_text::within(text).is_some();
-                let is_same = || match is_document(sent) && is_document(stored) {
-                    true => Self {
-                        may_merge: false,
-                        ..self
-                    }
-                    .is_same_document(),
-                    false => is_respelling(sent, stored),
-                };
-                !is_enum
-                    && !stored.is_empty()
-                    && self.follows_request()
-                    && (self.is_secret || is_same())
-            }
+                    || self.stored != self.stored_before && !self.keeps_all_elements(),
+            ),
+            (Value::String(sent), Value::String(stored)) => self.of_strings(sent, stored, is_enum),
             (
                 Value::Map(sent) | Value::Object(sent),
                 Value::Map(stored) | Value::Object(stored),
             ) => {
-                let mut names = sent.keys().chain(stored.keys());
-                names.all(|name| {
-                    let own = self.member(name);
-                    let is_withheld = own.stored.is_null() && own.stored_before.is_null();
-                    let has_appeared = !self.sent_before.is_null()
-                        && [own.sent, own.sent_before, own.stored_before]
-                            .iter()
-                            .all(|one| one.is_null())
-                        && !is_zero(own.stored);
-                    is_withheld && secret::mentions_credential(name)
-                        || !(self.may_merge && has_appeared) && own.is_tolerable(is_enum)
-                })
+                let names = sent
+                    .keys()
+                    .chain(stored.keys().filter(|name| !sent.contains_key(*name)));
+                least(names.map(|name| self.of_member(name, is_enum)))
             }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
-                self.has_all_elements(is_enum)
+                self.of_elements(is_enum)
             }
-            _ => false,
+            _ => Resemblance::Different,
+        }
+    }
+
+    fn of_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
+        let is_document = |text| json_text::within(text).is_some();
+        if is_enum || stored.is_empty() || !self.follows_request() {
+            // The value from before the write counts only if it differs in nothing but punctuation.
+            match is_respelled(self.sent.undynamic(), self.stored.undynamic()) {
+                true => Resemblance::Similar,
+                false => Resemblance::Different,
+            }
+        } else if self.is_secret {
+            Resemblance::Equal
+        } else if is_document(sent) && is_document(stored) {
+            Self {
+                may_merge: false,
+                ..self
+            }
+            .of_documents()
+        } else {
+            Resemblance::of(sent, stored).max(Resemblance::equal_if(mask::covers(stored, sent)))
+        }
+    }
+
+    fn of_member(self, name: &str, is_enum: bool) -> Resemblance {
+        let own = self.member(name);
+        let is_withheld = own.stored.is_null() && own.stored_before.is_null();
+        let has_appeared = !self.sent_before.is_null()
+            && [own.sent, own.sent_before, own.stored_before]
+                .iter()
+                .all(|one| one.is_null())
+            && !is_zero(own.stored);
+        if is_withheld && secret::mentions_credential(name) {
+            Resemblance::Equal
+        } else if self.may_merge && has_appeared {
+            Resemblance::Different
+        } else {
+            own.of_values(is_enum)
         }
     }
 
@@ -176,31 +211,67 @@ impl<'a> Write<'a> {
     }
 
     /// The server may add, reorder and respell elements. It must neither drop one nor keep a removed one.
-    fn has_all_elements(self, is_enum: bool) -> bool {
+    fn of_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
-        let mut added: Vec<_> = stored.difference(&sent).collect();
-        if added.iter().any(|one| before.contains(one)) {
-            return false;
-        }
+        let keeps_removed = stored.difference(&sent).any(|one| before.contains(one));
         let is_only_reordered = sent == before && self.sent != self.sent_before;
-        if is_only_reordered && self.stored == self.sent_before {
-            return false;
+        if keeps_removed || is_only_reordered && self.stored == self.sent_before {
+            return Resemblance::Different;
         }
-        sent.difference(&stored).all(|missing| {
-            let respelled = added.iter().position(|stored| {
-                let write = Write {
-                    sent: missing,
-                    stored,
-                    sent_before: &Value::Null,
-                    stored_before: &Value::Null,
-                    ..self
-                };
-                write.is_tolerable(is_enum)
-            });
-            respelled.map(|at| added.remove(at)).is_some() && self.follows_request()
-        })
+        let mut added = without(self.stored, self.sent);
+        least(without(self.sent, self.stored).into_iter().map(|missing| {
+            let verdicts = added
+                .iter()
+                .map(|stored| self.of_element(missing, stored, is_enum));
+            let found = verdicts
+                .enumerate()
+                .find(|(_, verdict)| *verdict != Resemblance::Different);
+            found.map_or(Resemblance::Different, |(at, verdict)| {
+                added.remove(at);
+                verdict
+            })
+        }))
     }
+
+    fn of_element(self, sent: &Value, stored: &Value, is_enum: bool) -> Resemblance {
+        // A list that is as it was shows of each element that the write has not changed it.
+        let stored_before = if self.follows_request() {
+            &Value::Null
+        } else {
+            stored
+        };
+        let write = Write {
+            sent,
+            stored,
+            sent_before: &Value::Null,
+            stored_before,
+            ..self
+        };
+        write.of_values(is_enum)
+    }
+}
+
+/// The distinct elements of `list` that `other` lacks.
+fn without<'a>(list: &'a Value, other: &Value) -> Vec<&'a Value> {
+    let mut seen: BTreeSet<_> = elements(other).iter().map(plain).collect();
+    Vec::from_iter(elements(list).iter().filter(|one| seen.insert(plain(one))))
+}
+
+fn innermost(kind: &'static Kind) -> &'static Kind {
+    kind.element().map_or(kind, innermost)
+}
+
+fn least(parts: impl Iterator<Item = Resemblance>) -> Resemblance {
+    parts.min().unwrap_or(Resemblance::Equal)
+}
+
+/// What the spellings of a string that are surely equal have in common.
+fn plain(value: &Value) -> Value {
+    let text = value
+        .as_str()
+        .map(|text| lowercase_outside_units(text.trim()));
+    text.map_or_else(|| value.clone(), Value::String)
 }
 
 fn parsed(text: &Value) -> Value {

@@ -4,6 +4,7 @@ use super::node::{Node, Role};
 use super::rules::{Verdict, is_absent};
 use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
+use crate::convergence::memory::Fact;
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::{chosen, collection, configured, holds_secrets, is_empty, is_zero, member};
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,13 +19,29 @@ impl Comparison<'_> {
 
     fn resolve(&mut self, verdict: Verdict, node: &Node<'_>) -> Value {
         if self.is_learning() && self.is_unordered(node) {
-            self.learn_unordered(node);
+            self.learn(node, Fact::Unordered);
         }
         match verdict {
             Verdict::Same => node.expected.clone(),
             Verdict::Normalised(sent) => {
                 self.learn_normalisation(node, &sent);
                 self.value(&node.storing(&sent))
+            }
+            Verdict::Similar(sent) => {
+                let is_shown = !node.holds_secret();
+                self.result.similar.push(Difference {
+                    path: node.path(),
+                    mismatch: Mismatch::Similar,
+                    values: is_shown.then(|| (sent.clone(), node.stored.clone())),
+                });
+                self.resolve(Verdict::Normalised(sent), node)
+            }
+            Verdict::Rekeyed(stored) => {
+                self.learn(node, Fact::FoldsKeys);
+                self.value(&Node {
+                    stored: &stored,
+                    ..node.clone()
+                })
             }
             Verdict::Subset(part) => self.value(&Node {
                 equality: match node.equality {

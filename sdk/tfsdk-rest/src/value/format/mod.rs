@@ -9,7 +9,9 @@ use tfsdk::custom::TextKind;
 use tfsdk::{Number, Value};
 
 mod duration;
+pub(super) mod implied;
 mod quantity;
+pub(crate) mod unit;
 
 /// The one value that stands for all that mean the same; `None` if the value has another format.
 pub(crate) fn canonical(form: Form, value: &Value) -> Option<Value> {

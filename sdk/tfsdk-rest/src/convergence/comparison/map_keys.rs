@@ -1,0 +1,46 @@
+//! Keys of a map that the server stores in another letter case, as it does with the names of headers.
+
+use super::Comparison;
+use super::node::{Keys, Node};
+use crate::convergence::memory::Fact;
+use crate::declaration::Kind;
+use std::collections::BTreeMap;
+use tfsdk::Value;
+
+type Entries = BTreeMap<String, Value>;
+
+impl Comparison<'_> {
+    /// The stored map with the keys that Terraform knows, if any differs and a write shows or has shown why.
+    pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
+        let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
+            return None;
+        };
+        let is_shown = self.is_learning() && !node.within.omitted;
+        (is_shown || self.memory.has(&keys.old, Fact::FoldsKeys)).then_some(())?;
+        // A removed key that the server keeps in its own spelling is not one that it has added.
+        let known = [node.expected, node.prior].map(Value::as_map);
+        let renamed = Vec::from_iter(stored.keys().map(|key| {
+            let has =
+                |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
+            let own = known.into_iter().flatten().find(has);
+            own.and_then(|own| only_spelling(own, stored, key))
+                .unwrap_or(key)
+        }));
+        let differs = !renamed.iter().copied().eq(stored.keys());
+        differs.then(|| Value::map(renamed.into_iter().cloned().zip(stored.values().cloned())))
+    }
+}
+
+/// The key of `own` for a stored one, unless either map has it twice.
+fn only_spelling<'a>(own: &'a Entries, stored: &Entries, key: &'a str) -> Option<&'a String> {
+    if own.contains_key(key) {
+        return None;
+    }
+    let mut found = spellings(own, key);
+    let first = found.next()?;
+    (found.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
+}
+
+fn spellings<'a>(map: &'a Entries, key: &'a str) -> impl Iterator<Item = &'a String> {
+    map.keys().filter(move |one| one.eq_ignore_ascii_case(key))
+}

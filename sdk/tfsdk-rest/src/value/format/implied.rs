@@ -1,0 +1,87 @@
+//! The format that a string's own syntax gives it, where no document or mapping states one.
+
+use super::canonical;
+use crate::declaration::{Equality, Form};
+use crate::value::equality::json_text;
+use crate::value::time;
+use std::time::UNIX_EPOCH;
+use tfsdk::Value;
+
+/// Whether both strings are one value in a format that their syntax leaves no doubt about.
+pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
+    const UNAMBIGUOUS: [Form; 5] = [
+        Form::Timestamp,
+        Form::Date,
+        Form::Uuid,
+        Form::Cidr,
+        Form::MacAddress,
+    ];
+    let pair = [left, right];
+    let document = |text| {
+        Some(json_text::canonical(
+            json_text::within(text)?,
+            Equality::Json,
+        ))
+    };
+    // `500m` may be minutes or metres, and `Gi` is only ever a quantity.
+    let is_binary = pair
+        .iter()
+        .any(|text| text.trim_end_matches('B').ends_with('i'));
+    UNAMBIGUOUS
+        .iter()
+        .any(|form| agree(pair, |text| in_form(*form, text)))
+        || agree(pair, duration)
+        || agree(pair, document)
+        || agree(pair, public_key)
+        || is_binary && agree(pair, quantity)
+        || left.contains("://") && agree(pair, |text| in_form(Form::Url, text))
+}
+
+/// Whether they are one value if a missing unit is seconds, a missing zone UTC, or a suffix a decimal one.
+pub(crate) fn is_possibly_same(left: &str, right: &str) -> bool {
+    let second = |text| {
+        Some(
+            time::loose_moment(text)?
+                .duration_since(UNIX_EPOCH)
+                .ok()?
+                .as_secs(),
+        )
+    };
+    let with_unit = |text| duration(text).or_else(|| duration(&format!("{text}s")));
+    let pair = [left, right];
+    agree(pair, second) || agree(pair, with_unit) || agree(pair, quantity)
+}
+
+fn agree<'a, T: PartialEq>(
+    [left, right]: [&'a str; 2],
+    meaning: impl Fn(&'a str) -> Option<T>,
+) -> bool {
+    meaning(left).is_some_and(|one| meaning(right) == Some(one))
+}
+
+fn in_form(form: Form, text: &str) -> Option<Value> {
+    canonical(form, &Value::string(text))
+}
+
+/// Also whole days and weeks.
+fn duration(text: &str) -> Option<Value> {
+    match text.strip_suffix(['d', 'w']).map(str::parse::<u32>) {
+        Some(Ok(_)) => in_form(Form::Duration, &format!("P{}", text.to_uppercase())),
+        _ => in_form(Form::Duration, text).filter(|_| text.ends_with(char::is_alphabetic)),
+    }
+}
+
+fn quantity(text: &str) -> Option<Value> {
+    in_form(Form::Quantity, &text.trim_end_matches('B').replace(' ', ""))
+}
+
+/// The type and the key of one OpenSSH public key, without its comment.
+fn public_key(text: &str) -> Option<[&str; 2]> {
+    let mut fields = text.split_whitespace();
+    let (algorithm, key) = (fields.next()?, fields.next()?);
+    let is_algorithm = ["ssh-", "ecdsa-", "sk-"]
+        .iter()
+        .any(|start| algorithm.starts_with(start));
+    (is_algorithm && key.starts_with("AAAA") && !text.contains(['\n', '\r']))
+        .then_some([algorithm, key])
+}
