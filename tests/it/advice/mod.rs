@@ -72,7 +72,7 @@ fn diagnostics(document: &Json, mapping: &str) -> Vec<Diagnostic> {
 }
 
 /// The messages of the errors and warnings.
-fn complaints(document: &Json, mapping: &str) -> Vec<String> {
+pub(crate) fn complaints(document: &Json, mapping: &str) -> Vec<String> {
     let all = diagnostics(document, mapping).into_iter();
     let all = all.filter(|one| one.severity != Severity::Note);
     all.map(|one| one.message).collect()

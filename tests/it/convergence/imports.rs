@@ -1,8 +1,9 @@
 //! Imported objects, of which the provider has not seen what the server fills in.
 
 use super::WIDGET;
+use super::api::{Store, api, document};
 use super::mismatches::{text, widget};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
 #[tokio::test]
@@ -32,4 +33,44 @@ async fn an_imported_key_that_cannot_be_removed_is_reported_once() {
     w.core.import(WIDGET, "1").await.unwrap();
     assert!(w.apply(&json!({})).await.contains("before the import"));
     assert_eq!(w.next(&json!({})).await, Action::NoOp);
+}
+
+/// The document has `role` in no response, and no update.
+fn with_unreturned_role() -> Json {
+    let mut document = document("", json!({}));
+    let create =
+        &mut document["paths"]["/widgets"]["post"]["requestBody"]["content"]["application/json"];
+    create["schema"]["properties"]["role"] = text();
+    document
+}
+
+#[tokio::test]
+async fn a_value_that_is_never_returned_is_reported_if_the_read_shows_another() {
+    for (shown, is_reported) in [
+        (json!({"role": "owner"}), true),
+        (json!({"roleName": "owner"}), true),
+        (json!({"roles": ["reader", "owner"]}), true),
+        (
+            json!({"access": {"role": {"id": 1, "name": "owner"}}}),
+            true,
+        ),
+        (json!({"role": "READER"}), false),
+        (json!({"role": {"id": 2, "name": "reader"}}), false),
+        (json!({"creator": {"id": 9, "role": "owner"}}), false),
+        (json!({}), false),
+    ] {
+        let mut api = api(&with_unreturned_role(), "", Store::respond).await;
+        api.store().widgets.insert("w1".to_owned(), shown.clone());
+        api.set("id", json!("w1"));
+        api.set("name", json!("a"));
+        api.import("w1").await;
+        let warnings = api.apply(&json!({"name": "a", "role": "reader"})).await;
+        let names_both = warnings.contains("\"reader\"") && warnings.contains("owner");
+        assert_eq!(
+            (names_both, warnings.is_empty()),
+            (is_reported, !is_reported),
+            "{shown}: {warnings}"
+        );
+        assert_eq!(api.ids(), ["w1"]);
+    }
 }

@@ -5,6 +5,7 @@ mod addressing;
 pub(crate) mod api;
 mod controls;
 mod denials;
+mod followers;
 mod identity;
 mod imports;
 mod keeping;
@@ -17,6 +18,8 @@ mod refusals;
 mod replacing;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
+mod siblings;
+mod verdicts;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

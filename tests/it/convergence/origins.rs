@@ -267,3 +267,39 @@ async fn a_slow_or_coarse_clock_loses_no_new_object() {
         assert_eq!(warnings.is_empty(), note == "mine", "{warnings}");
     }
 }
+
+#[tokio::test]
+async fn an_old_timestamp_alone_loses_no_new_object() {
+    const HOUR: u64 = 3600;
+    let properties = json!({"note": text(), "size": {"type": "integer"}, "created_at": {"type": "string", "readOnly": true}});
+    for (status, age, (name, stored), is_kept) in [
+        (200, 5 * HOUR, ("size", json!(4)), true),
+        (200, 9 * HOUR + HOUR / 2, ("note", json!("default")), true),
+        (200, 400, ("size", json!(4)), true),
+        (201, 1000 * HOUR + 400, ("size", json!(4)), true),
+        (200, 400, ("note", json!("theirs")), false),
+        (200, 1000 * HOUR + 400, ("size", json!(4)), false),
+    ] {
+        let mut api = api(
+            &document("put", properties.clone()),
+            "",
+            move |store, line, body| {
+                let created = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs() - age;
+                let (usual, widget) = store.editing(line, body, |widget| {
+                    (widget["created_at"], widget[name]) =
+                        (json!(created.to_string()), stored.clone())
+                });
+                (if usual == 201 { status } else { usual }, widget)
+            },
+        )
+        .await;
+        let result = api
+            .try_apply(&json!({"name": "a", "note": "mine", "size": 3}))
+            .await;
+        assert_eq!(
+            api.core.state(WIDGET).is_some(),
+            is_kept,
+            "{status} {age}: {result:?}"
+        );
+    }
+}

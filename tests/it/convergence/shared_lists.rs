@@ -255,3 +255,62 @@ fn any_drift_or_deletion_is_planned() {
     );
     checked.unwrap();
 }
+
+#[tokio::test]
+async fn deleted_objects_share_one_walk_of_the_list() {
+    let mut api = managing(200, |_| {}).await;
+    let all = Vec::from_iter(1..=200);
+    let states = Vec::from_iter(
+        all.iter()
+            .map(|index| api.core.state(&address(*index)).cloned()),
+    );
+    api.store()
+        .widgets
+        .retain(|id, _| id.ends_with(['1', '3', '5', '7', '9']));
+    for shares in [false, true] {
+        for (index, state) in all.iter().zip(&states) {
+            api.core.set_state(&address(*index), state.clone());
+        }
+        let (actions, pages, reads) = run(&mut api, &all, shares).await;
+        assert_eq!(actions, [Action::NoOp, Action::Create].repeat(100));
+        assert!(
+            pages <= 22 && reads <= 201,
+            "{pages} pages and {reads} reads"
+        );
+    }
+}
+
+#[test]
+fn a_list_whose_schema_lacks_an_argument_is_skipped_with_a_warning() {
+    let access = |members| json!({"type": "object", "properties": members});
+    let properties = json!({"note": text(), "access": access(json!({"reason": text(), "viewers": text()})),
+        "state": {"type": "string", "readOnly": true}});
+    for (omitted, named) in [
+        ("/note", Some("`note`")),
+        ("/access/properties/viewers", Some("`access.viewers`")),
+        ("/state", None),
+    ] {
+        let mut document = document("put", properties.clone());
+        let list = &mut document["paths"]["/widgets"]["get"]["responses"]["200"]["content"]["application/json"];
+        let (parent, name) = omitted.rsplit_once('/').unwrap();
+        let parent = list["schema"]["items"]["properties"]
+            .pointer_mut(parent)
+            .unwrap();
+        parent.as_object_mut().unwrap().remove(name).unwrap();
+        for mapping in [
+            "defaults: {refresh: list}",
+            "resources: {widget: {refresh: list}}",
+        ] {
+            let complaints = crate::advice::complaints(&document, mapping).concat();
+            assert!(
+                named.map_or(complaints.is_empty(), |name| complaints.contains(name)),
+                "{complaints}"
+            );
+            let extensions = super::declare(std::path::Path::new(""), &document, mapping).1;
+            assert_eq!(
+                format!("{extensions:?}").contains("acme_widget"),
+                named.is_none()
+            );
+        }
+    }
+}

@@ -242,3 +242,27 @@ fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
         json!(["a change of `description` destroys the object and creates another"])
     );
 }
+
+#[test]
+fn a_constant_suffix_gets_the_accepting_line() {
+    let shop = shop("host: {type: string}", false, |call| {
+        if let Some(host) = call.body["host"]
+            .as_str()
+            .filter(|one| !one.is_empty() && !one.ends_with(".internal"))
+        {
+            call.body["host"] = json!(format!("{host}.internal"));
+        }
+        call.usual()
+    });
+    assert!(
+        shop.project
+            .json("van", 1)
+            .to_string()
+            .contains("a similar value")
+    );
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["attributes"]["host"],
+        json!({"equal": "similar"})
+    );
+}

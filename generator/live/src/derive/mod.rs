@@ -8,6 +8,7 @@ mod address;
 mod location;
 mod overlay;
 mod refresh;
+mod similar;
 mod spelling;
 mod standing;
 #[cfg(test)]

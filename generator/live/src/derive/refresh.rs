@@ -22,7 +22,12 @@ pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
     let evidence = "after each write that was compared, the list showed the object as its read did";
     let mut fixes = derived.fixes.clone();
     fixes.push(Fix::new(&["refresh"], "list", evidence));
-    if let Ok(analysis) = drafts.analyse(&fixes) {
+    // The document may show that the list lacks an argument.
+    let is_in_effect = |analysis: &Analysis| {
+        let recipe = drafts.recipe(analysis);
+        recipe.is_some_and(|one| Fact::RefreshesFromList.is_among(&one.resource.reasons))
+    };
+    if let Some(analysis) = drafts.analyse(&fixes).ok().filter(is_in_effect) {
         (derived.fixes, derived.analysis) = (fixes, Rc::new(analysis));
     }
 }

@@ -1,7 +1,7 @@
 //! The types and spellings in which values come back.
 
 use super::location::{Sighting, has_wire_form, sightings};
-use super::{Facts, Fix, Need, is_stated};
+use super::{Facts, Fix, Need, is_stated, similar};
 use crate::body::{self, covers};
 use crate::plan::is_argument;
 use crate::table::trace::select;
@@ -96,7 +96,7 @@ pub fn wire_forms(facts: &Facts) -> Vec<Need> {
 
 /// Values that come back in another order or spelling, masked, or replaced.
 pub fn spellings(facts: &Facts) -> Vec<Need> {
-    let fix = |one: Sighting| {
+    let fix = |one: &Sighting| {
         let (attribute, stored) = (one.attribute, one.stored());
         if stored == *one.value
             || stored.is_null()
@@ -117,7 +117,7 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                     "the server returns the elements in another order",
                 ))
             }
-            (Kind::String, ..) if is_salted(facts, &one) => Some(one.fix(
+            (Kind::String, ..) if is_salted(facts, one) => Some(one.fix(
                 "read",
                 "never",
                 "responses have a hash, which changes although the value does not",
@@ -156,15 +156,15 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                         equal,
                         "the server returns the value in another spelling",
                     )),
-                    None => assigned(facts, &one, &stored),
+                    None => assigned(facts, one, &stored),
                 }
             }
             _ => None,
         }
     };
     sightings(facts)
-        .into_iter()
-        .filter_map(fix)
+        .iter()
+        .filter_map(|one| fix(one).or_else(|| similar::accepting_line(facts, one)))
         .map(Need::from)
         .collect()
 }

@@ -57,14 +57,14 @@ impl Limit {
         }
     }
 
-    /// The same concurrency, with `rate` requests a second instead of the declared rate.
+    /// The same concurrency, with `rate` requests a second instead of the declared rate. They are evenly spaced,
+    /// because two bursts that are a second apart can reach the server within one.
     pub(crate) fn paced(&self, rate: f64) -> Arc<Self> {
-        let calls = (rate as u32).max(1);
         let limit = || Self {
             slots: self.slots.clone(),
             pace: Some(Pace {
-                calls,
-                time: Duration::from_secs_f64(f64::from(calls) / rate),
+                calls: 1,
+                time: Duration::from_secs_f64(1.0 / rate),
                 begun: Mutex::default(),
             }),
             ..Self::default()
@@ -72,6 +72,13 @@ impl Limit {
         let mut paced = self.paced.lock().unwrap_or_else(PoisonError::into_inner);
         let shared = paced.entry(rate.to_bits());
         shared.or_insert_with(|| Arc::new(limit())).clone()
+    }
+
+    /// Waits until the rate allows one more request, such as a redirect of one that has its slot.
+    pub(super) async fn keep_pace(&self) {
+        if let Some(pace) = &self.pace {
+            pace.begin().await;
+        }
     }
 
     /// Waits until a call may be made; `None` when nothing more is to be done before that.
@@ -82,9 +89,7 @@ impl Limit {
                 Some((_, slots)) => slots.acquire().await.ok(),
                 None => None,
             };
-            if let Some(pace) = &self.pace {
-                pace.begin().await;
-            }
+            self.keep_pace().await;
             Slot { _permit: permit }
         };
         tokio::select! {
@@ -120,7 +125,7 @@ impl fmt::Display for Limit {
         let slots = self.slots.as_ref();
         let slots = slots.map(|(most, _)| format!("{} at a time", calls(*most)));
         let pace = self.pace.as_ref();
-        let seconds = |pace: &Pace| (pace.time.as_secs_f64() * 100.0).round() / 100.0;
+        let seconds = |pace: &Pace| (pace.time.as_secs_f64() * 1000.0).round() / 1000.0;
         let pace = pace.map(|pace| format!("{} in {} s", calls(pace.calls), seconds(pace)));
         let texts: Vec<String> = slots.into_iter().chain(pace).collect();
         f.write_str(&texts.join(" and "))
@@ -147,6 +152,19 @@ mod tests {
             begun.push(begin.elapsed().as_millis() / 100);
         }
         assert_eq!(begun, [0, 6, 6, 10, 16, 16, 41, 41, 41, 51]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_users_rate_allows_no_burst() {
+        let limit = Limit::default().paced(5.0);
+        let (context, begin) = (Context::default(), Instant::now());
+        let mut begun = Vec::new();
+        for pause in [0, 0, 0, 3_000, 0, 0] {
+            tokio::time::sleep(Duration::from_millis(pause)).await;
+            limit.slot(&context).await.unwrap();
+            begun.push(begin.elapsed().as_millis() / 100);
+        }
+        assert_eq!(begun, [0, 2, 4, 34, 36, 38]);
     }
 
     #[tokio::test(start_paused = true)]

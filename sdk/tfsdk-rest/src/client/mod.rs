@@ -78,7 +78,10 @@ pub struct Client {
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
+    /// Until the next request that is no `GET`.
     pub(crate) unwritten: unwritten::Unwritten,
+    /// Until the next create, update or delete.
+    pub(crate) unchanged: unwritten::Unwritten,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -102,6 +105,7 @@ impl Client {
             successes: AtomicU64::new(0),
             recent: recent::Recent::default(),
             unwritten: unwritten::Unwritten::default(),
+            unchanged: unwritten::Unwritten::default(),
             observer: None,
         }
     }
@@ -113,6 +117,11 @@ impl Client {
 
     pub(crate) fn list_bytes(&self) -> usize {
         self.settings.limits.list_bytes
+    }
+
+    /// Whether the user has left retries on.
+    pub(crate) fn may_retry(&self) -> bool {
+        self.settings.limits.retry.most > 0
     }
 
     /// The provider's own secrets and those of one call.
@@ -338,6 +347,7 @@ impl Client {
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;
                     sign_again(&mut url, credentials);
+                    self.settings.limit.keep_pace().await;
                 }
             }
         }

@@ -50,6 +50,7 @@ impl Client {
             request: &read,
             ..log
         };
+        self.settings.limit.keep_pace().await;
         let result = self.exchange(&read, log.secrets, credentials, log).await;
         let mut result = result.map_err(|_| unconfirmed())?;
         let is_confirmed = match write.method {

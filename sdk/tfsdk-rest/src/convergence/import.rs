@@ -7,6 +7,7 @@ use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
 use crate::value::equality::json_text;
+use crate::value::followers::is_link_of_reference;
 use crate::value::{changed, elements, enum_members, holds_secrets, is_zero, look_up, member};
 use crate::wire::identity;
 use std::collections::BTreeSet;
@@ -284,7 +285,7 @@ fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
         })
 }
 
-/// The keys of the members that may not be configured beside the others.
+/// The keys of the members that may not be configured beside the others, or need not be.
 fn excluded_members<'a>(
     members: &'static [Attribute],
     key: &'a str,
@@ -306,7 +307,9 @@ fn excluded_members<'a>(
         let lacks_companion = one.validators.iter().any(|rule| {
             matches!(rule, Validator::Requires(names) if is_zero(own) && names.iter().any(|name| member(object, name).is_null()))
         });
-        is_of_another_variant(one, object) || lacks_companion
+        // The server has derived it from the id.
+        let is_link = one.presence == Presence::Optional && is_link_of_reference(members, one, object);
+        is_link || is_of_another_variant(one, object) || lacks_companion
             || rivals.any(|other| !member(object, other.name).is_null() && rank(other) < rank(one))
     });
     excluded.map(move |one| attribute_key(key, one))

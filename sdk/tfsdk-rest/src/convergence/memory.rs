@@ -141,6 +141,12 @@ impl Memory {
         self.0.remove(key);
     }
 
+    pub(super) fn unset(&mut self, key: &str, fact: Fact) {
+        if let Some(Json::Object(facts)) = self.0.get_mut(key) {
+            facts.retain(|name, _| name != fact.name());
+        }
+    }
+
     pub(super) fn mark(&mut self, key: &str, fact: Fact) {
         self.set(key, fact, &Value::Bool(true));
     }

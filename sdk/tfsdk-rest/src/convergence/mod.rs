@@ -5,6 +5,7 @@
 
 mod comparison;
 pub mod findings;
+mod followers;
 mod import;
 mod memory;
 pub(crate) mod order;
@@ -23,6 +24,7 @@ pub(crate) use comparison::{
     is_respelled,
 };
 pub(crate) use findings::Difference;
+pub(crate) use followers::Followers;
 pub(crate) use import::{
     adds_only_nulls, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
     presume_defaults, resets,

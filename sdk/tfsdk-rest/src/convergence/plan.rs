@@ -4,6 +4,7 @@ use super::is_respelled;
 use super::memory::{Fact, Memory};
 use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
+use crate::value::followers::Changes;
 use crate::value::{at, changed, declared, is_zero, look_up, member, put};
 use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
@@ -146,16 +147,17 @@ pub(crate) fn predict_computed(
         return;
     }
     let identity = identity(resource);
-    let outdated = outdated(resource.attributes, [config, prior], plan);
+    let changes = Changes::of(resource.attributes, config, prior);
     for name in identity
         .iter()
         .filter(|_| resource.binding.update.is_some())
     {
-        let id = at(prior, name).as_str().map(words).unwrap_or_default();
-        let is_derived = |old: &String| old.contains(char::is_alphabetic) && id.contains(old);
-        if declared(resource.attributes, name).is_some_and(Attribute::may_follow_name)
-            && outdated.iter().any(is_derived)
-        {
+        let id = at(prior, name);
+        if declared(resource.attributes, name).is_some_and(|one| {
+            one.presence == Presence::Computed
+                && one.may_follow_name()
+                && changes.tie_of(one, id).is_some()
+        }) {
             put(plan, name, Value::unknown());
         }
     }
@@ -175,22 +177,25 @@ pub(crate) fn predict_computed(
             if beside.guessed {
                 return false;
             }
-            if attribute.presence == Presence::Computed
-                && attribute.returned
-                && let Some(text) = beside.prior.as_str()
+            let is_own_link = || {
+                let text = beside.prior.as_str().map(|text| text.trim_end_matches('/'));
+                text.zip(own_path.as_ref())
+                    .is_some_and(|(text, path)| text.ends_with(path))
+            };
+            let is_id = || {
+                ids.iter().any(|id| {
+                    std::ptr::eq(*id, beside.prior)
+                        || stays && *id == beside.prior && attribute.presence == Presence::Computed
+                })
+            };
+            if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
+                *value = beside.prior.clone();
+            } else if !changes.is_empty()
+                && value == beside.prior
+                && follows(attribute, beside, &changes)
+                && !is_id()
             {
-                let is_link = text.contains('/') && !ids.contains(&beside.prior);
-                if own_path
-                    .as_ref()
-                    .is_some_and(|path| text.trim_end_matches('/').ends_with(path))
-                {
-                    *value = beside.prior.clone();
-                } else if is_link
-                    && !value.is_unknown()
-                    && outdated.iter().any(|old| words(text).contains(old))
-                {
-                    *value = Value::unknown();
-                }
+                *value = Value::unknown();
             }
             for stale in stale_members(attribute, beside.other, beside.prior) {
                 let is_computed = matches!(
@@ -213,14 +218,20 @@ pub(crate) fn predict_computed(
     );
 }
 
-/// The [`words`] of the configured top-level strings that the update changes.
-fn outdated(attributes: &[Attribute], [config, prior]: [&Value; 2], plan: &Value) -> Vec<String> {
-    let changing = attributes.iter().filter(|one| {
-        !member(config, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
-    });
-    changing
-        .filter_map(|one| member(prior, one.name).as_str().map(words))
-        .collect()
+/// Whether the server chooses the value, and may choose another for the changed arguments.
+fn follows(attribute: &Attribute, beside: &Beside<'_>, changes: &Changes) -> bool {
+    let is_open = match attribute.presence {
+        Presence::OptionalComputed => {
+            beside.other.is_null() && attribute.default.is_none() && !attribute.replaces
+        }
+        presence => presence == Presence::Computed,
+    };
+    is_open
+        && attribute.returned
+        && changes.tie_of(attribute, beside.prior).is_some()
+        && (attribute.may_follow_name() && !beside.secret
+            || attribute.presence == Presence::Computed
+                && beside.prior.as_str().is_some_and(|text| text.contains('/')))
 }
 
 /// Replaces the values that are the server's to choose by those that it now has, unless it blanked them.
@@ -294,14 +305,4 @@ fn own_path(resource: &Resource, state: &Value) -> Option<String> {
     let expanded = expanded.trim_end_matches('/');
     let (start, _) = expanded.rmatch_indices('/').nth(1)?;
     Some(expanded[start..].to_owned())
-}
-
-/// `My Shop` and `/view/my-shop` become ` my shop ` and ` view my shop `.
-fn words(text: &str) -> String {
-    let text = text.to_lowercase().replace("%20", " ");
-    let words: Vec<_> = text
-        .split(|one: char| !one.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect();
-    format!(" {} ", words.join(" "))
 }

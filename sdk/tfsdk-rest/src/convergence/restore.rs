@@ -4,6 +4,7 @@ use super::memory::Memory;
 use super::plan::stale_members;
 use super::visit::{Beside, attribute_key, entry_key, visit};
 use crate::declaration::{Attribute, Kind};
+use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, elements, is_zero, member, pair, pointer};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -20,6 +21,7 @@ pub(crate) fn restore_filled(
         attributes,
         memory,
         &Beside::root(prior, &Value::Null),
+        Tie::Mention,
         object,
     );
 }
@@ -31,15 +33,27 @@ pub(crate) fn restore_blanked(
     [prior, stored]: [&Value; 2],
     plan: &mut Value,
 ) {
-    restore(attributes, memory, &Beside::root(prior, stored), plan);
+    restore(
+        attributes,
+        memory,
+        &Beside::root(prior, stored),
+        Tie::Slug,
+        plan,
+    );
 }
 
+/// Leaves out the values that are tied more closely than `closest` to one that `object` changes.
 fn restore(
     attributes: &'static [Attribute],
     memory: &Memory,
     root: &Beside<'_>,
+    closest: Tie,
     object: &mut Value,
 ) {
+    if !memory.has_values() {
+        return;
+    }
+    let changes = Changes::of(attributes, object, root.prior);
     let mut stale = BTreeSet::new();
     visit(attributes, object, root, &mut |attribute, value, beside| {
         if !memory.covers(&beside.key) || stale.contains(&beside.key) {
@@ -54,7 +68,9 @@ fn restore(
             &attribute.kind,
             [value, beside.prior, beside.other],
         ) {
-            *value = filled;
+            if changes.tie_of(attribute, &filled) <= Some(closest) {
+                *value = filled;
+            }
             return false;
         }
         if let Kind::Map(element) = attribute.kind {
@@ -84,7 +100,11 @@ fn restore(
 }
 
 /// The keys of the members of edited elements. The server fills those in again, to fit the edit.
-fn in_edited_elements(attribute: &Attribute, list: &Value, beside: &Beside<'_>) -> Vec<String> {
+pub(super) fn in_edited_elements(
+    attribute: &Attribute,
+    list: &Value,
+    beside: &Beside<'_>,
+) -> Vec<String> {
     let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = attribute.kind
     else {
         return Vec::new();

@@ -249,7 +249,7 @@ impl Attribute {
         self
     }
 
-    /// States that a computed id stays when the object is renamed. Otherwise an id that resembles the old name is
+    /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
     /// unknown in the plan of a rename.
     pub const fn survives_renames(mut self) -> Self {
         self.flags |= SURVIVES_RENAMES;
@@ -429,8 +429,6 @@ impl Attribute {
     /// Whether the server may derive the value from a name.
     pub(crate) fn may_follow_name(&self) -> bool {
         self.flags & SURVIVES_RENAMES == 0
-            && self.presence == Presence::Computed
-            && matches!(self.kind, Kind::String)
     }
 
     pub(crate) fn may_be_similar(&self) -> bool {

@@ -14,6 +14,7 @@ mod rejected;
 mod reply;
 mod retries;
 pub(crate) mod shared_list;
+pub(crate) mod siblings;
 mod writes;
 
 pub(crate) use misfits::{fitting, other_forms};
@@ -54,6 +55,7 @@ pub(crate) struct Exchange<'a> {
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
     writes: Arc<Mutex<writes::Writes>>,
+    writing: Option<Arc<siblings::Writing>>,
     /// The context of reads, once a write was accepted.
     after_write: Arc<OnceLock<Context>>,
     /// The object's version, where calls may name it.
@@ -93,6 +95,7 @@ impl<'a> Exchange<'a> {
             not_found: Arc::default(),
             misfits: Arc::default(),
             writes: Arc::default(),
+            writing: None,
             after_write: Arc::default(),
             object: None,
             resource: None,
@@ -229,7 +232,10 @@ impl<'a> Exchange<'a> {
         let mut request = Request::build_onto(operation, source, content, current)?;
         self.keep_members(operation, &mut request);
         self.run_hooks(operation, arguments, content, &mut request)?;
-        self.send_patiently(operation, request).await
+        match operation.method {
+            Method::Get => self.send_about(operation, request).await,
+            _ => Box::pin(self.send_in_turn(operation, request)).await,
+        }
     }
 
     /// The same for calls that are about one object, whose `ETag` is in `private`.

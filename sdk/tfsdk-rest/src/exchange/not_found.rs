@@ -15,6 +15,13 @@ impl Exchange<'_> {
         }
     }
 
+    /// Records a successful response without the object, to be checked like a 404.
+    pub(crate) fn note_nothing_found(&self, request: Request, response: Response) {
+        if let Ok(mut last) = self.not_found.lock() {
+            *last = Some((request, response));
+        }
+    }
+
     /// Whether a read was rejected with a message that names its id and says that there is no such thing.
     pub(super) fn names_missing_object(&self, request: &Request, response: &Response) -> bool {
         let read = self
@@ -33,7 +40,7 @@ impl Exchange<'_> {
             .is_some_and(|message| says_missing(message.as_str(), &id))
     }
 
-    /// The last request and its response, if that was a 404 whose body the mapping does not identify.
+    /// The last request and its response, if that was a 404 or an empty result that the mapping does not identify.
     pub(crate) fn take_not_found(&self) -> Option<(Request, Response)> {
         self.not_found.lock().ok()?.take()
     }

@@ -9,8 +9,12 @@ const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
 
 impl Exchange<'_> {
     /// Whether a 404 is worded like that of an API.
-    pub(crate) fn is_like_an_api(&self, (request, response): &(Request, Response)) -> bool {
-        Wording::of(self, response, &request.path).is_like_an_api()
+    pub(crate) fn is_like_an_api(&self, missing: &(Request, Response)) -> bool {
+        self.wording(missing).is_like_an_api()
+    }
+
+    pub(crate) fn wording(&self, (request, response): &(Request, Response)) -> Wording {
+        Wording::of(self, response, &request.path)
     }
 
     /// Sends `probes` until one shows that the API itself responds near the path that returned 404.
@@ -81,7 +85,7 @@ fn is_html(response: &Response) -> bool {
 
 /// The part of a 404 that does not vary with the request.
 #[derive(Debug, PartialEq, Eq)]
-struct Wording {
+pub(crate) struct Wording {
     is_json_or_empty: bool,
     is_html: bool,
     words: Vec<String>,

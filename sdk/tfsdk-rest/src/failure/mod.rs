@@ -108,6 +108,11 @@ impl Failure {
         self.status == Some(403) && !self.passing
     }
 
+    /// Whether the status is one with which APIs refuse a write while they work on another.
+    pub(crate) fn may_be_busy(&self) -> bool {
+        matches!(self.status(), Some(409 | 423))
+    }
+
     #[must_use]
     pub(crate) fn unanswered(mut self, is_unanswered: bool) -> Self {
         self.is_unanswered = is_unanswered;

@@ -61,24 +61,31 @@ impl RestResource {
 
     /// Whether the list has the object that `known` identifies. It is no evidence beside a read that is that list.
     pub(super) async fn listed(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
-        self.listed_as(exchange, known, &mut None).await
+        self.walk_list(exchange, known, &mut None, |_| {}).await.0
     }
 
-    /// The same. `found` gets the object's element.
-    pub(super) async fn listed_as(
+    /// The attribute and the value by which the list would show the object.
+    pub(super) fn listed_id<'a>(&self, known: &'a Value) -> Option<(&'static str, &'a Value)> {
+        let read = self.declaration.binding.read.as_ref();
+        let name = self
+            .identity()
+            .pop()
+            .filter(|_| read.is_some_and(|read| read.among.is_empty()))?;
+        Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
+    }
+
+    /// Also returns whether the walk has reached the end. `found` gets the object's element, and `see` each id.
+    pub(super) async fn walk_list(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         found: &mut Option<Json>,
-    ) -> Listed {
-        let (identity, read) = (self.identity(), self.declaration.binding.read.as_ref());
-        let is_apart = read.is_some_and(|read| read.among.is_empty());
-        let Some(id) = identity
-            .last()
-            .filter(|id| is_apart && !at(known, id).is_null())
-        else {
-            return Listed::Unknown;
+        mut see: impl FnMut(&Value),
+    ) -> (Listed, bool) {
+        let Some((id, _)) = self.listed_id(known) else {
+            return (Listed::Unknown, false);
         };
+        let identity = self.identity();
         let mut listed = Listed::No;
         let is_complete = self.each_listed(exchange, known, |element, json| {
             let is_elsewhere = |name: &str| {
@@ -86,6 +93,7 @@ impl RestResource {
                 !own.is_null() && !other.is_null() && !is_respelled(own, other)
             };
             let [own, other] = [known, &element].map(|object| at(object, id));
+            see(other);
             if own == other
                 && !identity
                     .iter()
@@ -100,8 +108,8 @@ impl RestResource {
             listed != Listed::Yes
         });
         match (is_complete.await, listed) {
-            (false, Listed::No) => Listed::Unknown,
-            (_, listed) => listed,
+            (false, Listed::No) => (Listed::Unknown, false),
+            (is_complete, listed) => (listed, is_complete),
         }
     }
 

@@ -47,12 +47,13 @@ use crate::convergence::{
     Memory, hide_added, make_configurable, presume_defaults, takeover, variants,
 };
 use crate::declaration;
+use crate::exchange::siblings::Writing;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
 use crate::private_state::{Private, Record};
 use crate::schema::{self, timeouts};
 use async_trait::async_trait;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk::identity::IdentitySchema;
@@ -131,6 +132,7 @@ pub struct RestResource {
     unused_updates: Option<&'static str>,
     refreshes_from_list: bool,
     private: Private,
+    writing: Arc<Mutex<Weak<Writing>>>,
 }
 
 impl RestResource {
@@ -142,6 +144,7 @@ impl RestResource {
             unused_updates: None,
             refreshes_from_list: false,
             private: Private::default(),
+            writing: Arc::default(),
         }
     }
 

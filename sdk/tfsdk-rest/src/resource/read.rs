@@ -7,12 +7,13 @@ use crate::declaration::Method;
 use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{at, nothing};
+use crate::value::{at, nothing, projection};
 use crate::wire::response::{self, Decoded, is_disguised};
 use std::borrow::Cow;
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
+use tfsdk::value::json::Json;
 
 /// Two shuffled elements keep their order over this many further reads once in 65,536 times.
 const SHUFFLE_READS: usize = 16;
@@ -23,7 +24,7 @@ pub(super) enum Lookup {
     Found(Decoded),
     /// The API returned a list without the object, or the object marked as deleted.
     Absent,
-    /// The response was "not found", which need not come from the API.
+    /// The response was "not found", null or an empty list, which need not come from the API.
     NotFound,
     /// The response was a 403 that the mapping lists under `gone`.
     Denied(Failure),
@@ -214,11 +215,26 @@ impl RestResource {
         {
             return Ok(Lookup::Absent);
         }
+        let json = || response::parse_quietly(&accepted.response.body);
+        let not_found = || {
+            exchange.note_nothing_found(
+                exchange.request(read, known, None)?,
+                accepted.response.clone(),
+            );
+            Ok(Lookup::NotFound)
+        };
         if response::may_lack_object(read)
-            && response::parse_quietly(&accepted.response.body)
-                .is_some_and(|json| response::lacks_object(read, accepted.response.status, &json))
+            && let Some(json) = json()
+            && response::lacks_object(read, accepted.response.status, &json)
         {
-            return Ok(Lookup::Absent);
+            let is_mapped = read
+                .gone
+                .iter()
+                .any(|gone| gone.status == accepted.response.status);
+            return match !is_mapped && response::has_nothing(read, &json) {
+                true => not_found(),
+                false => Ok(Lookup::Absent),
+            };
         }
         let attributes = self.declaration.attributes;
         let supplied = || further_reads::of(self.declaration).flat_map(further_reads::supplied);
@@ -234,7 +250,16 @@ impl RestResource {
                 lacks: Vec::new(),
             }));
         }
-        match exchange.object(read, &accepted)? {
+        let object = exchange.object(read, &accepted);
+        // For an object that is one list, null may be the empty one.
+        let is_list = || projection::is_object(attributes, &Json::Array(Vec::new()));
+        if object.is_err()
+            && !is_list()
+            && json().is_some_and(|json| response::has_nothing(read, &json))
+        {
+            return not_found();
+        }
+        match object? {
             // Read as an object without values, it would be planned to be replaced.
             Some(decoded) if is_disguised(attributes, &decoded, &accepted.response.body) => {
                 Err(exchange.disguised(&accepted, "the object"))

@@ -8,6 +8,7 @@ mod defaults;
 pub(crate) mod digest;
 pub(crate) mod entries;
 pub(crate) mod equality;
+pub(crate) mod followers;
 pub(crate) mod format;
 pub(crate) mod pairing;
 mod parse;

@@ -61,6 +61,17 @@ impl CreationTime {
             .is_ok_and(|age| age > margin + doubt)
     }
 
+    /// Whether it is `other`, within `margin`, in the local time of some zone.
+    pub(crate) fn is_local(self, other: SystemTime, margin: Duration) -> bool {
+        const STEP: u64 = 15 * 60;
+        let age = other
+            .duration_since(self.time)
+            .unwrap_or_default()
+            .as_secs();
+        age <= 14 * 3600 + margin.as_secs()
+            && (age % STEP).min(STEP - age % STEP) <= margin.as_secs()
+    }
+
     /// Whether no wrong clock or time zone explains its age.
     pub(crate) fn is_old(self) -> bool {
         self.is_before(SystemTime::now(), DAY)

@@ -14,7 +14,7 @@ async fn gone_for_a_response_that_is_null_or_an_error_that_says_so() {
     for (response, entry, part) in [
         ((200, Json::Null), "", "{status: 200, body: null}"),
         (
-            (200, json!({"data": null})),
+            (200, json!({"data": null, "error": "unknown id"})),
             "unwrap: data, undocumented: true",
             "body: {data: null}",
         ),

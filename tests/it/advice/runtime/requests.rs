@@ -77,6 +77,10 @@ async fn lock_for_a_conflict_with_a_sibling() {
     let both = async |mapping: &str| {
         let mut first = api(&document, mapping, one_at_a_time).await;
         let mut second = attach_in(Path::new(""), &document, mapping, &first.server.url).await;
+        // With retries, the second create waits for the first.
+        let block = json!({"endpoint": first.server.url, "max_retries": 0});
+        first.core.configure(block.clone()).await.unwrap();
+        second.configure(block).await.unwrap();
         let (one, other) = tokio::join!(
             first.core.apply(WIDGET, named("a")),
             second.apply(WIDGET, named("b"))

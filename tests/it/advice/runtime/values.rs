@@ -25,7 +25,9 @@ fn choosy(takes: fn(&str, &Json) -> bool) -> impl Server {
 
 #[tokio::test]
 async fn volatile_for_a_value_of_the_server_that_an_update_changes() {
-    let server = editing(|widget| widget["it"] = json!(format!("of {}", widget["name"])));
+    let server = editing(|widget| {
+        widget["it"] = json!(format!("version{}", widget["name"].as_str().unwrap()))
+    });
     let subject = (
         &with("patch", of_type("string")),
         "attributes: {it: {default: server}}",
@@ -148,12 +150,16 @@ async fn rounded_for_a_number_that_is_stored_as_a_float() {
     // Terraform computes `1 / 3` to 512 bits, and a string is converted to the attribute's type.
     let configs =
         with_it(["0.3333333333333333333333333", "0.6666666666666666666666667"].map(Json::from));
-    for (round, part) in cases {
+    // Only `exact` rejects a double.
+    for ((round, part), entry) in cases
+        .into_iter()
+        .zip(["", "attributes: {it: {equal: exact}}"])
+    {
         for update in ["put", ""] {
             let server =
                 editing(move |widget| widget["it"] = round(widget["it"].as_f64().unwrap()));
             let problem = cures_applies(
-                (&with(update, of_type("number")), ""),
+                (&with(update, of_type("number")), entry),
                 server,
                 &configs,
                 part,
@@ -323,4 +329,42 @@ async fn unwrap_for_values_in_a_deep_envelope() {
     )
     .await;
     assert!(!problem.contains("read: never"), "{problem}");
+}
+
+#[tokio::test]
+async fn similar_for_a_value_that_is_stored_in_a_form_of_its_own() {
+    let url = json!({"type": "string", "format": "uri"});
+    for (schema, sent, stored, equal) in [
+        (
+            of_type("string"),
+            json!("main"),
+            json!("refs/heads/main"),
+            "similar",
+        ),
+        (of_type("string"), json!("1.50"), json!("1.5"), "decimal"),
+        (
+            of_type("string"),
+            json!("a.example"),
+            json!("a.example."),
+            "dns_name",
+        ),
+        (of_type("string"), json!("1h"), json!("3600"), "duration"),
+        (of_type("string"), json!("0.5"), json!("500m"), "quantity"),
+        (
+            url,
+            json!("https://a.example/x"),
+            json!("https://a.example/x/"),
+            "similar",
+        ),
+        (
+            json!({"type": "array", "items": of_type("string")}),
+            json!(["My Tag"]),
+            json!(["my-tag"]),
+            "similar",
+        ),
+    ] {
+        let server = editing(move |widget| widget["it"] = stored.clone());
+        let part = format!("it: {{equal: {equal}}}");
+        cures_applies((&with("put", schema), ""), server, &with_it([sent]), &part).await;
+    }
 }

@@ -2,6 +2,7 @@
 //!
 //! `SEQUENCES` sets their number, and `SEED` the first seed.
 
+mod meanings;
 mod run;
 pub(crate) mod server;
 mod steps;
@@ -9,6 +10,7 @@ mod steps;
 use super::{Declared, WIDGET, declare, start};
 use crate::random::{check_seeds, runner};
 use generator::mapping::Refresh;
+use meanings::{REWRITES, SHELF};
 use proptest::prelude::*;
 use proptest::sample::select;
 use run::{Run, foreign};
@@ -30,6 +32,10 @@ fn arguments() -> impl Strategy<Value = Vec<(&'static str, Json)>> {
         ("timezone", json!(["UTC", "Europe/Oslo"])),
         ("tags", json!([["b", "a"], ["a"], ["c", "a", "d"], []])),
         ("labels", json!([{"a": "1"}, {"a": "2", "b": "x"}, {}])),
+        (
+            SHELF,
+            json!([{"id": "top"}, {"id": "middle"}, {"id": "low"}, {"id": "top"}]),
+        ),
         (
             "access",
             json!([{"reason": "r"}, {"reason": "r", "viewers": ["v"], "public": true}, {"viewers": ["w"], "public": false}]),
@@ -54,6 +60,7 @@ fn step() -> impl Strategy<Value = Step> {
         ("labels", json!({"drift": "x"})),
         ("rules", json!([{"port": 9}])),
         ("access", json!({"public": true})),
+        (SHELF, json!({"id": "bottom"})),
     ];
     let additions = vec![
         ("tags", json!(["drift"])),
@@ -80,6 +87,7 @@ fn step() -> impl Strategy<Value = Step> {
         1 => (arguments(), outside()).prop_map(|(arguments, outside)| Step::Ignored(arguments, outside)),
         1 => arguments().prop_map(Step::LaggingUpdate),
         1 => arguments().prop_map(Step::LostUpdate),
+        2 => select(REWRITES.to_vec()).prop_map(Step::Rewritten),
         1 => select(unstorable).prop_map(|(name, value)| Step::Unstorable(name, value)),
         3 => select(vec![Step::LaggingCreate, Step::LostCreate, Step::GetOrCreate, Step::ReuseId, Step::AddUndocumented, Step::Regenerate]),
         3 => select(vec![Step::DeleteOutside, Step::Import, Step::Import, Step::FailedCreate, Step::TakenName, Step::Misrouted]),
@@ -224,6 +232,22 @@ fn rare_sequences_end_as_configured() {
     }
 }
 
+#[test]
+fn each_rewritten_value_is_judged_in_an_update_and_in_a_create() {
+    for (index, rewrite) in REWRITES.into_iter().enumerate() {
+        let behaviour = Behaviour {
+            patch: index % 2 == 0,
+            ..Behaviour::default()
+        };
+        let steps = vec![
+            Step::Rewritten(rewrite),
+            Step::Rename("b"),
+            Step::DeleteOutside,
+        ];
+        run_sequence(Refresh::Read, (behaviour, Vec::new(), steps));
+    }
+}
+
 /// Lowers each document once.
 fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static Declared {
     static ALL: [OnceLock<Declared>; 16] = [const { OnceLock::new() }; 16];
@@ -241,7 +265,9 @@ fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static D
         if refresh == Refresh::List {
             mapping += "resources: {widget: {refresh: list, list: {call: GET /widgets, pagination: link_header}}}";
         }
-        declare(Path::new(""), &document(Behaviour { evolves, ..behaviour }), &mapping)
+        let mut document = document(Behaviour { evolves, ..behaviour });
+        meanings::describe(&mut document);
+        declare(Path::new(""), &document, &mapping)
     })
 }
 
@@ -274,6 +300,7 @@ async fn run_sequence(
         saved: 0,
         is_imported: false,
         is_unwritten: false,
+        reported: None,
     };
     run.create_siblings().await;
     run.converge().await;

@@ -1,5 +1,6 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
+use super::meanings::{GRADE, rewrite_of};
 use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
@@ -44,6 +45,8 @@ pub struct Run<'a> {
     pub is_imported: bool,
     /// Since the import, or a write whose response was lost.
     pub is_unwritten: bool,
+    /// The configured value of which a warning has said that the object has another.
+    pub reported: Option<&'static str>,
 }
 
 impl Run<'_> {
@@ -110,6 +113,12 @@ impl Run<'_> {
         self.saved += usize::from(is_unread);
         if plan.action == Action::NoOp && plan.warnings.is_empty() {
             self.check_server();
+            let changed = rewrite_of(&self.config[GRADE]).filter(|one| !one.keeps_meaning);
+            assert_eq!(
+                self.reported,
+                changed.map(|one| one.sent),
+                "another meaning has passed in silence"
+            );
         }
         plan
     }
@@ -117,11 +126,34 @@ impl Run<'_> {
     /// An update changes no value in another way than its plan has shown.
     pub async fn apply(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
         let before = (plan.action == Action::Update).then(|| self.stored());
-        let result = self.core.apply_plan(plan, self.config.clone()).await;
+        let mut result = self.core.apply_plan(plan, self.config.clone()).await;
+        if let Ok(warnings) = &mut result {
+            self.take_rewrite_warning(plan.action, warnings);
+        }
         if let (Some(before), Ok(warnings)) = (before, &result) {
             self.check_changes(plan, &before, warnings);
         }
         result
+    }
+
+    /// Leaves any warning in place but the first one for a value of another meaning, with both values.
+    fn take_rewrite_warning(&mut self, action: Action, warnings: &mut Vec<Message>) {
+        let changed = rewrite_of(&self.config[GRADE]).filter(|one| !one.keeps_meaning);
+        let is_same_object = matches!(action, Action::NoOp | Action::Update);
+        self.reported
+            .take_if(|sent| !is_same_object || changed.is_none_or(|one| one.sent != *sent));
+        let Some(one) = changed.filter(|_| self.reported.is_none()) else {
+            return;
+        };
+        let has_both = |warning: &Message| {
+            [one.sent, one.stored]
+                .iter()
+                .all(|value| warning.detail.contains(&format!("{value:?}")))
+        };
+        if let Some(at) = warnings.iter().position(has_both) {
+            warnings.remove(at);
+            self.reported = Some(one.sent);
+        }
     }
 
     fn check_changes(&self, plan: &Plan, before: &Json, warnings: &[Message]) {

@@ -1,5 +1,6 @@
 //! A widget API with a chosen combination of the behaviours of real servers, none of which its document states.
 
+use super::meanings;
 use serde_json::{Map, Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -211,6 +212,9 @@ impl Server {
             Omitted::BlanksStrings => name != "description" && name != "comment",
             _ => true,
         });
+        // A new target replaces the whole reference, also where objects are merged.
+        let mut body = body.clone();
+        meanings::store(&mut body);
         for (name, value) in body.iter().filter(|(name, _)| *name != "id") {
             match (value, widget.get_mut(name)) {
                 (Json::Null, _) if name != "note" && null == Null::Rejects => {
@@ -248,6 +252,7 @@ impl Server {
             ..
         } = self.behaviour;
         widget.retain(|_, value| !value.is_null());
+        meanings::store(&mut widget);
         let mut all = json!({"description": "", "note": null, "admin": false, "retries": 3, "tier": "basic", "zone": "north",
             "tags": [], "labels": {}, "rules": [], "access": {}, "keep_days": 30, "timezone": "UTC"});
         if self.behaviour.evolves {

@@ -1,6 +1,7 @@
 //! The events of a sequence. After each, one plan and apply must bring the server to the configuration.
 
 use super::declared;
+use super::meanings::{GRADE, Rewrite};
 use super::run::{Run, subjects};
 use super::server::{ADDED, UNDOCUMENTED, now};
 use crate::convergence::{WIDGET, expect_no_drift, start};
@@ -34,6 +35,8 @@ pub enum Step {
     LostUpdate(Arguments),
     /// For one apply, a value that the server truncates or replaces by its default.
     Unstorable(&'static str, &'static str),
+    /// A value that the server stores otherwise. It stays configured.
+    Rewritten(Rewrite),
     DeleteOutside,
     Import,
     FailedCreate,
@@ -64,6 +67,7 @@ impl Run<'_> {
             }
             Step::LostUpdate(arguments) => self.lose_update(arguments).await,
             Step::Unstorable(name, value) => self.try_unstorable(name, value).await,
+            Step::Rewritten(one) => self.config[GRADE] = json!(one.sent),
             Step::DeleteOutside => drop(self.server().widgets.remove(&id)),
             Step::Import => self.import(&id).await,
             Step::FailedCreate => {
@@ -242,12 +246,12 @@ impl Run<'_> {
             .await
             .unwrap()
             .expect_empty();
-        for name in ["zone", "comment"].into_iter().chain(ADDED) {
+        for name in ["zone", "comment", GRADE].into_iter().chain(ADDED) {
             if let Some(value) = generated.get(name) {
                 self.config[name] = value.clone();
             }
         }
-        (self.is_imported, self.is_unwritten) = (true, true);
+        (self.is_imported, self.is_unwritten, self.reported) = (true, true, None);
     }
 
     async fn refused_create(&mut self, name: &str) {

@@ -95,7 +95,7 @@ fn add_resource(
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.own, &mut resource);
-    crate::lower::resource::refresh::decide(context.mapping, subject.own, &mut resource, sink);
+    crate::lower::resource::refresh::decide(context, subject.own, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     data_source::of_list(subject, provider, Some(&resource), sink);
     provider.resources.insert(type_name, resource);

@@ -118,7 +118,7 @@ fn add(
     {
         list_resource::add(context, proposal, Some(own), &mut resource);
     }
-    crate::lower::resource::refresh::decide(context.mapping, Some(own), &mut resource, sink);
+    crate::lower::resource::refresh::decide(context, Some(own), &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
     documentation::add(provider, &proposal.name, own);

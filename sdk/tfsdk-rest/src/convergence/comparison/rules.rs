@@ -140,7 +140,13 @@ impl Comparison<'_> {
         if let Some(is_harmless) = self.is_harmless(node, keys) {
             return Resemblance::equal_if(is_harmless);
         }
-        let stored_before = self.stored_before(node, keys);
+        // After an import, the state has the server's form of the value that is sent now.
+        let is_expected =
+            node.within.accepts_similar && self.memory.has_missed_write() && !node.config.is_null();
+        let stored_before = match is_expected {
+            true => Value::Null,
+            false => self.stored_before(node, keys),
+        };
         let write = Write {
             may_merge: self.carried.is_partial() && !node.within.list,
             ..Write::of(node, &stored_before)

@@ -13,8 +13,9 @@ impl RestResource {
         exchange: &Exchange<'_>,
         denial: Failure,
         known: &Value,
+        listed: Listed,
     ) -> Result<Existence, Failure> {
-        let doubt = match self.listed(exchange, known).await {
+        let doubt = match listed {
             Listed::Yes => "The API's list still has the object",
             Listed::Unknown if self.is_all_denied(exchange, known).await => {
                 "The list and the paths above the object are denied too"

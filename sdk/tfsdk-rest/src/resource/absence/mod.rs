@@ -2,6 +2,7 @@
 
 mod denial;
 mod proxy;
+mod shared_walk;
 
 use super::RestResource;
 use super::in_list::Listed;
@@ -10,7 +11,7 @@ use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries};
 use crate::failure::{Failure, Remedy, paragraph};
 use crate::wire::request::Request;
-use crate::wire::response::{Decoded, deletion_mark, parse_quietly, reports_error};
+use crate::wire::response::{Decoded, Response, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
@@ -58,12 +59,14 @@ impl RestResource {
         match self.look_up(exchange, known).await {
             Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
             Ok(Lookup::Denied(denial)) => {
-                Box::pin(self.weigh_denial(exchange, denial, known)).await
+                let listed = Box::pin(self.listed_in_refresh(exchange, known)).await;
+                Box::pin(self.weigh_denial(exchange, denial, known, listed)).await
             }
             Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
             Err(failure)
                 if self.import_advice().is_none()
-                    && Box::pin(self.means_gone(exchange, &failure, known)).await =>
+                    && self.may_hide_absence(&failure)
+                    && Box::pin(self.listed_in_refresh(exchange, known)).await == Listed::No =>
             {
                 let read = self.declaration.binding.read.as_ref();
                 let remedy = read.map(|read| Remedy::gone(read, 403, None));
@@ -90,9 +93,16 @@ impl RestResource {
         failure: &Failure,
         known: &Value,
     ) -> bool {
-        failure.is_forbidden()
-            && !self.endpoint_changed()
-            && self.listed(exchange, known).await == Listed::No
+        self.may_hide_absence(failure) && self.listed(exchange, known).await == Listed::No
+    }
+
+    fn may_hide_absence(&self, failure: &Failure) -> bool {
+        failure.is_forbidden() && !self.endpoint_changed()
+    }
+
+    async fn listed_in_refresh(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
+        let shared = self.shared_walk(exchange, known);
+        self.listed_in(&shared, exchange, known, &mut None).await
     }
 
     /// Reads again while the list has the object or the object is new, and checks that a 404 came from the API.
@@ -119,9 +129,9 @@ impl RestResource {
         {
             return Ok(Existence::Read(found));
         }
-        let mut element = None;
+        let (shared, mut element) = (self.shared_walk(exchange, known), None);
         let mut listed = match missing {
-            Some(_) => self.listed_as(exchange, known, &mut element).await,
+            Some(_) => self.listed_in(&shared, exchange, known, &mut element).await,
             None => Listed::Unknown,
         };
         // Either the read or the list may lag.
@@ -141,18 +151,21 @@ impl RestResource {
         else {
             return Ok(Existence::Gone);
         };
+        let wording = exchange.wording(&missing);
         match listed {
             Listed::Yes => {
-                return self.only_listed(exchange, &missing.0, element.as_ref(), diagnostics);
+                return self.only_listed(exchange, &missing, element.as_ref(), diagnostics);
             }
+            Listed::No if shared.was_repeated(&wording) => return Ok(Existence::Gone),
             Listed::No => {}
             Listed::Unknown => self.reach_api(exchange, read, &missing, known).await?,
         }
         // The route may have come back between the read and the probe.
-        Ok(self
-            .fetch(exchange, known)
-            .await?
-            .map_or(Existence::Gone, Existence::Read))
+        let found = self.fetch(exchange, known).await?;
+        if found.is_none() {
+            shared.note_repeated(wording);
+        }
+        Ok(found.map_or(Existence::Gone, Existence::Read))
     }
 
     async fn fetch_again(
@@ -172,13 +185,14 @@ impl RestResource {
     fn only_listed(
         &self,
         exchange: &Exchange<'_>,
-        read: &Request,
+        (read, response): &(Request, Response),
         element: Option<&Json>,
         diagnostics: &mut Diagnostics,
     ) -> Result<Existence, Failure> {
         let failure = Failure::new(format!(
-            "{} returned 404 Not Found, but the API's list has the object.",
-            exchange.describe(read)
+            "{} returned {}, but the API's list has the object.",
+            exchange.describe(read),
+            as_missing(response)
         ));
         if self.import_advice().is_some() {
             return Err(failure.advise("Nothing was imported. Try again later."));
@@ -212,7 +226,8 @@ impl RestResource {
         not_found: Failure,
     ) -> Result<(), Failure> {
         if not_found.is_forbidden() {
-            let existence = Box::pin(self.weigh_denial(exchange, not_found, known)).await;
+            let listed = self.listed(exchange, known).await;
+            let existence = Box::pin(self.weigh_denial(exchange, not_found, known, listed)).await;
             return existence.map(drop);
         }
         let Some(missing) = exchange.take_not_found() else {
@@ -265,5 +280,13 @@ impl RestResource {
             accepted.call,
             accepted.response.status_text()
         )))
+    }
+}
+
+/// The response that stands for a missing object, for messages.
+fn as_missing(response: &Response) -> &'static str {
+    match response.is_success() {
+        true => "no object",
+        false => "404 Not Found",
     }
 }

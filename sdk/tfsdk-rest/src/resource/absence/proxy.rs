@@ -1,12 +1,13 @@
 //! The requests that show whether the 404 for a managed object came from a proxy.
 
+use super::as_missing;
 use crate::declaration::{Method, Operation};
 use crate::exchange::Exchange;
 use crate::exchange::origin::ancestors;
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::wire::request::{Content, Phase, Request};
-use crate::wire::response::Response;
+use crate::wire::response::{Response, may_lack_object};
 use tfsdk::Value;
 
 impl RestResource {
@@ -16,6 +17,11 @@ impl RestResource {
         exchange: &Exchange<'_>,
         missing: &(Request, Response),
     ) -> bool {
+        // The document says that such a read returns any number of objects.
+        let read = self.declaration.binding.read.as_ref();
+        if missing.1.is_success() && read.is_some_and(may_lack_object) {
+            return false;
+        }
         // A list without parents is a cheap witness: it cannot be missing because its parent is.
         self.collection()
             .is_some_and(|list| !list.path.contains('{'))
@@ -32,20 +38,21 @@ impl RestResource {
         known: &Value,
     ) -> Result<(), Failure> {
         let (request, moved) = (&missing.0, self.endpoint_changed());
+        let returned = as_missing(&missing.1);
         let probes = self.probes(exchange, operation, request, known);
         let Err(tried) = exchange.reach_api(probes, missing, moved).await else {
             return Ok(());
         };
         if let Some(advice) = self.import_advice() {
             return Err(Failure::new(format!(
-                "{} returned 404 Not Found, so nothing was imported. {advice} If the ID is \
+                "{} returned {returned}, so nothing was imported. {advice} If the ID is \
                  correct, check the provider's `{}`.",
                 exchange.describe(request),
                 request.address()
             )));
         }
         Err(Failure::new(format!(
-            "{} returned 404 Not Found{tried}, and the provider cannot confirm that the response \
+            "{} returned {returned}{tried}, and the provider cannot confirm that the response \
              came from the API. The object stays in the state. Check the provider's `{}`{} and \
              any proxy in front of the API. If the object is really gone, remove it with \
                  `terraform state rm`.",

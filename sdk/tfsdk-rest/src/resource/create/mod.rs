@@ -51,6 +51,7 @@ impl RestResource {
             &known.values(),
         )
         .about(self.declaration, self.private.clone())
+        .among_siblings(self.writing())
         .hooked(Owner::Resource(self.declaration), known)
     }
 

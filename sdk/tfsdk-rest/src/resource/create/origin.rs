@@ -7,7 +7,7 @@ use crate::declaration::{Attribute, Form, Kind};
 use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
-use crate::value::time::{CreationTime, creation_time};
+use crate::value::time::creation_time;
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
@@ -27,6 +27,19 @@ impl Creation<'_> {
         })
     }
 
+    /// Whether the age of `object` shows that it existed before, so that the create has made nothing. Unless
+    /// `has_other_text`, its other values are numbers, which a server may have rounded or limited.
+    fn has_existed(&self, object: &Value, has_other_text: bool) -> bool {
+        let response = &self.accepted.response;
+        creation_time(object).is_some_and(|created| {
+            let now = rate_limit::server_time(&response.headers);
+            let signs = [created.is_old(), response.status != 201, has_other_text];
+            // A wrong clock, an API that returns 200 for everything, or a replaced value explains one sign.
+            !created.is_local(now, self.sent.elapsed() + MARGIN)
+                && signs.into_iter().filter(|sign| *sign).count() > 1
+        })
+    }
+
     /// The object in the response, with the members that no attribute stands for.
     fn whole_response(&self) -> Option<Value> {
         let json = parse_quietly(&self.accepted.response.body)?;
@@ -38,7 +51,7 @@ impl Creation<'_> {
 }
 
 impl RestResource {
-    /// Warns if the object is older than the request or has other values, and fails if it is both.
+    /// Warns if the object is older than the request or has other values, and fails if it has surely existed.
     pub(super) fn check_origin(
         &self,
         creation: &Creation<'_>,
@@ -70,6 +83,7 @@ impl RestResource {
         let other = attributes
             .iter()
             .filter(|one| may_be_found && has_other_value(one, config, &found.value));
+        let has_other_text = other.clone().any(|one| matches!(one.kind, Kind::String));
         let other = Vec::from_iter(other.map(|one| one.name)).join("`, `");
         let sign = match (is_older, other.as_str()) {
             (false, "") => return Ok(()),
@@ -85,10 +99,10 @@ impl RestResource {
                 "if this create can return an existing object, set `find` and `on_conflict` in the mapping.",
             )
             .suggest(self.declaration.type_name, remedy.as_slice());
-        let is_old = dated
-            .and_then(creation_time)
-            .is_some_and(CreationTime::is_old);
-        if is_older && !other.is_empty() && (is_old || creation.accepted.response.status != 201) {
+        if is_older
+            && !other.is_empty()
+            && dated.is_some_and(|one| creation.has_existed(one, has_other_text))
+        {
             response.created(Value::Null);
             return Err(failure.advise(&format!(
                 "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",

@@ -201,3 +201,51 @@ async fn a_failed_import_names_the_format_of_the_id() {
         assert!(!text.contains("proxy"), "{text}");
     }
 }
+
+#[tokio::test]
+async fn null_or_an_empty_list_is_checked_like_a_404() {
+    fn reading(call: &Call, list: &str, object: &str) -> Answer {
+        answer(
+            200,
+            if call.line == "GET /drinks" {
+                list
+            } else {
+                object
+            },
+        )
+    }
+    let gone: [(&Resource, Server); 4] = [
+        (&LISTED, |call| reading(call, "[]", "null")),
+        (&LISTED, |call| reading(call, "[]", "[]")),
+        (&BY_PATCH, |_| answer(200, "null")),
+        (&BY_PUT, |_| answer(200, r#"{"data": null}"#)),
+    ];
+    for (index, (resource, server)) in gone.into_iter().enumerate() {
+        let response = refreshed(resource, server, PrivateState::new()).await;
+        assert_eq!(
+            (text(&response.diagnostics), response.state),
+            (String::new(), None),
+            "{index}"
+        );
+    }
+    let kept: [(&Resource, Server, &str); 2] = [
+        (
+            &LISTED,
+            |call| reading(call, r#"[{"id": 7}]"#, "null"),
+            "returned no object, but the API's list has",
+        ),
+        (
+            &BY_PUT,
+            |_| answer(200, r#"{"data": null, "error": "denied"}"#),
+            "contains no object",
+        ),
+    ];
+    for (resource, server, part) in kept {
+        let response = refreshed(resource, server, PrivateState::new()).await;
+        let message = text(&response.diagnostics);
+        assert!(
+            response.state.is_some() && message.contains(part),
+            "{message}"
+        );
+    }
+}

@@ -17,6 +17,8 @@ impl RestResource {
         let contested = written.exchange.writes().contested.clone();
         let mut names = written.exchange.writes().carried.clone();
         names.extend(self.planned_changes(written.content));
+        // The server derives these from what was sent.
+        names.extend(self.followers(&self.memory(), written.content).names());
         // Requests for single members leave those that someone else has added.
         let has_members = |name| {
             declared(self.declaration.attributes, name).is_some_and(|one| self.has_members(one))

@@ -7,6 +7,7 @@ mod read_first;
 mod rename;
 mod repair;
 mod request;
+mod unsent;
 
 use super::members::Applied;
 use super::settle::Written;
@@ -182,6 +183,8 @@ impl RestResource {
         };
         response.state = self
             .settle(written, stored.value, &mut response.diagnostics)
+            .await;
+        self.warn_of_unsent(written, &mut response.diagnostics)
             .await;
         self.warn_of_erased(&exchange, &known, content, &mut response.diagnostics)
             .await;

@@ -42,7 +42,10 @@ impl RestResource {
             .filter(|update| update.told.is_none())?;
         let (content, memory) = (written.content, self.memory());
         // Without a memory, nothing was left to the server that it could have kept or blanked.
-        let is_as_planned = observed.compared.differences.is_empty() && !memory.has_values();
+        let followers = self.followers(&memory, content);
+        let left_out = Vec::from_iter(followers.names());
+        let is_as_planned =
+            observed.compared.differences.is_empty() && !memory.has_values() && left_out.is_empty();
         if is_as_planned || binding.element.is_some() || binding.read.is_none() {
             return None;
         }
@@ -62,6 +65,7 @@ impl RestResource {
             [content.prior, &observed.stored],
             &mut restored,
         );
+        followers.restore_blanked(&mut restored);
         if planned.differences.is_empty() && restored == target {
             return None;
         }
@@ -96,7 +100,8 @@ impl RestResource {
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
             if (is_blank || has(Mismatch::Changed))
                 && !foreign.contains(&name)
-                && self.can_send_more(update, content.phase)
+                && (self.can_send_more(update, content.phase)
+                    || is_blank && left_out.contains(&name))
             {
                 repair.lost.push(name);
                 repair.was_blanked |= is_blank

@@ -2,11 +2,12 @@
 
 use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
-use crate::convergence::{Memory, restore_filled};
+use crate::convergence::{Followers, Memory, restore_filled};
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::RestResource;
+use crate::value::followers::Tie;
 use crate::value::{member, put};
 use crate::wire::request::{Content, kind};
 use std::sync::Arc;
@@ -23,6 +24,14 @@ impl RestResource {
             &mut plan,
         );
         plan
+    }
+
+    pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
+        Followers::of(
+            self.declaration.attributes,
+            memory,
+            [content.config, content.prior],
+        )
     }
 
     pub(super) fn removal<'a>(
@@ -47,6 +56,12 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Accepted, Failure> {
+        if let Some(memory) = self
+            .followers(&self.memory(), content)
+            .without_outdated_defaults()
+        {
+            self.private.get().memory = memory.into();
+        }
         Box::pin(self.read_first(exchange, update, arguments, content)).await?;
         self.send_planned(exchange, update, arguments, content)
             .await
@@ -67,6 +82,8 @@ impl RestResource {
             object
         });
         echo_versions(attributes, content.prior, &mut plan);
+        let followers = self.followers(&memory, content);
+        followers.send_back(Tie::Mention, &mut plan);
         if memory.blanks_omitted() {
             for name in self.resent(content.config, &plan, true) {
                 if member(&plan, name) == member(&prior, name) {
@@ -84,6 +101,12 @@ impl RestResource {
         let lean = removal::without_echoed_zeros(attributes, [content.config, &prior], &first[0]);
         if lean != first && kind(update) == Body::Full {
             others.push(lean);
+        }
+        if followers.names().next().is_some() {
+            // The server may require the slug.
+            let mut with_slugs = first.clone();
+            followers.send_back(Tie::Slug, &mut with_slugs[0]);
+            others.extend(Some(with_slugs).filter(|attempt| *attempt != first));
         }
         others.insert(0, first);
         let attempts = Vec::from_iter(others.iter().map(|[plan, prior]| Content {

@@ -3,6 +3,7 @@
 
 use super::{Content, Phase, Request, encode};
 use crate::declaration::{Attribute, Kind, Operation, Presence, Validator};
+use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
 use crate::value::{
@@ -31,8 +32,17 @@ impl Kept {
         has_mask(&self.name(), &self.value)
     }
 
-    /// Whether it repeats a value that the write changes. An alias that is sent back could undo the change.
-    pub(crate) fn is_outdated(&self, attributes: &[Attribute], content: Content<'_>) -> bool {
+    /// Whether it repeats or follows a value that the write changes. If it is sent back, it could undo the change.
+    pub(crate) fn is_outdated(
+        &self,
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+    ) -> bool {
+        let tie =
+            |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
+        if self.value.as_str().and_then(tie) >= Some(Tie::Slug) {
+            return true;
+        }
         let is_distinctive = matches!(
             self.value,
             Json::String(_) | Json::Array(_) | Json::Object(_)

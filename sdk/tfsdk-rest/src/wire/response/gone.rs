@@ -42,6 +42,18 @@ pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
         && (has_no_element(json, read.unwraps) || read.gone.iter().any(is_omitted))
 }
 
+/// Whether a successful response has null or an empty list in place of the object, or of its envelope.
+pub(crate) fn has_nothing(read: &Operation, json: &Json) -> bool {
+    let place = crate::value::pointer::of(read.unwraps);
+    let ends = place
+        .match_indices('/')
+        .map(|(at, _)| at)
+        .chain([place.len()]);
+    let mut values = ends.filter_map(|end| json.pointer(&place[..end]));
+    values.any(|one| one.is_null() || one.as_array().is_some_and(<[Json]>::is_empty))
+        && !super::reports_error(json)
+}
+
 /// Whether a step of `unwraps` selects one of any number of objects.
 fn selects(step: &str) -> bool {
     matches!(step, "0" | "*") || placeholder::address(step).is_some()

@@ -7,7 +7,8 @@ mod received;
 mod walk;
 
 pub(crate) use gone::{
-    deletion_mark, is_deleted, is_empty_for_null, lacks_object, may_lack_object, says_gone,
+    deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
+    says_gone,
 };
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;

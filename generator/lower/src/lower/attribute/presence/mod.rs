@@ -406,7 +406,11 @@ pub fn keep_prior(attribute: &mut Attribute) {
 /// Applies the mapping's `volatile: false`.
 pub fn keep_as_mapped(attribute: &mut Attribute) {
     keep_prior(attribute);
-    if attribute.presence == Presence::Computed && attribute.kind == Kind::String {
+    let is_computed = matches!(
+        attribute.presence,
+        Presence::Computed | Presence::OptionalComputed
+    );
+    if is_computed && attribute.kind == Kind::String {
         let because = "it stays even if it resembles a name that changes";
         attribute
             .reasons

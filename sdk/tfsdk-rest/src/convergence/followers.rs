@@ -1,0 +1,133 @@
+//! What an update does with the unconfigured values that follow an argument which it changes.
+//!
+//! The plan has them as unknown. A request leaves out links and slugs, for the server to derive them again, and sends
+//! back what may only resemble the old value.
+
+use super::memory::{Fact, Memory};
+use super::plan::stale_members;
+use super::restore::in_edited_elements;
+use super::visit::{Beside, attribute_key, visit};
+use crate::declaration::{Attribute, Plan, Presence};
+use crate::value::followers::{Changes, Tie};
+use crate::value::{is_zero, member};
+use tfsdk::Value;
+use tfsdk_conventions::id;
+
+pub(crate) struct Followers<'a> {
+    attributes: &'static [Attribute],
+    memory: &'a Memory,
+    config: &'a Value,
+    prior: &'a Value,
+    changes: Changes,
+}
+
+impl<'a> Followers<'a> {
+    pub(crate) fn of(
+        attributes: &'static [Attribute],
+        memory: &'a Memory,
+        [config, prior]: [&'a Value; 2],
+    ) -> Self {
+        Self {
+            attributes,
+            memory,
+            config,
+            prior,
+            changes: Changes::of(attributes, config, prior),
+        }
+    }
+
+    /// The top-level ones among the arguments, also those that only the memory has.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
+        let unconfigured = self.attributes.iter().filter(|one| {
+            !self.changes.is_empty() && one.is_argument() && member(self.config, one.name).is_null()
+        });
+        let following = unconfigured.filter(|one| {
+            let filled = self.memory.filled(&attribute_key("", one), &one.kind);
+            let shown = Some(member(self.prior, one.name))
+                .filter(|_| one.presence == Presence::OptionalComputed);
+            let mut values = filled.iter().chain(shown);
+            values.any(|value| self.changes.tie_of(one, value).is_some())
+        });
+        following.map(|one| one.name)
+    }
+
+    /// Gives the unknown ones in `plan` their old values, unless they are tied more closely than `closest`.
+    pub(crate) fn send_back(&self, closest: Tie, plan: &mut Value) {
+        self.restore(plan, |value, tie| value.is_unknown() && tie <= closest);
+    }
+
+    /// Does that for those that the server has blanked, and so does not derive.
+    pub(crate) fn restore_blanked(&self, stored: &mut Value) {
+        self.restore(stored, |value, tie| is_zero(value) && tie < Tie::Link);
+    }
+
+    fn restore(&self, object: &mut Value, applies: impl Fn(&Value, Tie) -> bool) {
+        if self.changes.is_empty() {
+            return;
+        }
+        let root = Beside::root(self.prior, self.config);
+        visit(
+            self.attributes,
+            object,
+            &root,
+            &mut |attribute, value, beside| {
+                if attribute.presence == Presence::OptionalComputed
+                    && attribute.plan == Plan::KeepsPriorValue
+                    && beside.other.is_null()
+                    && !self.memory.has(&beside.key, Fact::Configured)
+                    && self
+                        .changes
+                        .tie_of(attribute, beside.prior)
+                        .is_some_and(|tie| applies(value, tie))
+                {
+                    value.clone_from(beside.prior);
+                }
+                !beside.guessed
+                    && stale_members(attribute, beside.other, beside.prior)
+                        .next()
+                        .is_none()
+            },
+        );
+    }
+
+    /// The memory without the defaults that the server chose for the old values, which a removal would send back.
+    pub(crate) fn without_outdated_defaults(&self) -> Option<Memory> {
+        self.memory.has_anywhere(Fact::Default).then_some(())?;
+        let mut outdated = Vec::new();
+        let root = Beside::root(self.prior, &Value::Null);
+        visit(
+            self.attributes,
+            &mut self.config.clone(),
+            &root,
+            &mut |attribute, config, beside| {
+                let default = self
+                    .memory
+                    .value(&beside.key, Fact::Default, &attribute.kind);
+                let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
+                if default.as_ref().is_some_and(|default| {
+                    is_tied(default) || is_link(default) && is_tied(beside.prior)
+                }) {
+                    outdated.push(beside.key.clone());
+                }
+                let stale = stale_members(attribute, config, beside.prior);
+                outdated.extend(stale.map(|one| attribute_key(&beside.key, one)));
+                let in_elements = in_edited_elements(attribute, config, beside).into_iter();
+                outdated.extend(
+                    in_elements.filter(|key| key.rsplit('/').next().is_some_and(id::names_target)),
+                );
+                self.memory.covers(&beside.key)
+            },
+        );
+        outdated.retain(|key| self.memory.has(key, Fact::Default));
+        outdated.first()?;
+        let mut memory = self.memory.clone();
+        outdated
+            .iter()
+            .for_each(|key| memory.unset(key, Fact::Default));
+        Some(memory)
+    }
+}
+
+fn is_link(value: &Value) -> bool {
+    value.as_str().is_some_and(|text| text.contains('/'))
+}

@@ -1,0 +1,172 @@
+//! Arguments that no read returns, and that an update takes into the state without sending them, as after an import.
+//! The document may be wrong about that, so the response is searched for another value under their names.
+
+use crate::declaration::{Attribute, Kind};
+use crate::resource::RestResource;
+use crate::resource::settle::Written;
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{Resemblance, decode_quietly, member, pointer, untyped};
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk_conventions::{fold, id};
+
+/// The deepest section of a response that is searched.
+const DEEPEST: usize = 3;
+
+struct Unsent<'a> {
+    path: AttributePath,
+    attribute: &'static Attribute,
+    value: &'a Value,
+}
+
+impl RestResource {
+    pub(super) async fn warn_of_unsent(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
+        let (exchange, content) = (written.exchange, written.content);
+        let mut unsent = Vec::new();
+        let objects = [content.config, content.prior];
+        first_values(
+            self.declaration.attributes,
+            &AttributePath::root(),
+            objects,
+            true,
+            &mut unsent,
+        );
+        unsent.retain(|one| {
+            one.attribute.replaces
+                || !written
+                    .requests
+                    .iter()
+                    .any(|request| request.has(&one.path))
+        });
+        if unsent.is_empty() {
+            return;
+        }
+        let Ok(Some((_, object))) = Box::pin(self.read_whole(exchange, written.known)).await else {
+            return;
+        };
+        for one in &unsent {
+            let Some((place, shown)) = contradiction(one, &object) else {
+                continue;
+            };
+            let detail = format!(
+                "`{}` is configured as {}, but the API returns {} at `{}`. No update can set it, so the state now has the \
+                 configured value and the object keeps its own. Change it outside Terraform, or replace the object with \
+                 `terraform apply -replace`.",
+                one.path,
+                exchange.shown(one.value),
+                exchange.shown(&decode_quietly(&Kind::Dynamic, shown)),
+                exchange.shown_text(&place),
+            );
+            diagnostics.attribute_warning(
+                one.path.clone(),
+                "The object has another value than the configuration",
+                detail,
+            );
+        }
+    }
+}
+
+/// Finds the configured values that the state lacks because responses are not read for them.
+fn first_values<'a>(
+    attributes: &'static [Attribute],
+    parent: &AttributePath,
+    [config, prior]: [&'a Value; 2],
+    is_returned: bool,
+    found: &mut Vec<Unsent<'a>>,
+) {
+    for attribute in attributes {
+        let [value, prior] = [config, prior].map(|object| member(object, attribute.name));
+        let is_returned = is_returned && attribute.returned;
+        let is_object = matches!(attribute.kind, Kind::Object(_));
+        if value.is_null()
+            || !is_object && (is_returned || !prior.is_null())
+            || may_be_secret(attribute)
+        {
+            continue;
+        }
+        let path = parent.clone().attribute(attribute.name);
+        match attribute.kind {
+            Kind::Object(members) => {
+                first_values(members, &path, [value, prior], is_returned, found)
+            }
+            kind if kind.has(may_be_secret) => {}
+            _ => found.push(Unsent {
+                path,
+                attribute,
+                value,
+            }),
+        }
+    }
+}
+
+/// The pointer and the value of a member of that name, unless any such member has the configured value.
+fn contradiction<'a>(unsent: &Unsent<'_>, object: &'a Json) -> Option<(String, &'a Json)> {
+    let configured = match (unsent.attribute.kind, unsent.value.as_str()) {
+        (Kind::Json, Some(text)) => Json::parse(text).ok()?,
+        _ => untyped::json(unsent.value).ok()?,
+    };
+    let wire = pointer::in_request(unsent.attribute);
+    let names = [unsent.attribute.name, wire.rsplit('/').next()?].map(stem);
+    let mut namesakes = Vec::new();
+    search(object, "", &names, &mut namesakes);
+    namesakes.retain(|(_, shown)| is_comparable(&configured, shown));
+    let is_shown = namesakes
+        .iter()
+        .any(|(_, shown)| agrees(&configured, shown));
+    namesakes.into_iter().next().filter(|_| !is_shown)
+}
+
+/// `role` for `roles` and `roleName`, and `admin` for `is_admin`.
+fn stem(name: &str) -> String {
+    let name = fold(name.strip_prefix("is_").unwrap_or(name));
+    let name = name.strip_suffix('s').unwrap_or(&name);
+    name.strip_suffix("name")
+        .filter(|rest| !rest.is_empty())
+        .unwrap_or(name)
+        .to_owned()
+}
+
+/// A nested object with an id is another one, so only a reference to it counts, as `role_id` does for `role`.
+fn search<'a>(json: &'a Json, at: &str, names: &[String; 2], found: &mut Vec<(String, &'a Json)>) {
+    for (name, value) in json.as_object().into_iter().flatten() {
+        let (own, place) = (stem(name), format!("{at}/{}", pointer::escape(name)));
+        let id = id::OF_REFERENCES.iter().find_map(|id| value.get(id));
+        if names.contains(&own) || id.is_some() && names.contains(&(own + "id")) {
+            found.push((place, value));
+        } else if id.is_none() && place.matches('/').count() < DEEPEST {
+            search(value, &place, names, found);
+        }
+    }
+}
+
+fn scalars(json: &Json) -> Vec<&Json> {
+    match json {
+        Json::Null => Vec::new(),
+        Json::Array(all) => all.iter().flat_map(scalars).collect(),
+        Json::Object(all) => all.values().flat_map(scalars).collect(),
+        Json::String(text) if text.is_empty() || mask::is_mask(text) => Vec::new(),
+        scalar => vec![scalar],
+    }
+}
+
+/// An empty value shows nothing, and a flag nothing about a string or a number.
+fn is_comparable(configured: &Json, shown: &Json) -> bool {
+    let is_flag = |json: &Json| matches!(json, Json::Bool(_));
+    let is_scalar = configured.scalar_text().is_some();
+    scalars(shown)
+        .into_iter()
+        .any(|one| !is_scalar || is_flag(one) == is_flag(configured))
+}
+
+/// The response may expand a value into an object, but a list must have no further element.
+fn agrees(configured: &Json, shown: &Json) -> bool {
+    let has = |whole: &Json, part: &Json| {
+        scalars(whole).into_iter().any(|one| {
+            let texts = one.scalar_text().zip(part.scalar_text());
+            texts.is_some_and(|(one, part)| Resemblance::of(&part, &one) == Resemblance::Equal)
+        })
+    };
+    let is_wanted = |element| scalars(element).into_iter().any(|one| has(configured, one));
+    scalars(configured).into_iter().all(|one| has(shown, one))
+        && shown.as_array().unwrap_or_default().iter().all(is_wanted)
+}

@@ -1,0 +1,212 @@
+//! A stored value is proven equal, similar or another, and only the first passes in silence.
+
+use super::WIDGET;
+use super::api::{Api, api, document};
+use super::mismatches::text;
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+/// A server that stores `stored` for `sent` in `it`.
+async fn storing(update: &str, schema: Json, mapping: &str, [sent, stored]: [Json; 2]) -> Api {
+    api(
+        &document(update, json!({"it": schema})),
+        mapping,
+        move |store, line, body| {
+            store.editing(line, body, |widget| {
+                if widget.get("it") == Some(&sent) {
+                    widget["it"] = stored.clone();
+                }
+            })
+        },
+    )
+    .await
+}
+
+fn with(value: &Json) -> Json {
+    json!({"name": "a", "it": value})
+}
+
+fn map_of(schema: Json) -> Json {
+    json!({"type": "object", "additionalProperties": schema})
+}
+
+/// Each place for a string, with its schema.
+fn places() -> [(Json, fn(&str) -> Json); 5] {
+    let object = json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}});
+    [
+        (text(), |one| json!(one)),
+        (json!({"type": "array", "items": text()}), |one| {
+            json!(["x", one])
+        }),
+        (map_of(text()), |one| json!({"k": one})),
+        (object.clone(), |one| json!({"mode": one})),
+        (
+            json!({"type": "array", "items": object}),
+            |one| json!([{"mode": one}]),
+        ),
+    ]
+}
+
+#[tokio::test]
+async fn a_similar_value_warns_once_wherever_it_is() {
+    for (schema, place) in places() {
+        for update in ["put", "patch"] {
+            let mut api = storing(
+                update,
+                schema.clone(),
+                "",
+                ["read", "read-write"].map(place),
+            )
+            .await;
+            if update == "patch" {
+                api.converges(&with(&place("none"))).await;
+            }
+            let mut config = with(&place("read"));
+            let warning = api.apply(&config).await;
+            for part in ["\"read\"", "\"read-write\"", "{equal: similar}"] {
+                assert!(warning.contains(part), "{schema}: {warning}");
+            }
+            api.plan(&config).await.expect_empty();
+            config["name"] = json!("b");
+            api.converges(&config).await;
+            api.set("it", place("read-admin"));
+            assert_eq!(api.plan(&config).await.action, Action::Update, "{schema}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn another_unit_stays_a_diff_wherever_it_is_and_whatever_the_mapping_accepts() {
+    for (schema, place) in places() {
+        let mapping = "resources: {widget: {attributes: {it: {equal: similar}}}}";
+        let mut api = storing("put", schema.clone(), mapping, ["500m", "500M"].map(place)).await;
+        let config = with(&place("500m"));
+        assert!(api.apply(&config).await.contains("500M"), "{schema}");
+        assert_eq!(api.plan(&config).await.action, Action::Update, "{schema}");
+    }
+}
+
+#[tokio::test]
+async fn a_similar_value_in_a_document_warns() {
+    let pair = [json!({"access": "read"}), json!({"access": "read-write"})];
+    let config = with(&json!(pair[0].to_string()));
+    let mut api = storing("put", json!({"type": "object"}), "", pair).await;
+    assert!(api.apply(&config).await.contains("read-write"));
+    api.plan(&config).await.expect_empty();
+}
+
+#[tokio::test]
+async fn the_warning_shows_no_secret() {
+    let object = json!({"type": "object", "properties": {"pin": {"type": "string", "format": "password"}, "mode": text()}});
+    let pair = ["read", "read-write"].map(|mode| json!({"pin": "hunter22", "mode": mode}));
+    let config = with(&pair[0]);
+    let warning = storing("put", object, "", pair).await.apply(&config).await;
+    assert!(
+        warning.contains("`it.mode`") && !warning.contains("hunter22"),
+        "{warning}"
+    );
+}
+
+#[tokio::test]
+async fn a_proven_value_is_silent_and_replaces_no_imported_object() {
+    let third: Json = serde_json::from_str("0.333333333333333333333333333333").unwrap();
+    for (schema, pair) in [
+        (
+            text(),
+            [json!("ssh-rsa AAAAB3 ann\n"), json!("ssh-rsa AAAAB3")],
+        ),
+        (text(), [json!("90m"), json!("1h30m0s")]),
+        (json!({"type": "number"}), [third, json!(1.0 / 3.0)]),
+    ] {
+        assert_ne!(pair[0], pair[1]);
+        let config = with(&pair[0]);
+        let mut api = storing("", schema, "", pair).await;
+        api.converges(&config).await;
+        api.import("w1").await;
+        api.converges(&config).await;
+        assert_eq!(api.ids(), ["w1"]);
+    }
+}
+
+#[tokio::test]
+async fn an_integer_that_lost_digits_is_another() {
+    let pair = [
+        json!(9_007_199_254_740_993_i64),
+        json!(9_007_199_254_740_992_i64),
+    ];
+    let config = with(&pair[0]);
+    let mut api = storing("put", json!({"type": "integer"}), "", pair).await;
+    assert!(api.apply(&config).await.contains("9007199254740992"));
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+}
+
+/// Stores the keys of `it` in lower case. With `merges`, it removes none.
+async fn folding_keys(merges: bool) -> Api {
+    api(
+        &document("put", json!({"it": map_of(text())})),
+        "",
+        move |store, line, body| {
+            let before = store
+                .widgets
+                .get("w1")
+                .filter(|_| merges)
+                .cloned()
+                .unwrap_or_default();
+            store.editing(line, body, |widget| {
+                let entries = [&before, &*widget]
+                    .into_iter()
+                    .filter_map(|one| one["it"].as_object())
+                    .flatten();
+                let entries = entries.filter(|(_, one)| !one.is_null());
+                widget["it"] = entries
+                    .map(|(key, one)| (key.to_lowercase(), one.clone()))
+                    .collect();
+            })
+        },
+    )
+    .await
+}
+
+#[tokio::test]
+async fn keys_in_another_case_are_equal_unless_they_collide() {
+    let mut api = folding_keys(false).await;
+    let config = with(&json!({"X-Trace": "on", "b": "1"}));
+    api.converges(&config).await;
+    api.set("it", json!({"x-trace": "off", "b": "1"}));
+    api.core.refresh(WIDGET).await.unwrap();
+    assert_eq!(
+        api.core.state(WIDGET).unwrap().get("/it"),
+        json!({"X-Trace": "off", "b": "1"})
+    );
+    api.converges(&config).await;
+    let colliding = with(&json!({"X-Trace": "on", "X-TRACE": "off"}));
+    assert_ne!(api.apply(&colliding).await, "");
+    assert_eq!(api.plan(&colliding).await.action, Action::Update);
+}
+
+#[tokio::test]
+async fn a_removed_key_that_stays_in_another_case_is_reported() {
+    for rest in [json!({"b": "1"}), Json::Null] {
+        let mut api = folding_keys(true).await;
+        api.converges(&with(&json!({"X-Admin": "on", "b": "1"})))
+            .await;
+        assert!(api.apply(&with(&rest)).await.contains("X-Admin"), "{rest}");
+        assert_eq!(api.plan(&with(&rest)).await.action, Action::Update);
+    }
+}
+
+#[tokio::test]
+async fn the_accepting_line_also_settles_an_import() {
+    let mapping = "rules: [{match: '*:it', equal: similar}]";
+    let mut api = storing(
+        "put",
+        text(),
+        mapping,
+        [json!("main"), json!("refs/heads/main")],
+    )
+    .await;
+    let config = with(&json!("main"));
+    api.converges(&config).await;
+    api.import("w1").await;
+    api.converges(&config).await;
+}
