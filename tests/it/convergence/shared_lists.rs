@@ -260,6 +260,8 @@ fn any_drift_or_deletion_is_planned() {
 async fn deleted_objects_share_one_walk_of_the_list() {
     let mut api = managing(200, |_| {}).await;
     let all = Vec::from_iter(1..=200);
+    // An object that has never been read is given time to appear.
+    run(&mut api, &all, false).await;
     let states = Vec::from_iter(
         all.iter()
             .map(|index| api.core.state(&address(*index)).cloned()),
@@ -274,7 +276,7 @@ async fn deleted_objects_share_one_walk_of_the_list() {
         let (actions, pages, reads) = run(&mut api, &all, shares).await;
         assert_eq!(actions, [Action::NoOp, Action::Create].repeat(100));
         assert!(
-            pages <= 22 && reads <= 201,
+            pages <= 22 && reads <= 202,
             "{pages} pages and {reads} reads"
         );
     }

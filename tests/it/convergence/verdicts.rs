@@ -30,8 +30,10 @@ fn map_of(schema: Json) -> Json {
     json!({"type": "object", "additionalProperties": schema})
 }
 
-/// Each place for a string, with its schema.
-fn places() -> [(Json, fn(&str) -> Json); 5] {
+/// A schema, and its value with a string in it.
+type Place = (Json, fn(&str) -> Json);
+
+fn places() -> [Place; 5] {
     let object = json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}});
     [
         (text(), |one| json!(one)),
@@ -109,7 +111,8 @@ async fn the_warning_shows_no_secret() {
 
 #[tokio::test]
 async fn a_proven_value_is_silent_and_replaces_no_imported_object() {
-    let third: Json = serde_json::from_str("0.333333333333333333333333333333").unwrap();
+    // Terraform converts the string to a number of 512 bits.
+    let third = json!("0.333333333333333333333333333333");
     for (schema, pair) in [
         (
             text(),
@@ -118,9 +121,15 @@ async fn a_proven_value_is_silent_and_replaces_no_imported_object() {
         (text(), [json!("90m"), json!("1h30m0s")]),
         (json!({"type": "number"}), [third, json!(1.0 / 3.0)]),
     ] {
-        assert_ne!(pair[0], pair[1]);
         let config = with(&pair[0]);
-        let mut api = storing("", schema, "", pair).await;
+        let mut api = api(
+            &document("", json!({"it": schema})),
+            "",
+            move |store, line, body| {
+                store.editing(line, body, |widget| widget["it"] = pair[1].clone())
+            },
+        )
+        .await;
         api.converges(&config).await;
         api.import("w1").await;
         api.converges(&config).await;

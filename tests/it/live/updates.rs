@@ -245,24 +245,26 @@ fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
 
 #[test]
 fn a_constant_suffix_gets_the_accepting_line() {
-    let shop = shop("host: {type: string}", false, |call| {
-        if let Some(host) = call.body["host"]
+    let shop = shop("motto: {type: string}", false, |call| {
+        if let Some(motto) = call.body["motto"]
             .as_str()
             .filter(|one| !one.is_empty() && !one.ends_with(".internal"))
         {
-            call.body["host"] = json!(format!("{host}.internal"));
+            call.body["motto"] = json!(format!("{motto}.internal"));
         }
         call.usual()
     });
     assert!(
         shop.project
-            .json("van", 1)
+            .json("van", 0)
             .to_string()
             .contains("a similar value")
     );
     shop.project.json("van --fix", 0);
+    let after = shop.project.json("van", 0);
+    assert_eq!(after["resources"]["shop_van"]["unverified"], json!({}));
     assert_eq!(
-        entry(&shop, "van")["attributes"]["host"],
+        entry(&shop, "van")["attributes"]["motto"],
         json!({"equal": "similar"})
     );
 }

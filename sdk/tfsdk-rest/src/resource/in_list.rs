@@ -21,6 +21,15 @@ pub(super) enum Listed {
     Unknown,
 }
 
+/// How much of a list a walk has seen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Seen {
+    Part,
+    /// Every page, but an element may have moved between two of them.
+    AllPages,
+    AllElements,
+}
+
 impl RestResource {
     pub(super) fn collection(&self) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
@@ -74,20 +83,20 @@ impl RestResource {
         Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
     }
 
-    /// Also returns whether the walk has reached the end. `found` gets the object's element, and `see` each id.
+    /// Also returns how far the walk has come. `found` gets the object's element, and `see` each id.
     pub(super) async fn walk_list(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         found: &mut Option<Json>,
         mut see: impl FnMut(&Value),
-    ) -> (Listed, bool) {
+    ) -> (Listed, Seen) {
         let Some((id, _)) = self.listed_id(known) else {
-            return (Listed::Unknown, false);
+            return (Listed::Unknown, Seen::Part);
         };
         let identity = self.identity();
         let mut listed = Listed::No;
-        let is_complete = self.each_listed(exchange, known, |element, json| {
+        let seen = self.each_listed(exchange, known, |element, json| {
             let is_elsewhere = |name: &str| {
                 let [own, other] = [known, &element].map(|object| at(object, name));
                 !own.is_null() && !other.is_null() && !is_respelled(own, other)
@@ -107,9 +116,9 @@ impl RestResource {
             }
             listed != Listed::Yes
         });
-        match (is_complete.await, listed) {
-            (false, Listed::No) => (Listed::Unknown, false),
-            (is_complete, listed) => (listed, is_complete),
+        match (seen.await, listed) {
+            (seen, Listed::No) if seen != Seen::AllElements => (Listed::Unknown, seen),
+            (seen, listed) => (listed, seen),
         }
     }
 
@@ -147,13 +156,13 @@ impl RestResource {
         found
     }
 
-    /// Visits objects while `goes_on`. Returns whether it has seen all of them.
+    /// Visits objects while `goes_on`.
     async fn each_listed(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         mut goes_on: impl FnMut(Value, &Json) -> bool,
-    ) -> bool {
+    ) -> Seen {
         let (attributes, deleted) = (
             self.declaration.attributes,
             self.declaration.binding.soft_delete,
@@ -161,7 +170,7 @@ impl RestResource {
         let open =
             |list| Elements::new(exchange, list, &self.without_filters(list, known), None).ok();
         let Some(mut elements) = self.collection().and_then(open) else {
-            return false;
+            return Seen::Part;
         };
         loop {
             match elements.next().await {
@@ -169,13 +178,13 @@ impl RestResource {
                     if response::is_excluded(attributes, deleted, &one.json) => {}
                 Ok(Found::Element(one)) => {
                     if !goes_on(response::decode(attributes, &one.json, "").value, &one.json) {
-                        return false;
+                        return Seen::Part;
                     }
                 }
-                Ok(Found::End) => {
-                    return elements.unread().is_none() && !elements.may_have_shifted();
-                }
-                Ok(Found::Gone(_)) | Err(_) => return false,
+                Ok(Found::End) if elements.unread().is_some() => return Seen::Part,
+                Ok(Found::End) if elements.may_have_shifted() => return Seen::AllPages,
+                Ok(Found::End) => return Seen::AllElements,
+                Ok(Found::Gone(_)) | Err(_) => return Seen::Part,
             }
         }
     }

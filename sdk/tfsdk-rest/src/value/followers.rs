@@ -10,7 +10,7 @@ use tfsdk_conventions::id;
 pub(crate) enum Tie {
     /// It has the same words, perhaps by chance.
     Mention,
-    /// It is another name that was made from the old one.
+    /// It is another name or a path that was made from the old name.
     Slug,
     /// It points to the old target, and a request with it may move the object there.
     Link,
@@ -96,10 +96,16 @@ impl Old {
         }
         Some(match () {
             () if !self.identifies() => Tie::Mention,
-            () if is_word && text.contains('/') => Tie::Link,
+            () if is_word && text.contains('/') && !self.is_own_name() => Tie::Link,
             () if is_name(name) || is_word && text.to_lowercase() != self.text => Tie::Slug,
             () => Tie::Mention,
         })
+    }
+
+    /// Whether it names this object, and not another one.
+    fn is_own_name(&self) -> bool {
+        let name = self.attribute.name;
+        is_name(name) && !name.contains('_') || id::DISPLAYED.contains(&name)
     }
 
     /// Whether it is the kind of argument that servers derive other values from.
@@ -194,7 +200,7 @@ mod tests {
             ("role", "my shop", Some(Tie::Mention)),
             ("note", "ask My Shop", Some(Tie::Mention)),
             ("border", "dark-red", Some(Tie::Mention)),
-            ("page", "https://example.com/My%20Shop", Some(Tie::Link)),
+            ("page", "https://example.com/My%20Shop", Some(Tie::Slug)),
             ("parent", "/shelves/7", Some(Tie::Link)),
             ("shelf_name", "Top", Some(Tie::Link)),
             ("shelf_key", "k", None),

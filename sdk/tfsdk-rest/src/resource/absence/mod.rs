@@ -15,6 +15,7 @@ use crate::wire::response::{Decoded, Response, deletion_mark, parse_quietly, rep
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
+use shared_walk::SharedWalk;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
@@ -119,17 +120,13 @@ impl RestResource {
         let Some(read) = &self.declaration.binding.read else {
             return Ok(Existence::Gone);
         };
-        let lag = self
-            .lag_left(exchange)
-            .filter(|_| missing.is_some() || !read.among.is_empty());
-        if lag.is_some()
-            && let Some(found) = self
-                .fetch_again(exchange, Retries::new(exchange, lag), known)
-                .await?
+        let (shared, mut element) = (self.shared_walk(exchange, known), None);
+        if (missing.is_some() || !read.among.is_empty())
+            && self.lag_left(exchange).is_some()
+            && let Some(found) = self.await_new(&shared, exchange, known).await?
         {
             return Ok(Existence::Read(found));
         }
-        let (shared, mut element) = (self.shared_walk(exchange, known), None);
         let mut listed = match missing {
             Some(_) => self.listed_in(&shared, exchange, known, &mut element).await,
             None => Listed::Unknown,
@@ -151,21 +148,45 @@ impl RestResource {
         else {
             return Ok(Existence::Gone);
         };
-        let wording = exchange.wording(&missing);
-        match listed {
-            Listed::Yes => {
-                return self.only_listed(exchange, &missing, element.as_ref(), diagnostics);
-            }
-            Listed::No if shared.was_repeated(&wording) => return Ok(Existence::Gone),
-            Listed::No => {}
-            Listed::Unknown => self.reach_api(exchange, read, &missing, known).await?,
+        if listed == Listed::Yes {
+            return self.only_listed(exchange, &missing, element.as_ref(), diagnostics);
+        }
+        let wording = Some(exchange.wording(&missing));
+        let mut proof = match self.listed_id(known) {
+            Some((_, id)) => shared.proof_for(id).await,
+            None => None,
+        };
+        if proof.as_deref() == Some(&wording) {
+            return Ok(Existence::Gone);
+        }
+        if listed == Listed::Unknown {
+            self.reach_api(exchange, read, &missing, known).await?;
         }
         // The route may have come back between the read and the probe.
         let found = self.fetch(exchange, known).await?;
-        if found.is_none() {
-            shared.note_repeated(wording);
+        if let (None, Some(proof)) = (&found, &mut proof) {
+            **proof = wording;
         }
         Ok(found.map_or(Existence::Gone, Existence::Read))
+    }
+
+    /// Polls for a new object. One that has waited for the polling of another has had its pause.
+    async fn await_new(
+        &self,
+        shared: &SharedWalk,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Decoded>, Failure> {
+        let (_polling, has_waited) = match shared.polling.try_lock() {
+            Ok(polling) => (polling, false),
+            Err(_) => (shared.polling.lock().await, true),
+        };
+        if has_waited && let Some(found) = self.fetch(exchange, known).await? {
+            return Ok(Some(found));
+        }
+        let lag = self.lag_left(exchange).unwrap_or_default();
+        self.fetch_again(exchange, Retries::new(exchange, Some(lag)), known)
+            .await
     }
 
     async fn fetch_again(

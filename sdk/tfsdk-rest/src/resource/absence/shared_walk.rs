@@ -5,13 +5,14 @@
 use crate::exchange::Exchange;
 use crate::exchange::origin::Wording;
 use crate::resource::RestResource;
-use crate::resource::in_list::Listed;
+use crate::resource::in_list::{Listed, Seen};
 use crate::wire::request::argument;
 use std::collections::{HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::{Arc, Mutex, PoisonError};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tokio::sync::{Mutex as AsyncMutex, MutexGuard as AsyncMutexGuard};
 
 /// By the digest of a type and its list's request.
 #[derive(Default)]
@@ -20,31 +21,37 @@ struct Walks(Mutex<HashMap<u64, Arc<SharedWalk>>>);
 #[derive(Default)]
 pub(super) struct SharedWalk {
     /// Held during the first walk, so that other reads wait for it.
-    progress: tokio::sync::Mutex<Progress>,
-    /// The last response for a missing object that a second read has repeated.
-    repeated: Mutex<Option<Wording>>,
+    progress: AsyncMutex<Progress>,
+    /// The last response for an unlisted object that has proven to come from the API.
+    proven: AsyncMutex<Option<Wording>>,
+    /// Held by the one read that polls for a new object.
+    pub polling: AsyncMutex<()>,
 }
 
 #[derive(Default)]
 enum Progress {
     #[default]
     NotWalked,
-    /// The digests of all ids; `None` for an element without one.
-    Complete(HashSet<Option<u64>>),
+    /// The digests of the ids on all pages, with `None` for an element without one.
+    Walked(HashSet<Option<u64>>, Seen),
     Failed,
 }
 
 impl SharedWalk {
-    pub(super) fn was_repeated(&self, wording: &Wording) -> bool {
-        self.repeated
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .as_ref()
-            == Some(wording)
-    }
-
-    pub(super) fn note_repeated(&self, wording: Wording) {
-        *self.repeated.lock().unwrap_or_else(PoisonError::into_inner) = Some(wording);
+    /// If every listed object is another one than `id`, the response that stands for such an object. Other reads wait
+    /// while it is being proven.
+    pub(super) async fn proof_for(
+        &self,
+        id: &Value,
+    ) -> Option<AsyncMutexGuard<'_, Option<Wording>>> {
+        let is_unlisted = match &*self.progress.lock().await {
+            Progress::Walked(ids, _) => !ids.contains(&digest(id)) && !ids.contains(&None),
+            Progress::NotWalked | Progress::Failed => false,
+        };
+        match is_unlisted {
+            true => Some(self.proven.lock().await),
+            false => None,
+        }
     }
 }
 
@@ -75,7 +82,7 @@ impl RestResource {
         known: &Value,
         found: &mut Option<Json>,
     ) -> Listed {
-        let Some(id) = self.listed_id(known) else {
+        let Some((_, id)) = self.listed_id(known) else {
             return Listed::Unknown;
         };
         let mut progress = tokio::select! {
@@ -83,23 +90,23 @@ impl RestResource {
             () = exchange.context.cancelled() => return Listed::Unknown,
         };
         match &*progress {
-            Progress::Complete(ids) if !ids.contains(&digest(id.1)) => match ids.contains(&None) {
-                true => Listed::Unknown,
-                false => Listed::No,
+            Progress::Walked(ids, seen) if !ids.contains(&digest(id)) => match seen {
+                Seen::AllElements if !ids.contains(&None) => Listed::No,
+                _ => Listed::Unknown,
             },
-            Progress::Complete(_) | Progress::Failed => {
+            Progress::Walked(..) | Progress::Failed => {
                 drop(progress);
                 self.walk_list(exchange, known, found, |_| {}).await.0
             }
             Progress::NotWalked => {
                 let mut ids = HashSet::new();
                 let walk = self.walk_list(exchange, known, found, |id| _ = ids.insert(digest(id)));
-                let (listed, is_complete) = walk.await;
-                if is_complete {
-                    *progress = Progress::Complete(ids);
-                } else if listed != Listed::Yes {
-                    *progress = Progress::Failed;
-                }
+                let (listed, seen) = walk.await;
+                *progress = match (listed, seen) {
+                    (Listed::Yes, _) => Progress::NotWalked,
+                    (_, Seen::Part) => Progress::Failed,
+                    _ => Progress::Walked(ids, seen),
+                };
                 listed
             }
         }

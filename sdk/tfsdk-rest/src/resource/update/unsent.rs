@@ -38,6 +38,8 @@ impl RestResource {
                     .iter()
                     .any(|request| request.has(&one.path))
         });
+        // The read has found the object by these.
+        unsent.retain(|one| !self.identity().contains(&one.path.to_string().as_str()));
         if unsent.is_empty() {
             return;
         }
