@@ -32,6 +32,9 @@ impl Changes {
     /// `wanted` is the configuration or the plan.
     pub(crate) fn of(attributes: &'static [Attribute], wanted: &Value, prior: &Value) -> Self {
         let mut changes = Self::default();
+        if prior.is_null() {
+            return changes;
+        }
         for attribute in attributes
             .iter()
             .filter(|one| one.is_argument() && !one.sensitive)

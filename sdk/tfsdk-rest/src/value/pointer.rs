@@ -7,17 +7,23 @@ use tfsdk::value::json::Json;
 pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
-    } else {
+    } else if needs_escapes(wire) {
         ["/", &escape(wire)].concat()
+    } else {
+        ["/", wire].concat()
     }
 }
 
 /// A property name as one token of a pointer.
 pub(crate) fn escape(name: &str) -> String {
-    match name.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
+    match needs_escapes(name) {
         true => name.replace('~', "~0").replace('/', "~1"),
         false => name.to_owned(),
     }
+}
+
+fn needs_escapes(name: &str) -> bool {
+    name.bytes().any(|byte| matches!(byte, b'~' | b'/'))
 }
 
 pub(crate) fn unescape(token: &str) -> String {

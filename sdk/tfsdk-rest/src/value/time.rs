@@ -78,6 +78,11 @@ impl CreationTime {
     }
 }
 
+/// A quick test that every name of a creation time passes.
+pub(crate) fn may_name_creation(text: &str) -> bool {
+    text.contains("reat")
+}
+
 /// From a member of the object or of its metadata. Servers use a time around zero for none.
 pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
     const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
@@ -86,7 +91,7 @@ pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
         .into_iter()
         .filter_map(|one| one.undynamic().as_object())
         .flatten();
-    let named = members.filter(|(name, _)| name.contains("reat") && id::is_creation_time(name));
+    let named = members.filter(|(name, _)| may_name_creation(name) && id::is_creation_time(name));
     let mut times = named.filter_map(|(_, value)| {
         let text = match value.undynamic() {
             Value::Number(number) => number.to_string(),

@@ -7,7 +7,7 @@ use crate::declaration::{Attribute, Form, Kind};
 use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
-use crate::value::time::creation_time;
+use crate::value::time::{creation_time, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
@@ -40,9 +40,11 @@ impl Creation<'_> {
         })
     }
 
-    /// The object in the response, with the members that no attribute stands for.
+    /// The object in the response, with the members that no attribute stands for, if one may be a creation time.
     fn whole_response(&self) -> Option<Value> {
-        let json = parse_quietly(&self.accepted.response.body)?;
+        let body = &self.accepted.response.body;
+        let is_dated = std::str::from_utf8(body).is_ok_and(may_name_creation);
+        let json = is_dated.then(|| parse_quietly(body))??;
         Some(decode_quietly(
             &Kind::Dynamic,
             unwrap(&json, self.operation.unwraps)?,
@@ -70,7 +72,10 @@ impl RestResource {
         else {
             return Ok(());
         };
-        let whole = creation.whole_response();
+        let whole = creation_time(&found.value)
+            .is_none()
+            .then(|| creation.whole_response())
+            .flatten();
         let dated = [&found.value]
             .into_iter()
             .chain(&whole)
