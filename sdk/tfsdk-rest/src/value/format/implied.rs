@@ -33,6 +33,7 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
         || agree(pair, duration)
         || agree(pair, document)
         || agree(pair, public_key)
+        || is_same_pem(pair)
         || is_binary && agree(pair, quantity)
         || left.contains("://") && agree(pair, |text| in_form(Form::Url, text))
 }
@@ -84,4 +85,19 @@ fn public_key(text: &str) -> Option<[&str; 2]> {
         .any(|start| algorithm.starts_with(start));
     (is_algorithm && key.starts_with("AAAA") && !text.contains(['\n', '\r']))
         .then_some([algorithm, key])
+}
+
+/// The same base64 with other line breaks, or once without the `BEGIN` and `END` lines around it.
+fn is_same_pem(pair: [&str; 2]) -> bool {
+    let armoured = pair
+        .iter()
+        .filter(|text| text.starts_with("-----BEGIN "))
+        .count();
+    let content = |text: &str| {
+        let lines = text
+            .lines()
+            .filter(|line| armoured == 2 || !line.starts_with("-----"));
+        Some(String::from_iter(lines.flat_map(str::split_whitespace)))
+    };
+    armoured > 0 && agree(pair, content)
 }

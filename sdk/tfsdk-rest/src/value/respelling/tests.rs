@@ -22,6 +22,10 @@ fn case_outer_space_and_unambiguous_syntax_prove_equality() {
             ("3FA9B", "3fa9b"),
             ("AA:0B:CC", "aa:0b:cc"),
             ("90m", "1h30m0s"),
+            (
+                "MIIDAT",
+                "-----BEGIN KEY-----\r\nMII\r\nDAT\r\n-----END KEY-----",
+            ),
             ("1d", "PT24H"),
             ("1GiB", "1024Mi"),
             ("10.0.0.1", "10.0.0.1/32"),
@@ -106,6 +110,7 @@ fn fallbacks_truncations_and_other_units_are_different() {
             ("2030-01-01T10:00:00Z", "2030-01-01"),
             ("ssh-rsa AAAAB3 ann", "ssh-rsa AAAAB4 ann"),
             ("ssh-rsa AAAAB3 ann\nssh-rsa AAAAB4", "ssh-rsa AAAAB3"),
+            ("MIIDAT", "-----BEGIN KEY-----\nMIIDAU\n-----END KEY-----"),
             ("latest", "1.2.3"),
             ("-", "_"),
             ("x", ""),
