@@ -262,7 +262,7 @@ fn a_constant_suffix_gets_the_accepting_line() {
     );
     shop.project.json("van --fix", 0);
     let after = shop.project.json("van", 0);
-    assert_eq!(after["resources"]["shop_van"]["unverified"], json!({}));
+    assert!(!after.to_string().contains("similar"), "{after}");
     assert_eq!(
         entry(&shop, "van")["attributes"]["motto"],
         json!({"equal": "similar"})
