@@ -74,3 +74,21 @@ async fn a_value_that_is_never_returned_is_reported_if_the_read_shows_another() 
         assert_eq!(api.ids(), ["w1"]);
     }
 }
+
+#[tokio::test]
+async fn a_namesake_that_belongs_to_something_else_is_not_reported() {
+    let mut document = document(
+        "",
+        json!({"mode": text(), "type": {"type": "string", "readOnly": true}}),
+    );
+    let create =
+        &mut document["paths"]["/widgets"]["post"]["requestBody"]["content"]["application/json"];
+    create["schema"]["properties"]["source"] =
+        json!({"type": "object", "properties": {"type": text(), "mode": text()}});
+    let mut api = api(&document, "version: 1", Store::respond).await;
+    let stored = json!({"id": "w1", "name": "a", "mode": "fast", "type": "container"});
+    api.store().widgets.insert("w1".to_owned(), stored);
+    api.import("w1").await;
+    let config = json!({"name": "a", "mode": "fast", "source": {"type": "image", "mode": "pull"}});
+    api.converges(&config).await;
+}

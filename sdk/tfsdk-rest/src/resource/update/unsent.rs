@@ -7,11 +7,11 @@ use crate::resource::settle::Written;
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{Resemblance, decode_quietly, member, pointer, untyped};
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk::{AttributePath, Diagnostics, Step, Value};
 use tfsdk_conventions::{fold, id};
 
 /// The deepest section of a response that is searched.
-const DEEPEST: usize = 3;
+const DEEPEST: usize = 2;
 
 struct Unsent<'a> {
     path: AttributePath,
@@ -47,7 +47,8 @@ impl RestResource {
             return;
         };
         for one in &unsent {
-            let Some((place, shown)) = contradiction(one, &object) else {
+            let Some((place, shown)) = contradiction(self.declaration.attributes, one, &object)
+            else {
                 continue;
             };
             let detail = format!(
@@ -102,7 +103,11 @@ fn first_values<'a>(
 }
 
 /// The pointer and the value of a member of that name, unless any such member has the configured value.
-fn contradiction<'a>(unsent: &Unsent<'_>, object: &'a Json) -> Option<(String, &'a Json)> {
+fn contradiction<'a>(
+    attributes: &[Attribute],
+    unsent: &Unsent<'_>,
+    object: &'a Json,
+) -> Option<(String, &'a Json)> {
     let configured = match (unsent.attribute.kind, unsent.value.as_str()) {
         (Kind::Json, Some(text)) => Json::parse(text).ok()?,
         _ => untyped::json(unsent.value).ok()?,
@@ -111,11 +116,28 @@ fn contradiction<'a>(unsent: &Unsent<'_>, object: &'a Json) -> Option<(String, &
     let names = [unsent.attribute.name, wire.rsplit('/').next()?].map(stem);
     let mut namesakes = Vec::new();
     search(object, "", &names, &mut namesakes);
-    namesakes.retain(|(_, shown)| is_comparable(&configured, shown));
+    namesakes.retain(|(place, shown)| {
+        may_be_at(attributes, unsent, place) && is_comparable(&configured, shown)
+    });
     let is_shown = namesakes
         .iter()
         .any(|(_, shown)| agrees(&configured, shown));
     namesakes.into_iter().next().filter(|_| !is_shown)
+}
+
+/// Another argument's property is taken, and the `type` or `name` of a nested object is not that of the whole.
+fn may_be_at(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool {
+    let owner = attributes.iter().filter(|one| !one.inline).find(|one| {
+        let rest = place.strip_prefix(&pointer::of_attribute(one));
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    });
+    let (steps, name) = (unsent.path.steps(), unsent.attribute.name);
+    let is_own =
+        |one: &Attribute| matches!(steps, [Step::Attribute(first), ..] if first == one.name);
+    let is_generic =
+        steps.len() > 1 && (id::KEYS.contains(&name) || matches!(name, "type" | "kind"));
+    owner.is_some_and(is_own)
+        || !is_generic && !owner.is_some_and(|one| one.is_argument() && one.returned)
 }
 
 /// `role` for `roles` and `roleName`, and `admin` for `is_admin`.
