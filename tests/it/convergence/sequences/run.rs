@@ -1,6 +1,6 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
-use super::meanings::{GRADE, rewrite_of};
+use super::meanings::{GRADE, SHELF, rewrite_of};
 use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
@@ -10,7 +10,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
 /// The arguments that the server chooses unless they are configured, and whose defaults no document states.
-const CHOSEN: [&str; 2] = ["keep_days", "timezone"];
+const CHOSEN: [&str; 3] = ["keep_days", "timezone", SHELF];
 
 /// The first read of a run is single, and the second checks the list, so only a third object can be taken from it.
 const SIBLINGS: [&str; 2] = ["acme_widget.sibling1", "acme_widget.sibling2"];
