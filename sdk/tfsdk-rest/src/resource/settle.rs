@@ -229,7 +229,10 @@ impl RestResource {
         kept.retain(|one| {
             let (stored, prior) = (recalled.get(&one.path), content.prior.get(&one.path));
             content.plan.get(&one.path).is_some_and(Value::is_unknown)
-                && (stored == prior || stored.zip(prior).is_some_and(is_half_cleared))
+                && (stored == prior
+                    || stored
+                        .zip(prior)
+                        .is_some_and(|pair| is_half_cleared(pair) || is_completed(pair)))
                 && !stored.is_some_and(is_zero)
         });
         kept
@@ -317,6 +320,12 @@ fn is_half_cleared((stored, prior): (&Value, &Value)) -> bool {
             is_zero(one) || matches!(one, Value::Number(_)) && one == member(prior, name)
         })
     })
+}
+
+/// Whether an object has all its members from before. The state may have hidden those that the server filled in.
+fn is_completed((stored, prior): (&Value, &Value)) -> bool {
+    let is_kept = |(name, one): (&String, &Value)| one.is_null() || one == member(stored, name);
+    !is_zero(prior) && prior.as_object().is_some_and(|all| all.iter().all(is_kept))
 }
 
 /// Completes a sentence about an attribute. Responses often omit what is decoded as null.
