@@ -6,6 +6,7 @@ pub(crate) mod api;
 mod controls;
 mod default_values;
 mod denials;
+mod followers;
 mod identity;
 mod imports;
 mod keeping;
@@ -18,6 +19,8 @@ mod refusals;
 mod replacing;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
+mod siblings;
+mod verdicts;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

@@ -242,3 +242,29 @@ fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
         json!(["a change of `description` destroys the object and creates another"])
     );
 }
+
+#[test]
+fn a_constant_suffix_gets_the_accepting_line() {
+    let shop = shop("motto: {type: string}", false, |call| {
+        if let Some(motto) = call.body["motto"]
+            .as_str()
+            .filter(|one| !one.is_empty() && !one.ends_with(".internal"))
+        {
+            call.body["motto"] = json!(format!("{motto}.internal"));
+        }
+        call.usual()
+    });
+    assert!(
+        shop.project
+            .json("van", 0)
+            .to_string()
+            .contains("a similar value")
+    );
+    shop.project.json("van --fix", 0);
+    let after = shop.project.json("van", 0);
+    assert!(!after.to_string().contains("similar"), "{after}");
+    assert_eq!(
+        entry(&shop, "van")["attributes"]["motto"],
+        json!({"equal": "similar"})
+    );
+}

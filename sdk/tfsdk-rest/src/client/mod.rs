@@ -78,9 +78,12 @@ pub struct Client {
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
+    /// Until the next request that is no `GET`.
     pub(crate) unwritten: unwritten::Unwritten,
     /// The provider block's `default_NAME`, by `NAME`.
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
+    /// Until the next create, update or delete.
+    pub(crate) unchanged: unwritten::Unwritten,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -105,6 +108,7 @@ impl Client {
             recent: recent::Recent::default(),
             unwritten: unwritten::Unwritten::default(),
             default_values: BTreeMap::new(),
+            unchanged: unwritten::Unwritten::default(),
             observer: None,
         }
     }
@@ -116,6 +120,11 @@ impl Client {
 
     pub(crate) fn list_bytes(&self) -> usize {
         self.settings.limits.list_bytes
+    }
+
+    /// Whether the user has left retries on.
+    pub(crate) fn may_retry(&self) -> bool {
+        self.settings.limits.retry.most > 0
     }
 
     /// The provider's own secrets and those of one call.
@@ -341,6 +350,7 @@ impl Client {
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;
                     sign_again(&mut url, credentials);
+                    self.settings.limit.keep_pace().await;
                 }
             }
         }

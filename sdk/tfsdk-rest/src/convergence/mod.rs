@@ -5,6 +5,7 @@
 
 mod comparison;
 pub mod findings;
+mod followers;
 mod import;
 mod memory;
 pub(crate) mod order;
@@ -19,9 +20,11 @@ pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, is_respelled,
+    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, is_proven_equal,
+    is_respelled,
 };
 pub(crate) use findings::Difference;
+pub(crate) use followers::Followers;
 pub(crate) use import::{
     adds_only_nulls, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
     presume_defaults, resets,

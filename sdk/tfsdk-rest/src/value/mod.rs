@@ -8,6 +8,7 @@ mod defaults;
 pub(crate) mod digest;
 pub(crate) mod entries;
 pub(crate) mod equality;
+pub(crate) mod followers;
 pub(crate) mod format;
 pub(crate) mod pairing;
 mod parse;
@@ -37,6 +38,6 @@ pub(crate) use equality::{
 };
 pub(crate) use pairing::pair;
 pub(crate) use parse::typed;
-pub(crate) use respelling::is_respelling;
+pub(crate) use respelling::Resemblance;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

@@ -61,10 +61,26 @@ impl CreationTime {
             .is_ok_and(|age| age > margin + doubt)
     }
 
+    /// Whether it is `other`, within `margin`, in the local time of some zone.
+    pub(crate) fn is_local(self, other: SystemTime, margin: Duration) -> bool {
+        const STEP: u64 = 15 * 60;
+        let age = other
+            .duration_since(self.time)
+            .unwrap_or_default()
+            .as_secs();
+        age <= 14 * 3600 + margin.as_secs()
+            && (age % STEP).min(STEP - age % STEP) <= margin.as_secs()
+    }
+
     /// Whether no wrong clock or time zone explains its age.
     pub(crate) fn is_old(self) -> bool {
         self.is_before(SystemTime::now(), DAY)
     }
+}
+
+/// A quick test that every name of a creation time passes.
+pub(crate) fn may_name_creation(text: &str) -> bool {
+    text.contains("reat")
 }
 
 /// From a member of the object or of its metadata. Servers use a time around zero for none.
@@ -75,7 +91,7 @@ pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
         .into_iter()
         .filter_map(|one| one.undynamic().as_object())
         .flatten();
-    let named = members.filter(|(name, _)| name.contains("reat") && id::is_creation_time(name));
+    let named = members.filter(|(name, _)| may_name_creation(name) && id::is_creation_time(name));
     let mut times = named.filter_map(|(_, value)| {
         let text = match value.undynamic() {
             Value::Number(number) => number.to_string(),

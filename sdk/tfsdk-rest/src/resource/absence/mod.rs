@@ -2,6 +2,7 @@
 
 mod denial;
 mod proxy;
+mod shared_walk;
 
 use super::RestResource;
 use super::in_list::Listed;
@@ -10,10 +11,11 @@ use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries};
 use crate::failure::{Failure, Remedy, paragraph};
 use crate::wire::request::Request;
-use crate::wire::response::{Decoded, deletion_mark, parse_quietly, reports_error};
+use crate::wire::response::{Decoded, Response, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
+use shared_walk::SharedWalk;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
@@ -58,12 +60,14 @@ impl RestResource {
         match self.look_up(exchange, known).await {
             Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
             Ok(Lookup::Denied(denial)) => {
-                Box::pin(self.weigh_denial(exchange, denial, known)).await
+                let listed = Box::pin(self.listed_in_refresh(exchange, known)).await;
+                Box::pin(self.weigh_denial(exchange, denial, known, listed)).await
             }
             Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
             Err(failure)
                 if self.import_advice().is_none()
-                    && Box::pin(self.means_gone(exchange, &failure, known)).await =>
+                    && self.may_hide_absence(&failure)
+                    && Box::pin(self.listed_in_refresh(exchange, known)).await == Listed::No =>
             {
                 let read = self.declaration.binding.read.as_ref();
                 let remedy = read.map(|read| Remedy::gone(read, 403, None));
@@ -90,9 +94,16 @@ impl RestResource {
         failure: &Failure,
         known: &Value,
     ) -> bool {
-        failure.is_forbidden()
-            && !self.endpoint_changed()
-            && self.listed(exchange, known).await == Listed::No
+        self.may_hide_absence(failure) && self.listed(exchange, known).await == Listed::No
+    }
+
+    fn may_hide_absence(&self, failure: &Failure) -> bool {
+        failure.is_forbidden() && !self.endpoint_changed()
+    }
+
+    async fn listed_in_refresh(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
+        let shared = self.shared_walk(exchange, known);
+        self.listed_in(&shared, exchange, known, &mut None).await
     }
 
     /// Reads again while the list has the object or the object is new, and checks that a 404 came from the API.
@@ -109,19 +120,15 @@ impl RestResource {
         let Some(read) = &self.declaration.binding.read else {
             return Ok(Existence::Gone);
         };
-        let lag = self
-            .lag_left(exchange)
-            .filter(|_| missing.is_some() || !read.among.is_empty());
-        if lag.is_some()
-            && let Some(found) = self
-                .fetch_again(exchange, Retries::new(exchange, lag), known)
-                .await?
+        let (shared, mut element) = (self.shared_walk(exchange, known), None);
+        if (missing.is_some() || !read.among.is_empty())
+            && self.lag_left(exchange).is_some()
+            && let Some(found) = self.await_new(&shared, exchange, known).await?
         {
             return Ok(Existence::Read(found));
         }
-        let mut element = None;
         let mut listed = match missing {
-            Some(_) => self.listed_as(exchange, known, &mut element).await,
+            Some(_) => self.listed_in(&shared, exchange, known, &mut element).await,
             None => Listed::Unknown,
         };
         // Either the read or the list may lag.
@@ -141,18 +148,45 @@ impl RestResource {
         else {
             return Ok(Existence::Gone);
         };
-        match listed {
-            Listed::Yes => {
-                return self.only_listed(exchange, &missing.0, element.as_ref(), diagnostics);
-            }
-            Listed::No => {}
-            Listed::Unknown => self.reach_api(exchange, read, &missing, known).await?,
+        if listed == Listed::Yes {
+            return self.only_listed(exchange, &missing, element.as_ref(), diagnostics);
+        }
+        let wording = Some(exchange.wording(&missing));
+        let mut proof = match self.listed_id(known) {
+            Some((_, id)) => shared.proof_for(id).await,
+            None => None,
+        };
+        if proof.as_deref() == Some(&wording) {
+            return Ok(Existence::Gone);
+        }
+        if listed == Listed::Unknown {
+            self.reach_api(exchange, read, &missing, known).await?;
         }
         // The route may have come back between the read and the probe.
-        Ok(self
-            .fetch(exchange, known)
-            .await?
-            .map_or(Existence::Gone, Existence::Read))
+        let found = self.fetch(exchange, known).await?;
+        if let (None, Some(proof)) = (&found, &mut proof) {
+            **proof = wording;
+        }
+        Ok(found.map_or(Existence::Gone, Existence::Read))
+    }
+
+    /// Polls for a new object. One that has waited for the polling of another has had its pause.
+    async fn await_new(
+        &self,
+        shared: &SharedWalk,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Decoded>, Failure> {
+        let (_polling, has_waited) = match shared.polling.try_lock() {
+            Ok(polling) => (polling, false),
+            Err(_) => (shared.polling.lock().await, true),
+        };
+        if has_waited && let Some(found) = self.fetch(exchange, known).await? {
+            return Ok(Some(found));
+        }
+        let lag = self.lag_left(exchange).unwrap_or_default();
+        self.fetch_again(exchange, Retries::new(exchange, Some(lag)), known)
+            .await
     }
 
     async fn fetch_again(
@@ -172,13 +206,14 @@ impl RestResource {
     fn only_listed(
         &self,
         exchange: &Exchange<'_>,
-        read: &Request,
+        (read, response): &(Request, Response),
         element: Option<&Json>,
         diagnostics: &mut Diagnostics,
     ) -> Result<Existence, Failure> {
         let failure = Failure::new(format!(
-            "{} returned 404 Not Found, but the API's list has the object.",
-            exchange.describe(read)
+            "{} returned {}, but the API's list has the object.",
+            exchange.describe(read),
+            as_missing(response)
         ));
         if self.import_advice().is_some() {
             return Err(failure.advise("Nothing was imported. Try again later."));
@@ -212,7 +247,8 @@ impl RestResource {
         not_found: Failure,
     ) -> Result<(), Failure> {
         if not_found.is_forbidden() {
-            let existence = Box::pin(self.weigh_denial(exchange, not_found, known)).await;
+            let listed = self.listed(exchange, known).await;
+            let existence = Box::pin(self.weigh_denial(exchange, not_found, known, listed)).await;
             return existence.map(drop);
         }
         let Some(missing) = exchange.take_not_found() else {
@@ -265,5 +301,13 @@ impl RestResource {
             accepted.call,
             accepted.response.status_text()
         )))
+    }
+}
+
+/// The response that stands for a missing object, for messages.
+fn as_missing(response: &Response) -> &'static str {
+    match response.is_success() {
+        true => "no object",
+        false => "404 Not Found",
     }
 }

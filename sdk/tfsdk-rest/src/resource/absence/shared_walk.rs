@@ -1,0 +1,123 @@
+//! One walk of a list for all the objects that a refresh does not find.
+//!
+//! It only answers for an id that no element resembles. Any other object gets a walk of its own.
+
+use crate::exchange::Exchange;
+use crate::exchange::origin::Wording;
+use crate::resource::RestResource;
+use crate::resource::in_list::{Listed, Seen};
+use crate::wire::request::argument;
+use std::collections::{HashMap, HashSet};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::sync::{Arc, Mutex, PoisonError};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tokio::sync::{Mutex as AsyncMutex, MutexGuard as AsyncMutexGuard};
+
+/// By the digest of a type and its list's request.
+#[derive(Default)]
+struct Walks(Mutex<HashMap<u64, Arc<SharedWalk>>>);
+
+#[derive(Default)]
+pub(super) struct SharedWalk {
+    /// Held during the first walk, so that other reads wait for it.
+    progress: AsyncMutex<Progress>,
+    /// The last response for an unlisted object that has proven to come from the API.
+    proven: AsyncMutex<Option<Wording>>,
+    /// Held by the one read that polls for a new object.
+    pub polling: AsyncMutex<()>,
+}
+
+#[derive(Default)]
+enum Progress {
+    #[default]
+    NotWalked,
+    /// The digests of the ids on all pages, with `None` for an element without one.
+    Walked(HashSet<Option<u64>>, Seen),
+    Failed,
+}
+
+impl SharedWalk {
+    /// If every listed object is another one than `id`, the response that stands for such an object. Other reads wait
+    /// while it is being proven.
+    pub(super) async fn proof_for(
+        &self,
+        id: &Value,
+    ) -> Option<AsyncMutexGuard<'_, Option<Wording>>> {
+        let is_unlisted = match &*self.progress.lock().await {
+            Progress::Walked(ids, _) => !ids.contains(&digest(id)) && !ids.contains(&None),
+            Progress::NotWalked | Progress::Failed => false,
+        };
+        match is_unlisted {
+            true => Some(self.proven.lock().await),
+            false => None,
+        }
+    }
+}
+
+impl RestResource {
+    /// The walk for the list that would have `known`, until the next create, update or delete.
+    pub(super) fn shared_walk(&self, exchange: &Exchange<'_>, known: &Value) -> Arc<SharedWalk> {
+        let request = self.collection().and_then(|list| {
+            exchange
+                .request(list, &self.without_filters(list, known), None)
+                .ok()
+        });
+        let Some(request) = request else {
+            return Arc::default();
+        };
+        let mut digest = DefaultHasher::new();
+        (self.declaration.type_name, &request.path, &request.query).hash(&mut digest);
+        (&request.headers, &request.body).hash(&mut digest);
+        let walks = exchange.client.unchanged.get::<Walks>();
+        let mut all = walks.0.lock().unwrap_or_else(PoisonError::into_inner);
+        all.entry(digest.finish()).or_default().clone()
+    }
+
+    /// Like [`listed`](Self::listed). `found` gets the object's element.
+    pub(super) async fn listed_in(
+        &self,
+        shared: &SharedWalk,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        found: &mut Option<Json>,
+    ) -> Listed {
+        let Some((_, id)) = self.listed_id(known) else {
+            return Listed::Unknown;
+        };
+        let mut progress = tokio::select! {
+            progress = shared.progress.lock() => progress,
+            () = exchange.context.cancelled() => return Listed::Unknown,
+        };
+        match &*progress {
+            Progress::Walked(ids, seen) if !ids.contains(&digest(id)) => match seen {
+                Seen::AllElements if !ids.contains(&None) => Listed::No,
+                _ => Listed::Unknown,
+            },
+            Progress::Walked(..) | Progress::Failed => {
+                drop(progress);
+                self.walk_list(exchange, known, found, |_| {}).await.0
+            }
+            Progress::NotWalked => {
+                let mut ids = HashSet::new();
+                let walk = self.walk_list(exchange, known, found, |id| _ = ids.insert(digest(id)));
+                let (listed, seen) = walk.await;
+                *progress = match (listed, seen) {
+                    (Listed::Yes, _) => Progress::NotWalked,
+                    (_, Seen::Part) => Progress::Failed,
+                    _ => Progress::Walked(ids, seen),
+                };
+                listed
+            }
+        }
+    }
+}
+
+/// The same for all spellings of an id.
+fn digest(id: &Value) -> Option<u64> {
+    let text = argument(id).or_else(|| (!id.is_null()).then(String::new))?;
+    let mut digest = DefaultHasher::new();
+    let text = text.to_lowercase().replace(char::is_whitespace, "");
+    text.trim_end_matches(['.', '/']).hash(&mut digest);
+    Some(digest.finish())
+}
