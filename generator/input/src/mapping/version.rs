@@ -92,8 +92,6 @@ pub enum Rule {
     PublishableAttributes,
     /// A module's name is a prefix only where type names would collide.
     ModulePrefixes,
-    /// A whole set is a candidate if an association manages its elements too.
-    OneOwnerOfMembers,
 }
 
 impl Rule {
@@ -134,8 +132,7 @@ impl Rule {
             | Self::CredentialParameters
             | Self::ChosenDataSources
             | Self::PublishableAttributes
-            | Self::ModulePrefixes
-            | Self::OneOwnerOfMembers => Version::Four,
+            | Self::ModulePrefixes => Version::Four,
         }
     }
 }

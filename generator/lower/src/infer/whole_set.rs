@@ -5,7 +5,6 @@ use super::{Form, Proposal, bulk, takes_object, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Shape};
-use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 
 /// Verbs of a request that takes ids and does not replace the set.
@@ -89,31 +88,6 @@ pub fn separate(api: &Api, proposals: &mut [Proposal]) {
     for proposal in proposals.iter_mut().filter(|one| one.form == Form::Item) {
         if taken.contains(&super::key(&proposal.at)) {
             proposal.at = super::path(api, proposal).to_owned();
-        }
-    }
-}
-
-/// Holds back each whole set whose elements an association manages too. Used together, the set would remove what the
-/// association adds, in every apply.
-pub fn yield_to_associations(api: &Api, proposals: &mut [Proposal]) {
-    let links = proposals
-        .iter()
-        .filter(|one| one.is(Fact::Association) && super::is_resource(one));
-    let items = links.filter_map(|one| Some(&api.operations[one.create?]));
-    let items: BTreeMap<String, String> = items
-        .map(|one| (super::key(&one.path), one.call()))
-        .collect();
-    for proposal in proposals.iter_mut().filter(|one| one.is(Fact::WholeSet)) {
-        let Some(write) = proposal.create.map(|index| &api.operations[index]) else {
-            continue;
-        };
-        if let Some(link) = items.get(&format!("{}/{{}}", super::key(&write.path))) {
-            proposal.doubts.push(Doubt {
-                rule: "create.overlap".to_owned(),
-                because: format!("`{}` would remove what `{link}` adds", write.call()),
-                confidence: Confidence::Low,
-                alternatives: vec![super::line("create", &write.call())],
-            });
         }
     }
 }

@@ -39,9 +39,6 @@ fn propose_in(version: Version, api: &Api, provider: &str) -> Vec<Proposal> {
     if version.follows(Rule::PublishableNames) {
         infer::polish(api, &mut proposals, provider);
     }
-    if version.follows(Rule::OneOwnerOfMembers) {
-        infer::whole_set::yield_to_associations(api, &mut proposals);
-    }
     if version.follows(Rule::ModulePrefixes) {
         infer::drop_modules(api, &mut proposals);
     }
