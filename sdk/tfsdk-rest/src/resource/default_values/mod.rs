@@ -5,6 +5,7 @@
 mod entries;
 
 use crate::client::Client;
+use crate::value::member;
 use async_trait::async_trait;
 use std::mem::take;
 use std::sync::{Arc, OnceLock};
@@ -84,10 +85,6 @@ pub(crate) struct Split {
     own: &'static str,
     all: String,
     defaults: Value,
-}
-
-fn member<'a>(object: &'a Value, name: &str) -> &'a Value {
-    object.attribute(name).unwrap_or(&Value::Null)
 }
 
 impl Split {
