@@ -142,10 +142,63 @@ collect_notices() {
   printf '%s\n' "$text" >"$licences/THIRD-PARTY-NOTICES.txt"
 }
 
+# Prints the rest of the line of scripts/beside.txt that begins with a word.
+old_provider() { tr -d '\r' <"$crate/scripts/beside.txt" | sed -n "s/^$1 //p"; }
+
+# fetch_old_provider OS_ARCH FOLDER. Prints the path of the old provider's executable, which has the pinned checksum.
+fetch_old_provider() {
+  local pinned file found
+  read -r pinned file <<<"$(old_provider "$1")"
+  [[ -n $file ]] || fail "the mapping's provider.beside.platforms has no $1: add it, and regenerate"
+  if [[ $file == https://* ]]; then
+    need curl
+    curl --fail --silent --show-error --location --proto '=https' --output "$2/download" "$file" || exit
+    found=$2/download
+  else
+    found=$crate/$file
+    [[ -f $found ]] || fail "the old provider for $1 is missing: $found"
+  fi
+  [[ $(sha256 <"$found") == "$pinned "* ]] ||
+    fail "$file does not have the pinned checksum $pinned: restore the file, or correct the mapping and regenerate"
+  if [[ $(head -c 2 "$found" | tr -d '\0') == PK ]]; then
+    need unzip
+    unzip -qj "$found" -d "$2/unpacked" || exit
+    set -- "$2"/unpacked/terraform-provider-*
+    [[ $# == 1 && -f $1 ]] || fail "$file must have exactly one file named terraform-provider-*"
+    found=$1
+  fi
+  printf '%s\n' "$found"
+}
+
+# add_old_provider OS_ARCH PACKAGE_FOLDER [unpublished]. Does nothing in a crate without provider.beside.
+add_old_provider() (
+  local scratch executable name file licences=()
+  rm -rf "$2/beside"
+  [[ -f $crate/scripts/beside.txt ]] || exit 0
+  name=$(old_provider executable)
+  [[ $name =~ ^[A-Za-z0-9][A-Za-z0-9._+-]*$ ]] || fail "scripts/beside.txt is damaged: regenerate the crate"
+  [[ $1 != windows_* ]] || name+=.exe
+  scratch=$(mktemp -d)
+  trap 'rm -rf "$scratch"' EXIT
+  executable=$(fetch_old_provider "$1" "$scratch")
+  file=$(old_provider licence)
+  [[ -z $file ]] || licences=("$crate/$file")
+  for file in "${executable%/*}"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
+    if [[ -f $file && -z $(old_provider licence) ]]; then licences+=("$file"); fi
+  done
+  [[ ${#licences[@]} -gt 0 || -n ${3:-} ]] ||
+    fail "the old provider for $1 has no licence file beside it: set provider.beside.licence in the mapping, and regenerate"
+  mkdir -p "$2/beside"
+  [[ ${#licences[@]} == 0 ]] || cp "${licences[@]}" "$2/beside"
+  install "$executable" "$2/beside/$name"
+  (cd "$2/beside" && sha256 "$name" >SHA256SUMS)
+)
+
 # stage BINARY OS_ARCH
 stage() {
   local suffix=
   [[ $2 != windows_* ]] || suffix=.exe
+  add_old_provider "$2" "$dist/bin/$2"
   mkdir -p "$dist/bin/$2"
   cp "$1" "$dist/bin/$2/${project}_v$version$suffix"
 }
@@ -186,7 +239,7 @@ sha256() {
 
 # zip_platform OS_ARCH
 zip_platform() (
-  local file binaries=$dist/bin/$1 licences=$dist/licences/$1
+  local file binaries=$dist/bin/$1 licences=$dist/licences/$1 archive=$dist/release/${project}_${version}_$1.zip
   shopt -s nullglob
   mkdir -p "$licences"
   if [[ ! -f $licences/THIRD-PARTY-NOTICES.txt ]]; then
@@ -201,7 +254,13 @@ zip_platform() (
   chmod 644 "$binaries"/* "$licences"/*
   chmod 755 "$binaries"/*
   touch -t 198001020000 "$binaries"/* "$licences"/*
-  zip -qjX "$dist/release/${project}_${version}_$1.zip" "$binaries"/* "$licences"/*
+  zip -qjX "$archive" "$binaries"/* "$licences"/*
+  [[ -d $binaries/beside ]] || exit 0
+  cd "$binaries"
+  chmod 644 beside/*
+  chmod 755 "beside/$(old_provider executable)"*
+  touch -t 198001020000 beside/*
+  zip -qX "$archive" beside/*
 )
 
 package() {
@@ -265,6 +324,7 @@ install_locally() {
     --message-format json-render-diagnostics | sed -n 's/.*"executable":"\([^"]*terraform-provider-[^"/\\]*\)".*/\1/p')
   for host in $hosts; do
     folder=$plugins/$host/$namespace/$name/$version/$platform
+    add_old_provider "$platform" "$folder" unpublished
     mkdir -p "$folder"
     install "$binary" "$folder/${project}_v$version$suffix"
   done

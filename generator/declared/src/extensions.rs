@@ -1,7 +1,7 @@
 //! The provider's extensions.
 
 use super::settings::source;
-use super::{leak, pairs, slice, text};
+use super::{leak, pairs, slice, text, texts};
 use gen_model::model::{self, Nesting, Predecessor, Resource};
 use tfsdk_rest::declaration as declared;
 
@@ -35,6 +35,14 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .discovery(slice(discovery))
         .private_key_jwt(slice(keys))
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
+}
+
+/// The old provider of `model`, if it has one.
+pub fn beside(model: &model::Provider) -> Option<tfsdk_rest::Beside> {
+    let old = model.extensions.beside.as_ref()?;
+    let arguments = old.arguments.iter();
+    let arguments = arguments.map(|(name, sources)| (text(name), texts(sources)));
+    Some(tfsdk_rest::Beside::new(text(&old.executable)).arguments(slice(arguments)))
 }
 
 fn argument((name, one): (&String, &model::HookArgument)) -> declared::HookArgument {

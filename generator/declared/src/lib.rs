@@ -20,7 +20,7 @@ mod state;
 mod types;
 mod waiting;
 
-pub use extensions::extensions;
+pub use extensions::{beside, extensions};
 
 use gen_model::model;
 use std::collections::BTreeMap;

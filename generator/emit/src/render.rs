@@ -16,7 +16,7 @@ pub use unrecorded::paths_of_model;
 use crate::files::{Destination, Handwritten, Problem};
 use crate::model::Provider;
 use crate::source;
-use crate::view::{Crate, PageView, Sdk};
+use crate::view::{self, BesideView, Crate, PageView, ProviderView, Sdk};
 use handlebars::{Handlebars, no_escape};
 use handwritten::Inclusion;
 use serde::Serialize;
@@ -39,6 +39,8 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("tests/cases.yaml"),
     template!("tests/checks.yaml"),
     template!("tests/lifecycle.rs"),
+    template!("scripts/beside.txt"),
+    template!("src/beside.rs"),
     template!("src/main.rs"),
     template!("src/provider.rs"),
     template!("src/resources/mod.rs"),
@@ -88,7 +90,7 @@ pub fn render(
         let whole = Crate::new(model, sdk);
         // Hand-written examples are included before the pages that show them.
         printer.print_examples(&whole)?;
-        printer.print_provider(&whole)?;
+        printer.print_provider(model, &whole)?;
         printer.print_publishing(model)?;
         printer.print_stubs(model, &whole)?;
         printer.put("model.yaml".to_owned(), workers::join(recorded)?)?;
@@ -135,6 +137,14 @@ fn model_text(model: &Provider) -> Result<String, Problem> {
     Ok(text)
 }
 
+/// `ProviderView` is released and cannot grow.
+#[derive(Serialize)]
+struct Main<'a> {
+    #[serde(flatten)]
+    provider: &'a ProviderView,
+    beside: &'a [BesideView],
+}
+
 struct Printer<'a, To> {
     destination: &'a mut To,
     inclusion: Inclusion<'a>,
@@ -173,19 +183,26 @@ impl<To: Destination> Printer<'_, To> {
     }
 
     /// The files of which a crate has at most one.
-    fn print_provider(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+    fn print_provider(&mut self, model: &Provider, whole: &Crate<'_>) -> Result<(), Problem> {
         let provider = whole.provider();
         self.print_once("Cargo.toml", [&provider.manifest])?;
         self.print(".gitignore".to_owned(), "gitignore", &provider)?;
         for path in [
             "README.md",
-            "src/main.rs",
             "src/provider.rs",
             "src/resources/mod.rs",
             "src/data_sources/mod.rs",
         ] {
             self.print_once(path, [&provider])?;
         }
+        let beside = &Vec::from_iter(model.extensions.beside.iter().map(view::beside));
+        let main = Main {
+            provider: &provider,
+            beside,
+        };
+        self.print_once("src/main.rs", [main])?;
+        self.print_once("src/beside.rs", beside)?;
+        self.print_once("scripts/beside.txt", beside)?;
         self.print_once("docs/index.md", [&provider.index])?;
         self.print_once("src/objects/mod.rs", &provider.object_lists)?;
         self.print_once("src/actions/mod.rs", &provider.action_lists)?;

@@ -5,10 +5,12 @@ pub mod evolve;
 pub mod infer;
 mod inputs;
 pub mod lower;
+mod old_types;
 pub mod replay;
 pub mod report;
 
 pub use inputs::{Inputs, load};
+pub use old_types::OldTypes;
 
 use diagnostic::{Sink, Stopped};
 use gen_input::{mapping, openapi};
@@ -34,13 +36,27 @@ pub fn understand_with(
     sink: &mut Sink,
     inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
 ) -> (Sources, Result<model::Provider, Stopped>) {
-    let (api, mapping) = match load(sources, inputs, sink) {
+    understand_beside(sources, inputs, None, sink, inspect)
+}
+
+/// Like [`understand_with`], without the types that stay with an `old` provider.
+pub fn understand_beside(
+    sources: Sources,
+    inputs: &Inputs,
+    old: Option<&OldTypes>,
+    sink: &mut Sink,
+    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
+) -> (Sources, Result<model::Provider, Stopped>) {
+    let (api, mut mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
     inspect(&api, &mapping);
     let previous = inputs.lock.previous();
-    let lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    let mut lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    if let Some(old) = old.filter(|_| !sink.has_errors()) {
+        old.remove_from(&mut lowered.0, &mut mapping, sink);
+    }
     // Sharing objects needs the room that the documents' trees take.
     let documents = api.documents.clone();
     let mut sources = api.into_sources();

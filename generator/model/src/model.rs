@@ -9,6 +9,7 @@ mod action;
 mod attribute_map;
 mod attributes;
 mod authentication;
+mod beside;
 mod change;
 mod confidence;
 mod connection;
@@ -54,6 +55,7 @@ pub use attributes::Attributes;
 pub use authentication::{
     Authentication, Client, Flow, Grant, KeyLocation, Names, Placement, Source,
 };
+pub use beside::{Beside, PinnedFile};
 pub use change::Change;
 pub use confidence::{Candidate, Confidence, Doubt};
 pub use connection::Connection;

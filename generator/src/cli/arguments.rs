@@ -70,6 +70,10 @@ pub struct InputArguments {
     #[arg(long, value_parser = legal_name)]
     pub name: Option<String>,
 
+    /// The executable of an old provider, which keeps its types until the mapping takes them over; `gen` runs it [default: `provider.beside` of the mapping]
+    #[arg(long, value_name = "EXECUTABLE")]
+    pub beside: Option<PathBuf>,
+
     /// A generated crate whose names are kept [default: none; `gen provider` takes the one it replaces]
     #[arg(long, value_name = "FOLDER", value_parser = generated_crate)]
     pub lock: Option<PathBuf>,

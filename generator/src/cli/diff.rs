@@ -1,12 +1,15 @@
 //! `gen diff`: what changes for the users of a provider between two generations.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::{DIFFERS, DONE, WRONG, input, regenerate, report};
+use super::beside::OldProvider;
+use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
+use crate::files::Problem;
 use crate::model::Provider;
+use crate::provider_schema::Remaining;
 use crate::source::Sources;
-use crate::{provider_schema, replay};
+use crate::{draft, provider_schema, replay};
 use clap::Args;
 use std::path::{Path, PathBuf};
 
@@ -15,6 +18,7 @@ Examples:
   gen diff released/model.yaml terraform-provider-acme
   gen diff terraform-provider-acme --spec openapi.yaml --format markdown
   gen diff schema.json --spec openapi.yaml
+  gen diff --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0
 
 Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes";
 
@@ -27,8 +31,9 @@ Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are break
     mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
 )]
 pub struct DiffArguments {
-    /// The earlier `model.yaml`, the folder of its crate, or the output of `terraform providers schema -json`
-    old: PathBuf,
+    /// The earlier `model.yaml`, the folder of its crate, or the output of `terraform providers schema -json` [default: the provider of `beside`]
+    #[arg(required_unless_present_any = ["spec", "mapping"])]
+    old: Option<PathBuf>,
 
     /// The later `model.yaml`, or the folder of its crate
     #[arg(required_unless_present_any = ["spec", "mapping"], conflicts_with_all = regenerate::OF_DOCUMENTS)]
@@ -40,58 +45,149 @@ pub struct DiffArguments {
 
 /// `gen diff`
 pub fn diff(arguments: &DiffArguments) -> u8 {
-    let Some(changes) = changes(arguments) else {
-        return WRONG;
+    let input = &arguments.input;
+    let (changes, new) = match changes(arguments) {
+        Ok(found) => found,
+        Err(code) => return code,
+    };
+    let remaining = match &new.old {
+        Some(old) if let Some((analysis, ..)) = input::analyse_beside(input) => {
+            let resembling = draft::resembling(&old.schema, &analysis);
+            Some(provider_schema::remaining(
+                &old.schema,
+                &new.model,
+                &analysis.model,
+                &resembling,
+            ))
+        }
+        Some(_) => return WRONG,
+        None => None,
     };
     let breaking = changes.iter().filter(|change| change.breaking).count();
-    report::out(&match arguments.input.format {
-        Format::Text | Format::Html => text(&changes),
-        Format::Json => format!(
-            "{}\n",
-            serde_json::json!({ "breaking": breaking, "changes": changes })
-        ),
-        Format::Markdown => changelog::section(&changes),
+    report::out(&match input.format {
+        Format::Text | Format::Html => {
+            text(&changes) + &remaining.map_or_else(String::new, |all| listed(&all, "  "))
+        }
+        Format::Json => {
+            let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
+            if let Some(remaining) = remaining {
+                result["remaining"] = serde_json::json!(remaining);
+            }
+            format!("{result}\n")
+        }
+        Format::Markdown => {
+            changelog::section(&changes)
+                + &remaining.map_or_else(String::new, |all| listed(&all, "- "))
+        }
     });
     if breaking == 0 { DONE } else { DIFFERS }
 }
 
-fn changes(arguments: &DiffArguments) -> Option<Vec<Change>> {
+struct Later {
+    model: Provider,
+    old: Option<OldProvider>,
+}
+
+/// The error is the exit code.
+fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, Later), u8> {
     let input = &arguments.input;
-    let successor = |lock: &Lock| match &arguments.new {
-        Some(path) => read(path, input, |sources, number, sink| {
-            replay::read(sources, number, sink).ok()
-        }),
-        None => Some(input::understand(input, lock, &mut Vec::new())?.model),
-    };
-    let old =
-        read(
-            &arguments.old,
-            input,
-            |sources, number, sink| match provider_schema::is_schema_file(
-                &sources.file(number).tree,
-            ) {
-                true => Some(Earlier::Schema(Box::new(sources.clone()), number)),
-                false => Some(Earlier::Model(
-                    replay::read(sources, number, sink).ok()?.into(),
-                )),
-            },
-        )?;
-    match old {
-        Earlier::Model(old) => {
+    let earlier = arguments
+        .old
+        .as_ref()
+        .map(|path| earlier(path, input).ok_or(WRONG));
+    match earlier.transpose()? {
+        Some(Earlier::Model(old)) => {
             let lock = Lock::preview(*old);
-            let new = successor(&lock)?;
-            Some(evolve::diff(lock.previous()?, &new))
+            let new = later(arguments, &lock).ok_or(WRONG)?;
+            Ok((evolve::diff(lock.previous().ok_or(WRONG)?, &new.model), new))
         }
-        Earlier::Schema(sources, number) => {
-            let new = successor(&input::lock(input))?;
-            let old =
-                provider_schema::read(&sources.file(number).tree, number, |name| name == new.name);
+        Some(Earlier::Schema(sources, number)) => {
+            let new = later(arguments, &input::lock(input)).ok_or(WRONG)?;
+            let old = provider_schema::read(&sources.file(number).tree, number, |name| {
+                name == new.model.name
+            });
             let mut sink = Sink::default();
             let old = old.map_err(|error| sink.push(*error));
             report::diagnostics(&sink, &sources, input);
-            Some(provider_schema::compare(&old.ok()?, &new))
+            let old = old.map_err(|()| WRONG)?;
+            let changes = match &new.old {
+                Some(beside) => provider_schema::compare_beside(old, &beside.schema, &new.model),
+                None => provider_schema::compare(&old, &new.model),
+            };
+            Ok((changes, new))
+        }
+        None => {
+            let new = later(arguments, &input::lock(input)).ok_or(WRONG)?;
+            let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
+            Ok((old.changes(&new.model), new))
         }
     }
+}
+
+fn nothing_to_compare(input: &InputArguments) -> u8 {
+    let problem = Problem {
+        sentence: "there is nothing to compare with".to_owned(),
+        help:
+            "pass OLD, such as the folder of the released crate, or an old provider with `--beside`"
+                .to_owned(),
+    };
+    report::problem(&problem, input.format);
+    USAGE
+}
+
+fn earlier(path: &Path, input: &InputArguments) -> Option<Earlier> {
+    read(
+        path,
+        input,
+        |sources, number, sink| match provider_schema::is_schema_file(&sources.file(number).tree) {
+            true => Some(Earlier::Schema(Box::new(sources.clone()), number)),
+            false => Some(Earlier::Model(
+                replay::read(sources, number, sink).ok()?.into(),
+            )),
+        },
+    )
+}
+
+fn later(arguments: &DiffArguments, lock: &Lock) -> Option<Later> {
+    let input = &arguments.input;
+    let Some(path) = &arguments.new else {
+        let input::Understood { model, old, .. } = input::understand(input, lock, &mut Vec::new())?;
+        return Some(Later { model, old });
+    };
+    let model = read(path, input, |sources, number, sink| {
+        replay::read(sources, number, sink).ok()
+    })?;
+    Some(Later { model, old: None })
+}
+
+/// The types that the old provider serves, each after a `bullet`.
+fn listed(remaining: &[Remaining], bullet: &str) -> String {
+    if remaining.is_empty() {
+        return "\nNo type is still the old provider's.\n".to_owned();
+    }
+    let lines = remaining.iter().map(
+        |Remaining {
+             kind,
+             name,
+             counterpart,
+             differences,
+         }| {
+            let distance = match differences {
+                None => "nothing generated matches it".to_owned(),
+                Some(0) => "no breaking difference".to_owned(),
+                Some(number) => report::count(*number, "breaking difference"),
+            };
+            let other = counterpart.iter().filter(|other| *other != name);
+            let other = String::from_iter(
+                other.map(|other| format!(" from `{other}`, which has another name")),
+            );
+            format!("{bullet}{kind} `{name}`: {distance}{other}\n")
+        },
+    );
+    format!(
+        "\nStill the old provider's, the nearest to a match first:\n\n{}",
+        String::from_iter(lines)
+    )
 }
 
 enum Earlier {

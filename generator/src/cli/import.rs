@@ -48,10 +48,15 @@ fn assignment(text: &str) -> Result<(String, String), &'static str> {
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let Some((analysis, sink)) = input::analyse(input) else {
+    let Some((mut analysis, mut sink, old)) = input::analyse_beside(input) else {
         return WRONG;
     };
-    let adoption = match import(arguments, &analysis.model_for_import()) {
+    let mut model = analysis.model_for_import();
+    if let Some(old) = old {
+        old.types()
+            .remove_from(&mut model, &mut analysis.mapping, &mut sink);
+    }
+    let adoption = match import(arguments, &model) {
         Ok(adoption) => adoption,
         Err(problem) => return report::problem(&problem, input.format),
     };

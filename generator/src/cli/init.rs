@@ -18,6 +18,7 @@ Examples:
   gen init --spec openapi.yaml
   gen init --spec openapi.yaml --name acme --mapping acme/mapping.yaml
   gen init --spec openapi.yaml --from schema.json
+  gen init --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0
   gen init --spec openapi.yaml --from generator_config.yml
   gen init --spec openapi.yaml --from stainless
   gen init --spec openapi.yaml --from speakeasy --print";
@@ -34,7 +35,11 @@ pub struct Arguments {
     input: InputArguments,
 
     /// Convert the output of `terraform providers schema -json`, HashiCorp's generator_config.yml, a stainless.yml (`stainless` finds it), or the document's `speakeasy` or `dikhan` annotations
-    #[arg(long, value_name = "FILE|speakeasy|stainless|dikhan")]
+    #[arg(
+        long,
+        value_name = "FILE|speakeasy|stainless|dikhan",
+        conflicts_with = "beside"
+    )]
     from: Option<PathBuf>,
 
     /// Write nothing; print the draft
@@ -106,6 +111,12 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
             Err(diagnostic) => return fail(diagnostic),
         },
     };
+    if let Some(executable) = &input.beside {
+        match super::beside::schema(executable) {
+            Ok(schema) => predecessor = Some(schema),
+            Err(diagnostic) => return fail(diagnostic),
+        }
+    }
     let trial = Trial {
         input,
         sources: &sources,
@@ -154,8 +165,13 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         return Ok(WRONG);
     };
     draft.add_advice(&analysis, &sink);
-    if let Some(old) = &predecessor {
-        draft.add_remaining_changes(old, &analysis.model);
+    match (&predecessor, &input.beside) {
+        (Some(old), Some(executable)) => {
+            let folder = path.parent().unwrap_or(Path::new(""));
+            draft.keep_predecessor(old, &super::beside::relative_file(folder, executable));
+        }
+        (Some(old), None) => draft.add_remaining_changes(old, &analysis.model),
+        (None, _) => {}
     }
     if !arguments.print {
         save(&draft, &path)?;

@@ -1,6 +1,7 @@
 //! From the arguments to the model: opens the files, runs the pipeline, prints its messages.
 
 use super::arguments::InputArguments;
+use super::beside::OldProvider;
 use super::progress::Progress;
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped};
@@ -19,6 +20,7 @@ pub struct Understood {
     pub complete: bool,
     /// What the provider's name was made of, when nobody gave it.
     pub named: Option<String>,
+    pub old: Option<OldProvider>,
 }
 
 fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
@@ -97,10 +99,15 @@ fn run(
 ) -> Option<Understood> {
     let (sources, mut inputs) = open(input, mapping_path(input), read)?;
     inputs.lock = lock.clone();
-    let mut sink = Sink::default();
+    let old = old_provider(input, &sources, &mut inputs).ok()?;
+    let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
-    let (sources, model) = crate::understand_with(sources, &inputs, &mut sink, inspect);
+    let (sources, mut model) =
+        gen_lower::understand_beside(sources, &inputs, types.as_ref(), &mut sink, inspect);
     drop(progress);
+    if let (Some(old), Ok(model)) = (&old, &mut model) {
+        old.add_to(model, &sources, &mut sink);
+    }
     if let Some(note) = model
         .as_ref()
         .ok()
@@ -111,12 +118,34 @@ fn run(
     read.extend(sources.paths());
     report::hosts(&sources, input);
     report::diagnostics(&sink, &sources, input);
-    let model = model.ok()?;
+    let model = model.ok().filter(|_| !sink.has_errors())?;
     Some(Understood {
         named: named(&model, &inputs, &sources),
         complete: report::is_complete(&sink, &model),
         model,
+        old,
     })
+}
+
+fn old_provider(
+    input: &InputArguments,
+    sources: &Sources,
+    inputs: &mut Inputs,
+) -> Result<Option<OldProvider>, Stopped> {
+    OldProvider::open(input, sources, inputs).map_err(|error| {
+        let mut sink = Sink::default();
+        sink.push(*error);
+        report::diagnostics(&sink, sources, input);
+        Stopped
+    })
+}
+
+/// Like [`analyse`], and runs the old provider if there is one. The model still has the types that stay with that.
+pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<OldProvider>)> {
+    let (sources, mut inputs) = open(input, mapping_path(input), &mut Vec::new())?;
+    let old = old_provider(input, &sources, &mut inputs).ok()?;
+    let (analysis, sink) = analyse_opened(input, sources, &inputs, crate::analyse)?;
+    Some((analysis, sink, old))
 }
 
 /// For reports. Warnings and notes would bury them, so those are printed only when asked for.
@@ -128,9 +157,18 @@ type Analyse = fn(Sources, &Inputs, &mut Sink) -> (Sources, Result<Analysis, Sto
 
 pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
     let (sources, inputs) = open(input, mapping_path(input), &mut Vec::new())?;
+    analyse_opened(input, sources, &inputs, analyse)
+}
+
+fn analyse_opened(
+    input: &InputArguments,
+    sources: Sources,
+    inputs: &Inputs,
+    analyse: Analyse,
+) -> Option<(Analysis, Sink)> {
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
-    let (sources, analysis) = analyse(sources, &inputs, &mut sink);
+    let (sources, analysis) = analyse(sources, inputs, &mut sink);
     drop(progress);
     report::hosts(&sources, input);
     if analysis.is_err() || input.verbose || input.strict {

@@ -1,6 +1,7 @@
 //! The command line.
 
 mod arguments;
+mod beside;
 mod coverage;
 mod diff;
 mod explain;
@@ -26,12 +27,15 @@ pub use arguments::{Arguments, Command};
 
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
 use install::uninstall;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// Everything was done.
 const DONE: u8 = 0;
 /// The input has errors, or the world is not as it should be.
 const WRONG: u8 = 1;
+/// The command line is wrong.
+const USAGE: u8 = 2;
 /// `--check` found differences.
 const DIFFERS: u8 = 3;
 
@@ -46,13 +50,13 @@ pub fn main() -> ExitCode {
 
 /// The same, for a binary that knows its commit.
 pub fn main_built_from(commit: Option<&str>) -> ExitCode {
-    if let Some(code) = install::serve_if_installed() {
+    if let Some(code) = tfsdk_beside::launch_if_asked().or_else(install::serve_if_installed) {
         return code;
     }
     ExitCode::from(run(commit).unwrap_or_else(|error| {
         // A closed pipe is no reason to panic.
         let _ = error.print();
-        u8::try_from(error.exit_code()).unwrap_or(2)
+        u8::try_from(error.exit_code()).unwrap_or(USAGE)
     }))
 }
 
@@ -102,7 +106,17 @@ fn command() -> clap::Command {
     let guide = clap::Command::new(GUIDE)
         .about("Print a short guide to writing a mapping")
         .after_help("Example:\n  gen guide | less");
-    Arguments::command()
+    let without_old_provider = |command: clap::Command| {
+        let refuse = |_: &str| {
+            Err::<PathBuf, _>("this command works on all generated types, without an old provider")
+        };
+        command.mut_arg("beside", |beside| beside.hide(true).value_parser(refuse))
+    };
+    ["coverage", "explain", "mock", "test"]
+        .into_iter()
+        .fold(Arguments::command(), |all, name| {
+            all.mut_subcommand(name, without_old_provider)
+        })
         .subcommand(install.display_order(0))
         .subcommand(uninstall)
         .subcommand(guide.display_order(3))

@@ -12,7 +12,9 @@ use std::io;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use tfplugin6::handler::{self, Handler};
 use tfsdk::log::Logger;
+use tfsdk_beside::{Beside, Log, OldProvider};
 use tfsdk_rest::RestProvider;
 use tokio::net::UnixListener;
 use tokio::signal::unix::{SignalKind, signal};
@@ -38,7 +40,29 @@ pub struct Arguments {
 }
 
 /// The provider that new connections get. It is locked during a reload, so that they wait for it.
-type Current = Arc<Mutex<Option<RestProvider>>>;
+type Current = Arc<Mutex<Option<Served>>>;
+
+#[derive(Clone)]
+struct Served {
+    provider: RestProvider,
+    old: Option<(Beside, PathBuf)>,
+}
+
+impl Served {
+    fn handler(self, logger: &Logger) -> Arc<dyn Handler> {
+        let service = tfsdk::serve::service_logged(self.provider.clone(), logger.clone());
+        let handler = handler::decoding(Arc::new(service));
+        let Some((beside, executable)) = self.old else {
+            return handler;
+        };
+        let log = if logger.is_silent() {
+            Log::Hidden
+        } else {
+            Log::Inherited
+        };
+        beside.combine(&self.provider, handler, OldProvider::new(executable, log))
+    }
+}
 
 pub fn run(arguments: Arguments) -> u8 {
     let format = arguments.input.format;
@@ -96,9 +120,8 @@ async fn accept(listener: &UnixListener, current: &Current) -> io::Result<u8> {
     let logger = Logger::from_environment("preview");
     loop {
         let (stream, _) = listener.accept().await?;
-        if let Some(provider) = current.lock().await.clone() {
-            let service = tfsdk::serve::service_logged(provider, logger.clone());
-            tokio::spawn(tfplugin6::serve_connection(Arc::new(service), stream));
+        if let Some(served) = current.lock().await.clone() {
+            tokio::spawn(handler::serve_connection(served.handler(&logger), stream));
         }
     }
 }
@@ -118,7 +141,7 @@ impl Loader {
         let mut current = self.current.blocking_lock();
         let understood = input::understand(input, &input::lock(input), read)
             .filter(|one| report::strictly(input, one.complete, DONE) == DONE);
-        let Some(input::Understood { model, .. }) = understood else {
+        let Some(input::Understood { model, old, .. }) = understood else {
             if input.format == Format::Json {
                 report::json(&json!({"event": "rejected", "serving": current.is_some()}));
             } else if current.is_some() {
@@ -126,9 +149,11 @@ impl Loader {
             }
             return false;
         };
-        *current = Some(
-            RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)),
-        );
+        *current = Some(Served {
+            provider: RestProvider::new(declared::provider(&model))
+                .extended(&declared::extensions(&model)),
+            old: declared::beside(&model).zip(old.map(|old| old.executable)),
+        });
         self.announce(&model);
         self.announced = Some(model.registry);
         true

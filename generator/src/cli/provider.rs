@@ -51,9 +51,10 @@ fn once(
         }),
     };
     let Some(Understood {
-        model,
+        mut model,
         complete,
         named,
+        old,
     }) = understood
     else {
         return WRONG;
@@ -75,6 +76,9 @@ fn once(
     }
     let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
+    if old.is_some() {
+        super::beside::relative_to(&mut model, &folder);
+    }
     read.push(folder.join(files::HANDWRITTEN));
     document = document.map(|text| crate::mock_moves::add_to_text(text, &model));
     if let (Some(path), true) = (&arguments.model, model.tests) {

@@ -11,11 +11,12 @@ use crate::source::Sources;
 use std::path::Path;
 
 /// The arguments that mean nothing when a model is given.
-pub const OF_DOCUMENTS: [&str; 6] = [
+pub const OF_DOCUMENTS: [&str; 7] = [
     "spec",
     "overlay",
     "mapping",
     "name",
+    "beside",
     "ref_root",
     "allow_remote",
 ];
@@ -84,6 +85,7 @@ pub fn replayed(path: &Path, input: &InputArguments, lock: &Lock) -> Option<Unde
         model,
         complete,
         named: None,
+        old: None,
     })
 }
 

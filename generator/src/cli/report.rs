@@ -121,6 +121,12 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
         0 => "\n".to_owned(),
         number => format!(", {number} more on purpose\n"),
     };
+    if let Some(old) = &model.extensions.beside {
+        text += &format!(
+            "  all other types are those of {}; `gen diff` lists them\n",
+            plain(&old.executable)
+        );
+    }
     for skipped in lost.iter().take(how_many) {
         text += &format!(
             "  left out: {}: {}\n",

@@ -156,7 +156,7 @@ fn absolute(folder: &Path) -> PathBuf {
 }
 
 /// The way from `folder` to `target`, so that both can be moved together.
-fn relative(folder: &Path, target: &Path) -> String {
+pub(super) fn relative(folder: &Path, target: &Path) -> String {
     let (folder, target) = (absolute(folder), absolute(target));
     let from: Vec<Component> = folder.components().collect();
     let to: Vec<Component> = target.components().collect();

@@ -9,6 +9,7 @@ mod predecessor;
 mod speakeasy;
 mod stainless;
 
+pub(crate) use predecessor::beside::resembling;
 pub(crate) use stainless::Config as Stainless;
 
 use crate::diagnostic::{Severity, Sink, Target};

@@ -43,6 +43,10 @@ impl Node {
         &mut self.entries[index]
     }
 
+    pub fn entries_mut(&mut self) -> impl Iterator<Item = &mut Self> {
+        self.entries.iter_mut()
+    }
+
     pub fn has(&self, key: &str) -> bool {
         let mut entries = self.entries.iter();
         entries.any(|entry| entry.key == key && entry.is_active())

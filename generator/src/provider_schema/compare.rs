@@ -12,7 +12,25 @@ const IMPORT_AGAIN: &str = "Remove its objects from the state and import them ag
 
 /// All changes from `old` to the schema that is served for `model`, the breaking ones first.
 pub fn compare(old: &ProviderSchema, model: &model::Provider) -> Vec<Change> {
-    let new = super::served::schema(model);
+    compare_served(old, &super::served::schema(model), model)
+}
+
+/// How many changes of attributes from `old` to `new` would break a configuration.
+pub(super) fn distance(
+    old: &TypeSchema,
+    new: &TypeSchema,
+    resource: Option<&model::Resource>,
+) -> usize {
+    let mut log = Log::default();
+    Pair::of(&old.members, &new.members, resource).compare(&mut log);
+    log.changes.iter().filter(|one| one.breaking).count()
+}
+
+pub(super) fn compare_served(
+    old: &ProviderSchema,
+    new: &ProviderSchema,
+    model: &model::Provider,
+) -> Vec<Change> {
     let mut log = Log {
         kind: "provider",
         name: model.name.clone(),
@@ -390,6 +408,7 @@ fn sensitivity(at: &str, [was, is]: [bool; 2], log: &mut Log) {
     );
 }
 
+#[derive(Default)]
 struct Log {
     kind: &'static str,
     name: String,

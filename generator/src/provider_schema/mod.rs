@@ -1,17 +1,22 @@
-//! A provider's schema as Terraform sees it: read from `terraform providers schema -json`, or served for a model.
+//! A provider's schema as Terraform sees it: read from `terraform providers schema -json` or from its executable, or served for a model.
 
 mod compare;
+mod plugin;
 mod read;
+mod remaining;
 mod served;
 
 pub use compare::compare;
+pub use plugin::of_plugin;
 pub use read::{is_schema_file, read};
+pub use remaining::{Remaining, compare_beside, remaining};
+pub use served::arguments;
 
 use crate::model;
 use std::collections::{BTreeMap, BTreeSet};
 pub use tfsdk::schema::Presence;
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct ProviderSchema {
     /// The source address with its host.
     pub address: String,
@@ -29,7 +34,7 @@ pub struct ProviderSchema {
 pub type Types = BTreeMap<String, TypeSchema>;
 pub type Members = BTreeMap<String, Member>;
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct TypeSchema {
     pub version: i64,
     pub members: Members,
@@ -81,6 +86,16 @@ impl ProviderSchema {
         }
         let commonest = counts.into_iter().max_by_key(|(_, count)| *count);
         commonest.map_or(self.local_name(), |(name, _)| name)
+    }
+
+    /// The types that a configuration can name, with the prefix of their addresses and their kind in messages.
+    pub fn kinds(&self) -> [(&'static str, &'static str, &Types); 4] {
+        [
+            ("", "resource", &self.resources),
+            ("data.", "data source", &self.data_sources),
+            ("ephemeral.", "ephemeral resource", &self.ephemeral),
+            ("action.", "action", &self.actions),
+        ]
     }
 
     fn local_name(&self) -> &str {

@@ -193,6 +193,10 @@ fn constraint(node: &Node<'_>, presence: Presence) -> Result<Type> {
     })
 }
 
+pub(super) fn is_name(name: &str) -> bool {
+    naming::is_legal(&name.to_ascii_lowercase().replace('-', "_"))
+}
+
 struct Node<'a> {
     tree: &'a Tree,
     position: Position,
@@ -249,7 +253,6 @@ impl<'a> Node<'a> {
     }
 
     fn check_names(&self) -> Result<()> {
-        let is_name = |name: &str| naming::is_legal(&name.to_ascii_lowercase().replace('-', "_"));
         match self.tree.members().iter().find(|(name, _)| !is_name(name)) {
             Some((name, tree)) => Err(self
                 .child(name, tree)

@@ -8,10 +8,18 @@ use tfsdk::schema::{
 };
 use tfsdk_rest::RestProvider;
 
+fn provider(model: &model::Provider) -> RestProvider {
+    RestProvider::new(declared::provider(model)).extended(&declared::extensions(model))
+}
+
+/// Those of the generated provider block.
+pub fn arguments(model: &model::Provider) -> Members {
+    members(&provider(model).schema().block)
+}
+
 /// Hand-written types are missing.
 pub(super) fn schema(model: &model::Provider) -> ProviderSchema {
-    let provider =
-        RestProvider::new(declared::provider(model)).extended(&declared::extensions(model));
+    let provider = provider(model);
     macro_rules! types {
         ($all:expr) => {
             $all.iter()
@@ -107,7 +115,7 @@ fn nested_block(served: &NestedBlock) -> Member {
     }
 }
 
-fn constraint(served: &tfsdk::Type, presence: Presence) -> Type {
+pub(super) fn constraint(served: &tfsdk::Type, presence: Presence) -> Type {
     let inner = |element| Box::new(constraint(element, presence));
     match served {
         tfsdk::Type::String => Type::String,

@@ -1,4 +1,4 @@
-//! The client's end of a connection, for test harnesses.
+//! The client's end of a connection to a plugin.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -14,6 +14,7 @@ use tonic::body::Body;
 use tonic::codegen::Service;
 
 use crate::connection::{CONNECTION_WINDOW, STREAM_WINDOW};
+pub use crate::tls::client::Identity;
 
 /// A gRPC connection for generated clients such as
 /// [`ProviderClient`](crate::proto::provider_client::ProviderClient). Clones share the connection.

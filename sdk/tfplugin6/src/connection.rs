@@ -8,6 +8,7 @@ use tokio::io::{AsyncRead, AsyncWrite, DuplexStream};
 use tokio_util::sync::CancellationToken;
 use tonic::codegen::BoxFuture;
 
+use crate::handler::{self, Handler};
 use crate::proto::provider_server::Provider;
 use crate::router::Router;
 
@@ -33,8 +34,19 @@ where
     S: Provider,
     C: AsyncRead + AsyncWrite + Send + Unpin + 'static,
 {
+    serve_handler(handler::decoding(service), carrier).await
+}
+
+/// Like [`serve_connection`](crate::serve_connection), for a handler.
+///
+/// # Errors
+/// When the carrier fails or the client breaks the rules of HTTP/2.
+pub async fn serve_handler<C>(handler: Arc<dyn Handler>, carrier: C) -> Result<(), hyper::Error>
+where
+    C: AsyncRead + AsyncWrite + Send + Unpin + 'static,
+{
     let stop = CancellationToken::new();
-    serve_carrier(Router::new(service, stop.clone()), Box::new(carrier), stop).await
+    serve_carrier(Router::new(handler, stop.clone()), Box::new(carrier), stop).await
 }
 
 /// Serves one connection inside this process, on the current tokio runtime, and returns the client's end of it.

@@ -12,6 +12,7 @@ mod environment;
 mod error;
 #[cfg(feature = "fuzzing")]
 pub mod fuzzing;
+pub mod handler;
 mod handshake;
 mod listener;
 pub mod log;

@@ -1,7 +1,7 @@
 //! Gives each call to the service that its path names.
 
 mod codec;
-mod provider;
+pub(crate) mod provider;
 
 use std::convert::Infallible;
 use std::future::Future;
@@ -15,15 +15,15 @@ use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Service;
 
+use crate::handler::Handler;
 use crate::proto::health::health_server::HealthServer;
 use crate::proto::plugin::grpc_broker_server::GrpcBrokerServer;
 use crate::proto::plugin::grpc_controller_server::GrpcControllerServer;
 use crate::proto::plugin::grpc_stdio_server::GrpcStdioServer;
-use crate::proto::provider_server::Provider;
 use crate::services::{Broker, Controller, Healthy, Stdio};
 
 pub(crate) struct Router {
-    provider: Arc<dyn Provider>,
+    provider: Arc<dyn Handler>,
     controller: GrpcControllerServer<Controller>,
     broker: GrpcBrokerServer<Broker>,
     stdio: GrpcStdioServer<Stdio>,
@@ -32,10 +32,13 @@ pub(crate) struct Router {
 
 impl Router {
     /// A router whose controller cancels `stop`.
-    pub(crate) fn new(provider: Arc<dyn Provider>, stop: CancellationToken) -> Self {
+    pub(crate) fn new(provider: Arc<dyn Handler>, stop: CancellationToken) -> Self {
         Self {
+            controller: GrpcControllerServer::new(Controller {
+                provider: Arc::clone(&provider),
+                stop,
+            }),
             provider,
-            controller: GrpcControllerServer::new(Controller(stop)),
             broker: GrpcBrokerServer::new(Broker),
             stdio: GrpcStdioServer::new(Stdio),
             health: HealthServer::new(Healthy),
@@ -54,8 +57,8 @@ impl hyper::service::Service<Request<Incoming>> for Router {
         let request = request.map(Body::new);
         match request.uri().path().split('/').nth(1).unwrap_or_default() {
             "tfplugin6.Provider" => {
-                let provider = Arc::clone(&self.provider);
-                Box::pin(async { Ok(provider::call(provider, request).await) })
+                let response = Arc::clone(&self.provider).call(request);
+                Box::pin(async { Ok(response.await) })
             }
             "plugin.GRPCController" => self.controller.clone().call(request),
             "plugin.GRPCBroker" => self.broker.clone().call(request),

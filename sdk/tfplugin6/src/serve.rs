@@ -12,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 use crate::connection::{Carrier, serve_carrier};
 use crate::environment::Environment;
 use crate::error::ServeError;
+use crate::handler::{self, Handler};
 use crate::handshake;
 use crate::listener::Listener;
 use crate::log::{Level, Logger};
@@ -43,7 +44,7 @@ pub fn serve<S: Provider>(service: S, options: ServeOptions) -> ExitCode {
 /// Like [`serve`], with a logger shared with the provider. Its secrets are masked in transport logs
 /// and panic messages.
 pub fn serve_logged<S: Provider>(service: S, options: ServeOptions, logger: &Logger) -> ExitCode {
-    let service: Arc<dyn Provider> = Arc::new(service);
+    let service = handler::decoding(Arc::new(service));
     exit_code(run(&move || Arc::clone(&service), &options, logger))
 }
 
@@ -55,16 +56,21 @@ pub fn serve_each<S: Provider>(
     options: ServeOptions,
     logger: &Logger,
 ) -> ExitCode {
+    serve_handlers(&|| handler::decoding(Arc::new(service())), &options, logger)
+}
+
+/// Like [`serve_each`](crate::serve_each), for handlers.
+pub fn serve_handlers(
+    handler: &dyn Fn() -> Arc<dyn Handler>,
+    options: &ServeOptions,
+    logger: &Logger,
+) -> ExitCode {
     exit_code(match options.mode {
-        Mode::Debug => run(&|| Arc::new(service()), &options, logger),
+        Mode::Debug => run(handler, options, logger),
         // A connection that is made again must find the provider configured.
         Mode::Plugin => {
             let only = OnceCell::new();
-            run(
-                &|| Arc::<S>::clone(only.get_or_init(|| Arc::new(service()))),
-                &options,
-                logger,
-            )
+            run(&|| Arc::clone(only.get_or_init(handler)), options, logger)
         }
     })
 }
@@ -80,7 +86,7 @@ fn exit_code(outcome: Result<(), ServeError>) -> ExitCode {
 }
 
 /// Gives the service of a new connection.
-type Services<'a> = &'a dyn Fn() -> Arc<dyn Provider>;
+type Services<'a> = &'a dyn Fn() -> Arc<dyn Handler>;
 
 fn run(services: Services<'_>, options: &ServeOptions, logger: &Logger) -> Result<(), ServeError> {
     let environment = Environment::of_process();

@@ -1,10 +1,13 @@
 //! The services that a plugin process has beside the provider: controller, broker, standard output and health.
 
+use std::sync::Arc;
+
 use futures_util::stream;
 use tokio_util::sync::CancellationToken;
 use tonic::codegen::BoxStream;
 use tonic::{Request, Response, Status, Streaming, async_trait};
 
+use crate::handler::Handler;
 use crate::proto::health::health_check_response::ServingStatus;
 use crate::proto::health::health_server::Health;
 use crate::proto::health::{HealthCheckRequest, HealthCheckResponse};
@@ -14,12 +17,16 @@ use crate::proto::plugin::grpc_stdio_server::GrpcStdio;
 use crate::proto::plugin::{ConnInfo, Empty, StdioData};
 
 /// Ends the process when Terraform asks for it.
-pub(crate) struct Controller(pub(crate) CancellationToken);
+pub(crate) struct Controller {
+    pub(crate) provider: Arc<dyn Handler>,
+    pub(crate) stop: CancellationToken,
+}
 
 #[async_trait]
 impl GrpcController for Controller {
     async fn shutdown(&self, _: Request<Empty>) -> Result<Response<Empty>, Status> {
-        self.0.cancel();
+        self.provider.close().await;
+        self.stop.cancel();
         Ok(Response::new(Empty {}))
     }
 }

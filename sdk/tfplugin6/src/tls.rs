@@ -10,6 +10,8 @@ use tokio_rustls::TlsAcceptor;
 
 use crate::error::ServeError;
 
+#[cfg(feature = "client")]
+pub(crate) mod client;
 mod p521;
 mod pinned;
 
@@ -25,14 +27,12 @@ impl Identity {
     pub(crate) fn for_client(client_pem: &str) -> Result<Self, ServeError> {
         let client = CertificateDer::from_pem_slice(client_pem.as_bytes())
             .map_err(|_| ServeError::ClientCertificate)?;
-        let (certificate, key) = server_certificate()
+        let (certificate, key) = self_signed(rcgen::ExtendedKeyUsagePurpose::ServerAuth)
             .map_err(|error| ServeError::ServerCertificate(error.to_string()))?;
         // The provider is given here and never installed as the process's default: that belongs to the HTTP client.
         let mut config = ServerConfig::builder_with_provider(Arc::new(crate::crypto_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])
-            .map(|builder| {
-                builder.with_client_cert_verifier(Arc::new(pinned::PinnedClient::new(client)))
-            })
+            .map(|builder| builder.with_client_cert_verifier(Arc::new(pinned::Pinned::new(client))))
             .and_then(|builder| builder.with_single_cert(vec![certificate.clone()], key))
             .map_err(|error| ServeError::ServerCertificate(error.to_string()))?;
         // Newer gRPC clients close connections on which h2 was not negotiated.
@@ -49,7 +49,9 @@ impl Identity {
 
 /// A self-signed P-256 certificate. Clients look for the name `localhost` among its alternative names; the long
 /// validity that is the default leaves no room for skewed clocks.
-fn server_certificate() -> Result<(CertificateDer<'static>, PrivateKeyDer<'static>), rcgen::Error> {
+fn self_signed(
+    usage: rcgen::ExtendedKeyUsagePurpose,
+) -> Result<(CertificateDer<'static>, PrivateKeyDer<'static>), rcgen::Error> {
     let key = rcgen::KeyPair::generate()?;
     let mut parameters = rcgen::CertificateParams::new(["localhost".to_owned()])?;
     parameters.distinguished_name = rcgen::DistinguishedName::new();
@@ -57,7 +59,7 @@ fn server_certificate() -> Result<(CertificateDer<'static>, PrivateKeyDer<'stati
         .distinguished_name
         .push(rcgen::DnType::CommonName, "localhost");
     parameters.key_usages = vec![rcgen::KeyUsagePurpose::DigitalSignature];
-    parameters.extended_key_usages = vec![rcgen::ExtendedKeyUsagePurpose::ServerAuth];
+    parameters.extended_key_usages = vec![usage];
     let certificate = parameters.self_signed(&key)?.der().clone();
     Ok((
         certificate,

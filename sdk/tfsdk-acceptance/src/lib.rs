@@ -31,3 +31,6 @@ fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {
     runtime.shutdown_background();
     Ok(result)
 }
+
+/// The tests are those of the generated types, and configure the generated provider block.
+const ALONE: (&str, &str) = (tfsdk_conventions::WITHOUT_OLD_PROVIDER, "1");

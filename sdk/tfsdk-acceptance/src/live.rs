@@ -24,7 +24,8 @@ pub(crate) async fn run(
     let (Some((_, own)), parents) = (objects.pop(), objects) else {
         return Err("there is no such case".into());
     };
-    let environment: Vec<_> = urls.iter().map(|(name, url)| (*name, &**url)).collect();
+    let urls = urls.iter().map(|(name, url)| (*name, &**url));
+    let environment = Vec::from_iter(urls.chain([crate::ALONE]));
     let mut core = Core::start_with(binary, &environment).await?;
     core.configure(json!({})).await?;
     let mut driver = Harness {

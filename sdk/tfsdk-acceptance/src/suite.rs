@@ -200,7 +200,7 @@ impl<'a> Suite<'a> {
             _ => Mode::DryRun,
         };
         let report = crate::block_on(async {
-            let mut core = Core::start(Path::new(self.binary))
+            let mut core = Core::start_with(Path::new(self.binary), &[crate::ALONE])
                 .await
                 .expect("the provider starts");
             sweep::run(&mut core, self.cases(), &prefix, mode).await

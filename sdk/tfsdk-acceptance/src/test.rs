@@ -129,7 +129,7 @@ impl<'a> Test<'a> {
                 let provider = RestProvider::new(provider).extended(&self.extensions);
                 Core::direct(tfsdk::serve::service(provider)).await?
             }
-            Target::Binary(binary) => Core::start(binary).await?,
+            Target::Binary(binary) => Core::start_with(binary, &[crate::ALONE]).await?,
             Target::Terraform(binary) => {
                 let mut driver = Terraform::new(binary, self.type_name, &block);
                 return Ok(Lifecycle::new(subject, &mut driver).run(self.limit).await);

@@ -15,6 +15,10 @@ pub mod status;
 pub mod suggestion;
 pub mod text;
 
+/// With this environment variable, a crate that has `provider.beside` serves only its own types and arguments. Its
+/// lifecycle tests set it, because the mock does not know the old provider's requests.
+pub const WITHOUT_OLD_PROVIDER: &str = "TFSDK_WITHOUT_OLD_PROVIDER";
+
 /// Whether `word` is in a space-separated list.
 fn is_listed(word: &str, list: &str) -> bool {
     // By bytes: the words are too short for the searchers of `str` to pay.

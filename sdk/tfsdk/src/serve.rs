@@ -1,10 +1,11 @@
 //! The main function of a provider program.
 
 use crate::Diagnostics;
-use crate::proto6;
+use crate::proto6::{self, Handler};
 use crate::provider::Provider;
 use std::io::Write;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 pub use crate::proto6::{service, service_logged};
 
@@ -31,6 +32,15 @@ pub fn try_serve_with<P: Provider>(
     build: impl FnOnce() -> Result<P, Diagnostics>,
     address: &str,
 ) -> ExitCode {
+    try_serve_wrapped(build, |_, handler| handler, address)
+}
+
+/// Like [`try_serve_with`], but Terraform's RPCs go to the handler that `wrap` builds around the provider's own.
+pub fn try_serve_wrapped<P: Provider>(
+    build: impl FnOnce() -> Result<P, Diagnostics>,
+    wrap: impl Fn(&P, Arc<dyn Handler>) -> Arc<dyn Handler>,
+    address: &str,
+) -> ExitCode {
     let mut mode = proto6::Mode::Plugin;
     for argument in std::env::args().skip(1) {
         match argument.as_str() {
@@ -51,7 +61,7 @@ pub fn try_serve_with<P: Provider>(
             }
         }
     }
-    proto6::serve(build, address, mode)
+    proto6::serve(build, wrap, address, mode)
 }
 
 fn help(address: &str) -> String {

@@ -23,3 +23,18 @@ steps:
       /api/v1/namespaces/alpha: {/metadata/labels: {kubernetes.io/metadata.name: alpha}}
       /api/v1/namespaces/alpha/configmaps/beta: {/data: {a: second}, /metadata/annotations: null}
       /api/v1/namespaces/alpha/services/web: {/spec/selector: null, /spec/ports/0/port: 80, /spec/ports/1: null}
+beside:
+  edits:
+    provider: {beside: {arguments: {endpoint: [host, "env:KUBE_HOST"], ca_certificate: cluster_ca_certificate}}}
+    resources: {account: {at: "/api/v1/namespaces/{namespace}/serviceaccounts"}}
+  old: |
+    output "function" {
+      value = provider::kubernetes::manifest_decode("apiVersion: v1\nkind: Namespace\nmetadata: {name: a}").kind
+    }
+  moves: [{config_map_v1: sdkv2}]
+  new: |
+    resource "kubernetes_account" "it" {
+      namespace = kubernetes_namespace_v1.it.id
+      metadata  = { name = "new" }
+    }
+  path: /api/v1/namespaces/alpha/serviceaccounts/new

@@ -1,5 +1,6 @@
 //! Replacing another provider: `gen init --from schema.json`, `gen diff schema.json`, and the switch itself.
 
+mod beside;
 mod diff;
 mod draft;
 mod real_servers;
@@ -7,6 +8,7 @@ mod real_servers;
 use serde_json::Value as Json;
 use std::process::{Command, Output};
 use tests::build;
+use tfsdk_testing::terraform::Workspace;
 
 /// A folder with the depot's document, and the schema of an imaginary provider for it.
 struct Project(tempfile::TempDir);
@@ -69,6 +71,49 @@ impl Project {
 
 fn schema() -> Json {
     serde_yaml::from_str(include_str!("depot.schema.yaml")).expect("a schema")
+}
+
+/// The schema of the workspace's only provider.
+fn served_schema(workspace: &Workspace) -> Json {
+    let text = workspace
+        .run(&["providers", "schema", "-json"])
+        .success()
+        .stdout;
+    let all: Json = serde_json::from_str(&text).expect("JSON");
+    let mut providers = all["provider_schemas"]
+        .as_object()
+        .expect("providers")
+        .values();
+    providers.next().expect("a provider").clone()
+}
+
+/// The JSON pointers of the types and provider arguments that `new` adds to `old`. All else must be equal.
+fn additions(old: &Json, new: &Json) -> Vec<String> {
+    let (mut rest, mut added) = (new.clone(), Vec::new());
+    let kinds = new
+        .as_object()
+        .expect("kinds")
+        .keys()
+        .map(|kind| match kind.as_str() {
+            "provider" => "/provider/block/attributes".to_owned(),
+            kind => format!("/{kind}"),
+        });
+    for kind in kinds {
+        let entries = rest
+            .pointer_mut(&kind)
+            .and_then(Json::as_object_mut)
+            .expect("entries");
+        entries.retain(|name, _| {
+            let pointer = format!("{kind}/{name}");
+            let is_old = old.pointer(&pointer).is_some();
+            added.extend((!is_old).then_some(pointer));
+            is_old
+        });
+    }
+    for (kind, entries) in old.as_object().expect("kinds") {
+        assert!(rest[kind] == *entries, "`{kind}` has changed");
+    }
+    added
 }
 
 #[track_caller]

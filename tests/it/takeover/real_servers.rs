@@ -2,6 +2,8 @@
 //!
 //! `SERVER.tf` has the resource blocks, which the switch leaves as they are. `SERVER.yaml` has the [`Suite`].
 
+mod beside;
+
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -27,6 +29,7 @@ struct Suite {
     /// Merged into the draft.
     edits: Json,
     steps: Vec<Step>,
+    beside: beside::Suite,
 }
 
 /// A change of the configuration, and what the server has afterwards.

@@ -27,3 +27,49 @@ steps:
       /v1/auth/robots/role/delta: {/data/token_ttl: 0, /data/token_policies: [alpha, default]}
       /v1/identity/group/name/team: {/data/policies: [], /data/metadata: {k: second}}
       /v1/store/data/app/db: {/data/data: {a: second}}
+beside:
+  edits:
+    provider: {beside: {arguments: {endpoint: ["{address}/v1", "{env:VAULT_ADDR}/v1"]}}}
+    resources: {login_role: {at: /auth/token/roles}}
+  # Resources of both of its libraries, a data source, an ephemeral resource and a write-only argument.
+  old: |
+    resource "vault_identity_entity" "it" {
+      name = "ann"
+    }
+    resource "vault_identity_entity_alias" "it" {
+      name           = "ann"
+      canonical_id   = vault_identity_entity.it.id
+      mount_accessor = vault_auth_backend.it.accessor
+    }
+    resource "vault_password_policy" "it" {
+      name   = "long"
+      policy = "length = 20\nrule \"charset\" { charset = \"abcde\" }"
+    }
+    resource "vault_identity_oidc_key" "it" {
+      name = "signer"
+    }
+    resource "vault_generic_secret" "it" {
+      path      = "${vault_mount.it.path}/plain"
+      data_json = jsonencode({ a = data.vault_auth_backend.it.type })
+    }
+    data "vault_auth_backend" "it" {
+      path = vault_auth_backend.it.path
+    }
+    ephemeral "vault_kv_secret_v2" "it" {
+      mount    = vault_mount.it.path
+      mount_id = vault_kv_secret_v2.it.id
+      name     = vault_kv_secret_v2.it.name
+    }
+    resource "vault_kv_secret_v2" "copy" {
+      mount                = vault_mount.it.path
+      name                 = "copy"
+      data_json_wo         = ephemeral.vault_kv_secret_v2.it.data_json
+      data_json_wo_version = 1
+    }
+  moves: [{policy: sdkv2}, {identity_group: sdkv2}, {approle_auth_backend_role: sdkv2}]
+  new: |
+    resource "vault_login_role" "it" {
+      role_name        = "new"
+      allowed_policies = [vault_identity_oidc_key.it.name]
+    }
+  path: /v1/auth/token/roles/new

@@ -14,7 +14,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["lower"],
             &["replay"],
             &["evolve", "report"],
-            &["inputs"],
+            &["inputs", "old_types"],
         ],
     ),
     (
@@ -168,7 +168,7 @@ fn files_and_processes_have_few_owners() {
             let rule = "only `source` knows the YAML parser";
             faults.extend(word_faults(&name, &text, "serde_yaml", rule));
         }
-        let rule = "the generator starts no process";
+        let rule = "only `tfsdk-beside` starts a process";
         faults.extend(word_faults(&name, &text, "std::process::Command", rule));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

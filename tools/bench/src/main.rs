@@ -6,6 +6,7 @@
 
 mod api;
 mod baseline;
+mod beside;
 mod build;
 mod corpus;
 mod crate_of;
@@ -87,10 +88,11 @@ fn bench() -> Result<()> {
                     "corpus" => corpus::measure(&root)?,
                     "faults" => faults()?,
                     "takeover" => takeover::measure(&root)?,
+                    "beside" => beside::measure(&root)?,
                     "install" => install::measure(&root)?,
                     "live" => live::measure(&root)?,
                     other => anyhow::bail!(
-                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, install, live",
+                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, beside, install, live",
                         ALL.join(", ")
                     ),
                 }

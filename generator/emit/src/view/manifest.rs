@@ -67,9 +67,10 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
         inherited.test_sdk.as_deref().unwrap_or(sdk),
         "",
     );
-    let features = match provider.extensions.digest().next() {
-        Some(_) => r#", features = ["digest"]"#,
-        None => "",
+    let features = Vec::from_iter(provider.extensions.features().map(prose::quoted));
+    let features = &match features.is_empty() {
+        true => String::new(),
+        false => format!(", features = [{}]", features.join(", ")),
     };
     ManifestView {
         package: name::package(&provider.name),

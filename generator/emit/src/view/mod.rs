@@ -27,6 +27,7 @@ pub use examples::sample::configuration;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
 pub use provider::Crate;
+pub(crate) use rust::beside::view as beside;
 
 /// A provider crate, without the files that there are many of.
 #[derive(Clone, Debug, Serialize)]
@@ -58,6 +59,15 @@ pub struct ProviderView {
     /// Of length 0 when nothing is written by hand.
     pub custom_lists: Vec<CustomView>,
     pub index: IndexView,
+}
+
+/// An old provider beside the generated one.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct BesideView {
+    /// The right side of `BESIDE`.
+    pub declaration: String,
+    /// Those of `scripts/beside.txt`.
+    pub lines: Vec<String>,
 }
 
 /// All shared objects.

@@ -95,7 +95,13 @@ impl<'a> Crate<'a> {
             hook_modules.sort();
         }
         ProviderView {
-            serve: "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)".to_owned(),
+            serve: match model.extensions.beside {
+                Some(_) => {
+                    "serve_beside(&provider::PROVIDER, &provider::EXTENSIONS, &beside::BESIDE)"
+                }
+                None => "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)",
+            }
+            .to_owned(),
             extensions: vec![extensions],
             package: name::package(&model.name),
             name: model.name.clone(),

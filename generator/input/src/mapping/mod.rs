@@ -26,6 +26,7 @@ pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
+pub use provider::beside::{BesideMapping, PlatformMapping};
 pub use provider::custom::CustomMapping;
 pub use provider::defaults::{Collection, Collections, Defaults, ServerDefaults};
 pub use provider::hooks::{ArgumentMapping, HooksMapping};

@@ -1,6 +1,7 @@
 //! The `provider` block of the mapping.
 
 pub(super) mod auth;
+pub(super) mod beside;
 mod connection;
 pub(super) mod custom;
 pub(super) mod defaults;
@@ -42,6 +43,7 @@ impl Reader<'_> {
                     provider.hooks.default_values =
                         self.places(value, &place, "the name of an attribute")
                 }
+                "beside" => provider.hooks.beside = Some(self.beside(value, &place)),
                 "tls" => self.tls(value, &place, &mut provider.connection),
                 "http" => self.http(value, &place, &mut provider.connection),
                 "extra_headers" => {

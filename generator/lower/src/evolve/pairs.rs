@@ -70,15 +70,20 @@ pub(super) fn types<'a, T>(
     Pairs::new(named(old), named(new)).by(|name, _| name)
 }
 
-/// Resources, paired by name, then by `moved_from`, then by the call that creates them.
+/// Resources, paired by name, then by `moved_from`, then by the call that creates them. One that has just been taken
+/// over from an old provider has no predecessor here.
 pub(super) fn resources<'a>(old: &'a Provider, new: &'a Provider) -> Pairs<'a, Resource> {
     let mut pairs = types(&old.resources, &new.resources);
+    let taken_over = pairs
+        .added
+        .extract_if(.., |name, _| new.extensions.has_taken_over(name));
+    let taken_over = Vec::from_iter(taken_over);
     for (name, resource) in &new.resources {
         for former in &resource.state.moved_from {
             pairs.pair(former, name);
         }
     }
-    pairs.by(|_, one| {
+    pairs = pairs.by(|_, one| {
         // The forms of a split resource share their calls and differ in constants.
         let constants = one
             .attributes
@@ -87,7 +92,9 @@ pub(super) fn resources<'a>(old: &'a Provider, new: &'a Provider) -> Pairs<'a, R
         let constants: Vec<_> = constants.map(|one| format!("{:?}", one.default)).collect();
         let element = one.element.as_ref().map(|element| &element.at);
         (call(&one.operations.create), element, constants)
-    })
+    });
+    pairs.added.extend(taken_over);
+    pairs
 }
 
 /// The attributes that Terraform sees, paired by the API's property, then by name.

@@ -26,6 +26,8 @@ pub struct Extensions {
     /// The resource types whose attribute of this name takes the entries of the provider's `default_NAME`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub default_values: BTreeMap<String, Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub beside: Option<super::Beside>,
 }
 
 /// How a scheme differs from its plain kind.
@@ -79,6 +81,27 @@ impl Extensions {
         let all = self.default_values.iter();
         all.filter(move |(_, types)| types.iter().any(|one| one == type_name))
             .map(|(name, _)| name.as_str())
+    }
+
+    /// Whether users write the argument `name` themselves, and it is not taken from an old provider's block.
+    pub fn offers(&self, name: &str) -> bool {
+        self.beside
+            .as_ref()
+            .is_none_or(|old| !old.arguments.contains_key(name))
+    }
+
+    /// Whether a resource type was an old provider's.
+    pub fn has_taken_over(&self, type_name: &str) -> bool {
+        let mut names = self.beside.iter().flat_map(|old| &old.taken_over);
+        names.any(|name| name == type_name)
+    }
+
+    /// The Cargo features of `tfsdk-rest` that the crate needs.
+    pub fn features(&self) -> impl Iterator<Item = &'static str> {
+        let beside = self.beside.as_ref().map(|_| "beside");
+        beside
+            .into_iter()
+            .chain(self.digest().next().map(|_| "digest"))
     }
 
     /// The first attributes of the schemes that use digest authentication.

@@ -92,6 +92,12 @@ impl Announcement<'_> {
                 archive and the wheel is static"
                     .to_owned()
             }),
+            (self.model.extensions.beside.is_some() && address.is_placeholder()).then(|| {
+                format!(
+                    "existing states name the old provider's address, not `{address}`. Set `provider.registry` in the \
+                    mapping to that address, or run `terraform state replace-provider OLD {address}`"
+                )
+            }),
             installed.is_of_other_build.then(|| {
                 "another build of this release of `gen` wrote the package, which stays because a lock file may have its \
                 checksum. Delete its folder to replace it"

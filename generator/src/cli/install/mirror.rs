@@ -174,7 +174,11 @@ impl Mirror {
 /// A version has one model, so a damaged package can be written again.
 fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io::Result<()> {
     match package.has_model_of(folder) {
-        true if package::is_executable(&folder.join(executable)) => Ok(()),
+        true if package::is_executable(&folder.join(executable))
+            && package.has_old_provider_of(folder) =>
+        {
+            Ok(())
+        }
         false if package::is_intact(folder).unwrap_or(false) => Err(io::Error::other(format!(
             "`{}` has another provider of this version",
             folder.display()
@@ -183,7 +187,7 @@ fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io:
     }
 }
 
-fn entries(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
     paths.sort();

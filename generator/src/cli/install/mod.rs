@@ -14,6 +14,7 @@ pub mod uninstall;
 mod version;
 
 pub use address::HOSTS;
+pub use package::platform;
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
@@ -41,6 +42,7 @@ Examples:
   gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf
   gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf --locked    # in CI
   gen install --spec openapi.yaml --out versions.tf    # into the home folder
+  gen install --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0    # keep an old provider's types
 
 Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
 
@@ -79,15 +81,19 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     let history = history(arguments)?;
     let lock = lock(arguments, &history);
     let Some(Understood {
-        model, complete, ..
+        mut model,
+        complete,
+        old,
+        ..
     }) = input::understand_with(input, &lock, &mut Vec::new(), |_, _| {})
     else {
         return Ok(WRONG);
     };
     refuse_hand_written(&model)?;
+    super::beside::without_paths(&mut model);
     let (address, package) = (
         Address::parse(&model.registry)?,
-        Package::of(&model, release)?,
+        Package::of(&model, release, old.as_ref())?,
     );
     let is_overridden = arguments.no_lock || input.lock.is_some();
     let version = match history.version(&address, &package, is_overridden) {

@@ -1,7 +1,8 @@
-//! The two files of an installed provider: a copy of this program, and the model with its checksum.
+//! The files of an installed provider: a copy of this program, the model with its checksum, and any old provider.
 
 use super::lock_file::{self, LockFile};
 use super::version::Version;
+use crate::cli::beside::OldProvider;
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::source;
@@ -23,10 +24,12 @@ pub struct Package {
     model: String,
     release: String,
     program: PathBuf,
+    /// The originals of the files in the old provider's folder. The first is its executable.
+    old: Vec<PathBuf>,
 }
 
 impl Package {
-    pub fn of(model: &Provider, release: &str) -> Result<Self, Problem> {
+    pub fn of(model: &Provider, release: &str, old: Option<&OldProvider>) -> Result<Self, Problem> {
         let yaml = source::to_yaml(model).map_err(|error| Problem::bug(&error))?;
         let program = std::env::current_exe().map_err(|error| Problem {
             sentence: format!("`gen` cannot find its own executable: {error}"),
@@ -37,6 +40,7 @@ impl Package {
             model,
             release: release.to_owned(),
             program,
+            old: old.map(files_of).unwrap_or_default(),
         })
     }
 
@@ -65,27 +69,77 @@ impl Package {
         fs::read(folder.join(MODEL)).is_ok_and(|bytes| bytes == self.model.as_bytes())
     }
 
+    pub fn has_old_provider_of(&self, folder: &Path) -> bool {
+        self.old.first().is_none_or(|original| {
+            let copy = folder.join(old_name(original));
+            is_executable(&copy) && are_equal(original, &copy).unwrap_or(false)
+        })
+    }
+
     /// Whether `folder` has exactly this package.
     pub fn is_in(&self, folder: &Path, executable: &str) -> bool {
         let copy = folder.join(executable);
         self.has_model_of(folder)
+            && self.has_old_provider_of(folder)
             && is_executable(&copy)
             && are_equal(&self.program, &copy).unwrap_or(false)
     }
 
     /// Writes it into a new folder. `twin` is one that has it already, whose executable it may share.
     pub fn write(&self, folder: &Path, executable: &str, twin: Option<&Path>) -> io::Result<()> {
-        fs::create_dir_all(folder)?;
-        let copy = folder.join(executable);
-        if twin.is_none_or(|twin| fs::hard_link(twin.join(executable), &copy).is_err()) {
-            fs::copy(&self.program, &copy)?;
-            fs::set_permissions(&copy, Permissions::from_mode(0o755))?;
-            File::open(&copy)?.sync_all()?;
+        let old = self.old.iter().enumerate();
+        let old = old.map(|(index, original)| {
+            (
+                original,
+                old_name(original),
+                if index == 0 { 0o755 } else { 0o644 },
+            )
+        });
+        for (original, name, mode) in [(&self.program, executable.into(), 0o755)]
+            .into_iter()
+            .chain(old)
+        {
+            let copy = folder.join(&name);
+            fs::create_dir_all(copy.with_file_name(""))?;
+            if twin.is_none_or(|twin| fs::hard_link(twin.join(&name), &copy).is_err()) {
+                fs::copy(original, &copy)?;
+                fs::set_permissions(&copy, Permissions::from_mode(mode))?;
+                File::open(&copy)?.sync_all()?;
+            }
         }
         let mut model = File::create(folder.join(MODEL))?;
         model.write_all(self.model.as_bytes())?;
         model.sync_all()
     }
+}
+
+/// Its executable, its licence, and its model if `gen` has installed it too.
+fn files_of(old: &OldProvider) -> Vec<PathBuf> {
+    let is_wanted = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let is_licence = ["LICENSE", "LICENCE", "COPYING", "NOTICE"]
+            .iter()
+            .any(|start| name.starts_with(start));
+        path.is_file()
+            && (is_licence && old.licence.is_none() || name == MODEL && is_installed(path))
+    };
+    let folder = Path::new(".").join(old.executable.with_file_name(""));
+    let neighbours = super::mirror::entries(&folder)
+        .into_iter()
+        .filter(is_wanted);
+    [old.executable.clone()]
+        .into_iter()
+        .chain(old.licence.clone())
+        .chain(neighbours)
+        .collect()
+}
+
+fn is_installed(model: &Path) -> bool {
+    is_intact(&model.with_file_name("")).unwrap_or(false)
+}
+
+fn old_name(original: &Path) -> PathBuf {
+    Path::new(tfsdk_beside::FOLDER).join(original.file_name().unwrap_or_default())
 }
 
 pub fn is_executable(path: &Path) -> bool {

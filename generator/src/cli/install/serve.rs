@@ -27,6 +27,7 @@ pub fn serve_if_installed() -> Option<ExitCode> {
         .as_ref()
         .map_or(name, |model| &model.registry)
         .to_owned();
+    let beside = model.as_ref().ok().and_then(declared::beside);
     let build = || {
         let mut model = model?;
         if !version.is_empty() {
@@ -34,7 +35,10 @@ pub fn serve_if_installed() -> Option<ExitCode> {
         }
         Ok(RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)))
     };
-    Some(tfsdk::serve::try_serve_with(build, &address))
+    Some(match beside {
+        Some(beside) => tfsdk_beside::serve(build, &address, &beside),
+        None => tfsdk::serve::try_serve_with(build, &address),
+    })
 }
 
 fn load(folder: &Path) -> Result<Provider, Diagnostics> {

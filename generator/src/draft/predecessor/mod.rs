@@ -3,6 +3,7 @@
 //! `types` matches resources, `pairing` their attributes, and `settings` states how each pair differs.
 
 mod attributes;
+pub(super) mod beside;
 mod default;
 mod pairing;
 mod resource;
@@ -44,9 +45,12 @@ impl Draft {
         provider.entry("name").text(&analysis.model.name);
         let (host, source) = old.address.split_once('/').unwrap_or_default();
         let is_public = ["registry.terraform.io", "registry.opentofu.org"].contains(&host);
-        provider
-            .entry("registry")
-            .text(if is_public { source } else { &old.address });
+        // An executable does not know its address.
+        if !source.is_empty() {
+            provider
+                .entry("registry")
+                .text(if is_public { source } else { &old.address });
+        }
         self.root
             .entry("generate")
             .raw("{resources: listed, data_sources: listed}");

@@ -21,7 +21,7 @@ use crate::proto::provider_server::Provider;
 type Shared = Arc<dyn Provider>;
 type Method<In, Out> = fn(Shared, Request<In>) -> BoxFuture<Response<Out>, Status>;
 
-pub(super) async fn call(provider: Shared, request: http::Request<Body>) -> http::Response<Body> {
+pub(crate) async fn call(provider: Shared, request: http::Request<Body>) -> http::Response<Body> {
     let path = request.uri().path();
     let name = path.strip_prefix("/tfplugin6.Provider/").unwrap_or(path);
     if let Some(method) = unary(name) {

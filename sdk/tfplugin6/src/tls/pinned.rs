@@ -1,4 +1,4 @@
-//! Lets in the client whose certificate was handed over in the environment, and nobody else.
+//! Trusts the peer whose certificate was handed over in the handshake, and nobody else.
 
 use rustls::client::danger::HandshakeSignatureValid;
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
@@ -16,16 +16,24 @@ static P521: WebPkiSupportedAlgorithms = WebPkiSupportedAlgorithms {
 /// Compares certificates byte for byte. The usual chain verification cannot be used: Terraform's certificate is an
 /// authority and its own leaf, which webpki refuses. The handshake's signature is verified as always.
 #[derive(Debug)]
-pub(super) struct PinnedClient {
+pub(super) struct Pinned {
     certificate: CertificateDer<'static>,
     ring: WebPkiSupportedAlgorithms,
 }
 
-impl PinnedClient {
+impl Pinned {
     pub(super) fn new(certificate: CertificateDer<'static>) -> Self {
         Self {
             certificate,
             ring: crate::crypto_provider().signature_verification_algorithms,
+        }
+    }
+
+    pub(super) fn check(&self, presented: &CertificateDer<'_>) -> Result<(), Error> {
+        if presented.as_ref() == self.certificate.as_ref() {
+            Ok(())
+        } else {
+            Err(CertificateError::ApplicationVerificationFailure.into())
         }
     }
 
@@ -38,7 +46,7 @@ impl PinnedClient {
     }
 }
 
-impl ClientCertVerifier for PinnedClient {
+impl ClientCertVerifier for Pinned {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         &[]
     }
@@ -49,13 +57,8 @@ impl ClientCertVerifier for PinnedClient {
         _: &[CertificateDer<'_>],
         _: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        if end_entity.as_ref() == self.certificate.as_ref() {
-            Ok(ClientCertVerified::assertion())
-        } else {
-            Err(Error::InvalidCertificate(
-                CertificateError::ApplicationVerificationFailure,
-            ))
-        }
+        self.check(end_entity)
+            .map(|()| ClientCertVerified::assertion())
     }
 
     fn verify_tls12_signature(

@@ -20,7 +20,8 @@ pub(crate) struct Terraform {
 
 impl Terraform {
     pub fn new(binary: &Path, type_name: &str, block: &Json) -> Self {
-        let workspace = Workspace::with_override(PROVIDER, binary);
+        let mut workspace = Workspace::with_override(PROVIDER, binary);
+        workspace.env(crate::ALONE.0, crate::ALONE.1);
         let source = format!("{HOST}/test/{PROVIDER}");
         let provider = json!({
             "terraform": {"required_providers": {PROVIDER: {"source": source}}},

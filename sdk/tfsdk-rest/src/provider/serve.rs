@@ -14,3 +14,17 @@ pub fn serve_extended(declaration: &'static Provider, extensions: &Extensions) -
     let provider = RestProvider::new(declaration).extended(extensions);
     tfsdk::serve(provider, declaration.address)
 }
+
+/// Like [`serve_extended`], and passes all other types to the old provider in the package.
+#[cfg(feature = "beside")]
+pub fn serve_beside(
+    declaration: &'static Provider,
+    extensions: &Extensions,
+    beside: &tfsdk_beside::Beside,
+) -> ExitCode {
+    if std::env::var_os(tfsdk_conventions::WITHOUT_OLD_PROVIDER).is_some() {
+        return serve_extended(declaration, extensions);
+    }
+    let provider = || Ok(RestProvider::new(declaration).extended(extensions));
+    tfsdk_beside::serve(provider, declaration.address, beside)
+}

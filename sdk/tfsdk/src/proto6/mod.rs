@@ -32,6 +32,7 @@ use service::Service;
 use std::process::ExitCode;
 use std::sync::Arc;
 
+pub(crate) use tfplugin6::handler::Handler;
 pub(crate) use tfplugin6::{Mode, log};
 
 /// The gRPC service for `provider`, for serving in process in tests.
@@ -53,6 +54,7 @@ pub fn service_logged<P: Provider>(
 /// is what all calls are answered with.
 pub(crate) fn serve<P: Provider>(
     build: impl FnOnce() -> Result<P, crate::Diagnostics>,
+    wrap: impl Fn(&P, Arc<dyn Handler>) -> Arc<dyn Handler>,
     address: &str,
     mode: Mode,
 ) -> ExitCode {
@@ -66,12 +68,13 @@ pub(crate) fn serve<P: Provider>(
     logger.listen_to_tracing();
     tfplugin6::install_panic_hook(&logger);
     let provider = guard::run_now("provider", "starting", || build().map(Arc::new)).flatten();
-    let service = || {
-        let service = match &provider {
-            Ok(provider) => Service::of(Arc::clone(provider)),
-            Err(why) => Service::broken(why.clone()),
-        };
-        service.logging(logger.clone()).dumping(dump.clone())
+    let decoding = |service: Service| {
+        let service = service.logging(logger.clone()).dumping(dump.clone());
+        tfplugin6::handler::decoding(Arc::new(service))
     };
-    tfplugin6::serve_each(service, options, &logger)
+    let handler = || match &provider {
+        Ok(provider) => wrap(provider, decoding(Service::of(Arc::clone(provider)))),
+        Err(why) => decoding(Service::broken(why.clone())),
+    };
+    tfplugin6::handler::serve_each(&handler, &options, &logger)
 }

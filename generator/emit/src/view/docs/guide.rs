@@ -24,6 +24,7 @@ struct MethodView {
 /// A section for each authentication method.
 pub fn authentication_guide(provider: &Provider) -> GuideView {
     let methods = provider.authentication.iter();
+    let methods = methods.filter(|one| provider.extensions.offers(one.name()));
     let methods = methods.map(|one| method(provider, one));
     let of_hook = Vec::from_iter(provider_block::of_hook(provider));
     let signing = (!of_hook.is_empty())
@@ -35,6 +36,9 @@ pub fn authentication_guide(provider: &Provider) -> GuideView {
 }
 
 fn introduction(provider: &Provider) -> String {
+    if let Some(old) = &provider.extensions.beside {
+        return provider_block::of_old(old);
+    }
     if provider.authentication.is_empty() && provider.extensions.arguments.is_empty() {
         let consequence = match provider.extensions.before_request {
             true => {

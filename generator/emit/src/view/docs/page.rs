@@ -332,11 +332,16 @@ pub fn index(provider: &model::Provider) -> IndexView {
             arguments.push(item(control.name, control.type_name, text, &environment));
         }
     }
-    let description = if provider.description.is_empty() {
+    let mut description = if provider.description.is_empty() {
         format!("Manages objects of {title}.")
     } else {
         provider.description.clone()
     };
+    if let Some(old) = &provider.extensions.beside {
+        let derived = Vec::from_iter(old.arguments.keys().map(|name| format!("{} ", code(name))));
+        arguments.retain(|line| !derived.iter().any(|start| line.starts_with(start)));
+        description += &format!("\n\n{}", provider_block::of_old(old));
+    }
     IndexView {
         page_title: quoted(&format!("{} Provider", provider.name)),
         summary: quoted(&super::links::resolved(plain(

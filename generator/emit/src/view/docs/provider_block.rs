@@ -1,7 +1,7 @@
 //! Descriptions of the arguments of the provider block.
 
 use super::prose::{code, line};
-use crate::model::{Authentication, Connection, Flow, Grant, KeyLocation, Provider};
+use crate::model::{Authentication, Beside, Connection, Flow, Grant, KeyLocation, Provider};
 
 /// An attribute of the provider block, for its page.
 pub struct Argument<'a> {
@@ -202,4 +202,12 @@ pub fn connection(connection: &Connection) -> Vec<Argument<'_>> {
         Some(argument(names, options, text))
     });
     given.collect()
+}
+
+/// The pages list only what is added to the block of an old provider.
+pub fn of_old(old: &Beside) -> String {
+    format!(
+        "The `provider` block also has all arguments of {}, which configure all types.",
+        code(&old.executable)
+    )
 }

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 /// Requires and configures the provider. It has no version, which only a release knows.
 pub fn provider(provider: &model::Provider) -> String {
     let default = &provider.endpoint.default;
-    let endpoint = (default.is_empty() || default.starts_with('/'))
+    let is_needed = default.is_empty() || default.starts_with('/');
+    let endpoint = (is_needed && provider.extensions.offers("endpoint"))
         .then(|| ("endpoint", quoted("https://api.example.com")));
     let header = format!("provider {}", quoted(&provider.name));
     format!(

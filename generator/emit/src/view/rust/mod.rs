@@ -3,6 +3,7 @@
 pub mod action;
 pub mod attribute;
 mod authentication;
+pub mod beside;
 mod connection;
 pub mod custom;
 pub mod data_source;

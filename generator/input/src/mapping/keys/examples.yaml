@@ -407,3 +407,20 @@ provider:
 provider:
   auth:
     login: {call: POST /login, undocumented: true, token: /data/jwt, names: {username: email, password: secret}}
+---
+# An old provider keeps all types but one resource and one data source, and its block configures both providers.
+provider:
+  beside:
+    executable: old/terraform-provider-acme_v2.7.0
+    licence: old/LICENSE
+    arguments:
+      endpoint: ["{address}/v1", "{env:ACME_ADDR}/v1"]
+      token: [login.token, "env:ACME_TOKEN"]
+    takes_over: [data.acme_widget]
+    platforms:
+      linux_amd64: old/terraform-provider-acme_v2.7.0
+      darwin_arm64:
+        file: https://example.com/terraform-provider-acme_2.7.0_darwin_arm64.zip
+        sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+resources:
+  widget: {takes_over: sdkv2}

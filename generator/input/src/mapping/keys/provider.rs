@@ -43,6 +43,18 @@ blocks! {
         "default_values": TEXTS => "Maps or sets of strings, such as `labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result.";
         "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
         "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
+        "beside": Either(&[Text, Object(&BESIDE)]) => "An old provider that keeps its provider block, and each of its types until that has `takes_over`. A string is short for `executable`.";
+    }
+    BESIDE: "An old provider that runs beside the generated one. Paths are relative to this file." {
+        "executable": Text => "Its executable for this machine, which `gen` runs to read the schema. Default: this machine's entry of `platforms`.";
+        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. Of a list, the first that is set. Default: the old argument of the same name and type; without one, the argument is added to the block.";
+        "takes_over": TEXTS => "The data sources, ephemeral resources and actions that move to the generated provider: `data.acme_pet`, `ephemeral.acme_key`, `action.acme_ring`.";
+        "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "What a crate's releases pack, by platform such as `linux_amd64`. A string is short for `file`. Default: `executable`, for this machine's platform.";
+        "licence": Text => "Its licence file. Default: the files named `LICENSE*`, `LICENCE*`, `COPYING*` or `NOTICE*` beside each executable.";
+    }
+    PLATFORM ["file"]: "The old provider for one platform." {
+        "file": Text => "The path or `https` URL of the executable, or of a release's zip archive.";
+        "sha256": Text => "The checksum of that file. A URL needs it. Default: that of the file when the crate is generated.";
     }
     ARGUMENT: "An attribute of the provider block for the `before_request` hook." {
         "env": Text => "Its environment variable. Default: `PROVIDER_ARGUMENT`.";

@@ -13,6 +13,8 @@ pub struct HooksMapping {
     pub arguments: BTreeMap<String, ArgumentMapping>,
     /// It belongs into `ProviderMapping`, which is released and cannot grow.
     pub default_values: Vec<crate::mapping::Placed<String>>,
+    /// So does this.
+    pub beside: Option<super::beside::BesideMapping>,
     /// It belongs into `Defaults`, which is released and cannot grow.
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }

@@ -78,7 +78,32 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
     };
     block::compare(old, new, &mut log);
     request::provider(old, new, &mut log);
-    log.types("resource", pairs::resources(old, new), resource::compare);
+    if let (Some(beside), None) = (&old.extensions.beside, &new.extensions.beside) {
+        let what = format!(
+            "no longer has the provider block and the remaining types of `{}`",
+            beside.executable
+        );
+        log.breaking(
+            "",
+            Rule::Removed,
+            &what,
+            "Rewrite the provider block, and stop using those types.",
+        );
+    }
+    let mut resources = pairs::resources(old, new);
+    log.kind = "resource";
+    for (name, _) in resources
+        .added
+        .extract_if(.., |name, _| new.extensions.has_taken_over(name))
+    {
+        log.name = name.to_owned();
+        log.compatible(
+            "",
+            Rule::Added,
+            "is now generated, and no longer the old provider's",
+        );
+    }
+    log.types("resource", resources, resource::compare);
     let sources = pairs::types(&old.data_sources, &new.data_sources);
     log.types(
         "data source",

@@ -1,0 +1,31 @@
+//! The old provider, as the crate declares it and as its release script reads it.
+
+use super::expression::{call, slice, string, tuple};
+use super::layout::right_side;
+use super::literal;
+use crate::model::Beside;
+use crate::view::BesideView;
+
+pub(crate) fn view(old: &Beside) -> BesideView {
+    let arguments = old.arguments.iter().map(|(name, sources)| {
+        let sources = sources.iter().map(|one| string(one));
+        tuple([string(name), slice(sources.collect())])
+    });
+    let declaration = call("Beside::new", [string(&old.executable)]);
+    let declaration = declaration.method("arguments", [slice(arguments.collect())]);
+    let mut lines = vec![format!("executable {}", old.executable)];
+    lines.extend((!old.licence.is_empty()).then(|| format!("licence {}", old.licence)));
+    let platforms = old.platforms.iter();
+    lines
+        .extend(platforms.map(|(platform, one)| format!("{platform} {} {}", one.sha256, one.file)));
+    BesideView {
+        declaration: right_side("pub static BESIDE: Beside =", &declaration),
+        lines: lines
+            .iter()
+            .map(|line| {
+                line.replace(literal::is_invisible, "?")
+                    .replace(char::is_control, "?")
+            })
+            .collect(),
+    }
+}

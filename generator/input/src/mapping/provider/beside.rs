@@ -1,0 +1,128 @@
+//! `provider.beside`: the executable of an old provider, which keeps the types that are not taken over.
+
+use crate::mapping::read::Reader;
+use crate::mapping::{Placed, keys};
+use crate::model::Beside;
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct BesideMapping {
+    pub position: Position,
+    pub executable: Option<Placed<String>>,
+    pub arguments: BTreeMap<String, Vec<Placed<String>>>,
+    /// Addresses such as `data.acme_pet`.
+    pub takes_over: Vec<Placed<String>>,
+    pub platforms: BTreeMap<String, PlatformMapping>,
+    pub licence: Option<Placed<String>>,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PlatformMapping {
+    pub file: Placed<String>,
+    pub sha256: Option<String>,
+}
+
+impl Reader<'_> {
+    pub(super) fn beside(&mut self, tree: &Tree, at: &Position) -> BesideMapping {
+        let mut beside = BesideMapping {
+            position: at.clone(),
+            ..BesideMapping::default()
+        };
+        if tree.as_str().is_some() {
+            beside.executable = self.local_file(tree, at.clone());
+            return beside;
+        }
+        for (key, value, place) in self.members(tree, at, &keys::BESIDE) {
+            match key {
+                "executable" => beside.executable = self.local_file(value, place),
+                "licence" => beside.licence = self.local_file(value, place),
+                "takes_over" => {
+                    beside.takes_over =
+                        self.places(value, &place, "an address such as `data.acme_pet`")
+                }
+                "arguments" => {
+                    for (name, value) in
+                        self.entries_of(value, &place, "an object with an entry for each argument")
+                    {
+                        let sources = match value.as_str() {
+                            Some(_) => Vec::from_iter(self.placed(value, place.child(name))),
+                            None => self.places(value, &place.child(name), "a string"),
+                        };
+                        beside.arguments.insert(name.to_string(), sources);
+                    }
+                }
+                _ => {
+                    for (name, value) in
+                        self.entries_of(value, &place, "an object with an entry for each platform")
+                    {
+                        let platform = self.platform(name, value, place.child(name));
+                        beside
+                            .platforms
+                            .extend(platform.map(|one| (name.to_string(), one)));
+                    }
+                }
+            }
+        }
+        beside
+    }
+
+    fn local_file(&mut self, tree: &Tree, at: Position) -> Option<Placed<String>> {
+        let file = self.placed(tree, at)?;
+        if file.value.is_empty()
+            || file.value.contains("://")
+            || file.value.contains(char::is_control)
+        {
+            self.wrong(&file.position, tree, "the path of a file");
+        }
+        Some(file)
+    }
+
+    fn platform(&mut self, name: &str, tree: &Tree, at: Position) -> Option<PlatformMapping> {
+        let is_word = |word: &str| {
+            !word.is_empty()
+                && word
+                    .bytes()
+                    .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9'))
+        };
+        if !name
+            .split_once('_')
+            .is_some_and(|(system, machine)| is_word(system) && is_word(machine))
+        {
+            self.wrong(
+                &at,
+                &Tree::String(name.into()),
+                "a platform such as `linux_amd64`",
+            );
+        }
+        if tree.as_str().is_some() {
+            let file = self.local_file(tree, at)?;
+            return Some(PlatformMapping { file, sha256: None });
+        }
+        let (mut file, mut sha256) = (None, None);
+        for (key, value, place) in self.members(tree, &at, &keys::PLATFORM) {
+            match (key, value.as_str()) {
+                ("file", Some(url))
+                    if Beside::is_url(url) && url.bytes().all(|byte| byte.is_ascii_graphic()) =>
+                {
+                    self.needs(&["file"], "sha256", tree, &at);
+                    file = self.placed(value, place);
+                }
+                ("file", _) => file = self.local_file(value, place),
+                (_, Some(digits))
+                    if digits.len() == 64
+                        && digits.bytes().all(|byte| byte.is_ascii_hexdigit()) =>
+                {
+                    sha256 = Some(digits.to_ascii_lowercase());
+                }
+                _ => self.wrong(&place, value, "a string of 64 hexadecimal digits"),
+            }
+        }
+        if tree.get("file").is_none() {
+            self.wrong(&at, tree, "a path, or an object with `file`");
+        }
+        file.map(|file| PlatformMapping { file, sha256 })
+    }
+}

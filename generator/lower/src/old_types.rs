@@ -1,0 +1,101 @@
+//! Leaves out of a model the types that stay with an old provider.
+//!
+//! They do not enter the lock either. So a type that is reshaped before it is taken over gets no state upgrade, which
+//! would be applied to the old provider's states.
+
+use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
+use crate::mapping::Mapping;
+use crate::model::{Provider, Skipped};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The addresses of an old provider's types: `acme_pet`, `data.acme_pet`, `ephemeral.acme_key` and `action.acme_ring`.
+#[derive(Clone, Debug, Default)]
+pub struct OldTypes(BTreeSet<String>);
+
+impl FromIterator<String> for OldTypes {
+    fn from_iter<I: IntoIterator<Item = String>>(addresses: I) -> Self {
+        Self(addresses.into_iter().collect())
+    }
+}
+
+impl OldTypes {
+    /// Removes the types that both providers have, unless the mapping takes them over, and the entries of those
+    /// resources.
+    pub fn remove_from(&self, model: &mut Provider, mapping: &mut Mapping, sink: &mut Sink) {
+        let beside = mapping.provider.hooks.beside.iter();
+        let listed = Vec::from_iter(beside.flat_map(|one| &one.takes_over));
+        let mut movable = Vec::new();
+        let mut stays = |address: String| {
+            let stays = self.0.contains(&address) && listed.iter().all(|one| one.value != address);
+            movable.extend(self.0.get(&address));
+            stays
+        };
+        let Provider {
+            resources, skipped, ..
+        } = model;
+        remove(resources, "", skipped, |name, one| {
+            self.0.contains(&name) && one.state.takes_over.is_none()
+        });
+        // Hooks are compiled with their resource.
+        remove(&mut model.data_sources, "data.", skipped, |address, one| {
+            stays(address) || !one.hooks_of.is_empty() && !resources.contains_key(&one.hooks_of)
+        });
+        remove(&mut model.ephemeral, "ephemeral.", skipped, |address, _| {
+            stays(address)
+        });
+        remove(&mut model.actions, "action.", skipped, |address, _| {
+            stays(address)
+        });
+        skipped.sort();
+        mapping.resources.retain(|short, _| {
+            let name = format!("{}_{short}", model.name);
+            resources.contains_key(&name) || !self.0.contains(&name)
+        });
+        let taken_over = resources.keys().filter(|name| self.0.contains(*name));
+        model.extensions.beside.get_or_insert_default().taken_over = taken_over.cloned().collect();
+        for types in model.extensions.default_values.values_mut() {
+            types.retain(|name| resources.contains_key(name));
+        }
+        model
+            .extensions
+            .default_values
+            .retain(|_, types| !types.is_empty());
+        model.pages.retain(|name, _| {
+            resources.contains_key(name) || model.data_sources.contains_key(name)
+        });
+        for entry in listed.iter().filter(|one| !movable.contains(&&one.value)) {
+            let message = format!(
+                "`{}` is not a data source, ephemeral resource or action that both providers have",
+                entry.value
+            );
+            let help = match nearest(&movable, &entry.value)
+                .filter(|_| !self.0.contains(&entry.value))
+            {
+                Some(near) => format!("did you mean `{near}`?"),
+                None => {
+                    "`gen diff` lists the old types; a resource needs `takes_over` in its own entry"
+                        .to_owned()
+                }
+            };
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at_value(&entry.position, "")
+                    .help(help),
+            );
+        }
+    }
+}
+
+fn remove<T>(
+    types: &mut BTreeMap<String, T>,
+    prefix: &str,
+    skipped: &mut Vec<Skipped>,
+    mut stays: impl FnMut(String, &T) -> bool,
+) {
+    let removed = types.extract_if(.., |name, one| stays(format!("{prefix}{name}"), one));
+    skipped.extend(removed.map(|(name, _)| Skipped {
+        subject: format!("{prefix}{name}"),
+        reason: "it stays with the old provider until the mapping has `takes_over`".to_owned(),
+        deliberate: true,
+    }));
+}

@@ -1,0 +1,151 @@
+//! Which arguments of the old provider block configure the generated provider.
+
+use super::OldProvider;
+use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
+use crate::mapping::Placed;
+use crate::model::Provider;
+use crate::provider_schema::{self, Members, Type};
+use std::collections::BTreeMap;
+use tfsdk_beside::{Placeholder, Source};
+
+const ENDPOINT: &str = "endpoint";
+
+/// The sources of each generated argument that is not added to the old block.
+pub(super) fn sources(
+    old: &OldProvider,
+    model: &mut Provider,
+    sink: &mut Sink,
+) -> BTreeMap<String, Vec<String>> {
+    let (new, stated) = (provider_schema::arguments(model), &old.mapping.arguments);
+    let mut all = BTreeMap::new();
+    for (name, sources) in stated {
+        let Some(argument) = new.get(name) else {
+            let message = format!("the generated provider has no argument `{name}`");
+            let error = Diagnostic::error(Code::MappingUnmatched, message);
+            sink.push(
+                error
+                    .at(&old.mapping.position.child("arguments").child(name), "")
+                    .help(choice(&new, name)),
+            );
+            continue;
+        };
+        for source in sources {
+            if let Err(error) = check(source, &argument.ty, &old.schema.arguments) {
+                sink.push(error.at_value(&source.position, ""));
+            }
+        }
+        all.insert(
+            name.clone(),
+            sources.iter().map(|one| one.value.clone()).collect(),
+        );
+    }
+    for (name, argument) in new.iter().filter(|(name, _)| !stated.contains_key(*name)) {
+        if let Some(namesake) = old.schema.arguments.get(name) {
+            let is_shared = namesake.ty.name() == argument.ty.name();
+            if !is_shared {
+                sink.push(unshared(name, &namesake.ty, &argument.ty));
+            }
+            all.insert(
+                name.clone(),
+                Vec::from_iter(is_shared.then(|| name.clone())),
+            );
+        }
+    }
+    withhold_default_endpoint(old, model, sink);
+    all
+}
+
+fn choice(known: &Members, name: &str) -> String {
+    match nearest(known.keys(), name) {
+        Some(near) => format!("did you mean `{near}`?"),
+        None if known.is_empty() => "it has no arguments".to_owned(),
+        None => format!(
+            "it has `{}`",
+            Vec::from_iter(known.keys().map(String::as_str)).join("`, `")
+        ),
+    }
+}
+
+fn check(text: &Placed<String>, wanted: &Type, old: &Members) -> super::Result<()> {
+    let wrong = |message: String| Diagnostic::error(Code::MappingValue, message);
+    let source = Source::parse(&text.value).ok_or_else(|| {
+        wrong("this is not an argument or an environment variable of the old provider".to_owned())
+            .help("write `address`, `env:ACME_URL`, or a string with those in braces: \"{address}/v1\"")
+    })?;
+    for placeholder in source.placeholders() {
+        let found = match placeholder {
+            Placeholder::Argument(address) => type_at(old, address)?,
+            _ => &Type::String,
+        };
+        let is_same = !source.is_template() && found.name() == wanted.name();
+        if !(is_same || found.is_primitive() && wanted.is_primitive()) {
+            let message = format!(
+                "a `{}` cannot give the value of a `{}`",
+                found.name(),
+                wanted.name()
+            );
+            return Err(wrong(message)
+                .help("name an argument of that type; `block.name` leads into a block")
+                .into());
+        }
+    }
+    Ok(())
+}
+
+fn type_at<'a>(members: &'a Members, address: &str) -> super::Result<&'a Type> {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let missing = |known: &Members, name: &str| {
+        let message = format!("the old provider has no argument `{name}` here");
+        Box::new(Diagnostic::error(Code::MappingUnmatched, message).help(choice(known, name)))
+    };
+    let ty = &members.get(name).ok_or_else(|| missing(members, name))?.ty;
+    match ty.object() {
+        _ if rest.is_empty() => Ok(ty),
+        Some(inner) => type_at(inner, rest),
+        None => Err(missing(&Members::new(), rest)),
+    }
+}
+
+fn unshared(name: &str, old: &Type, new: &Type) -> Diagnostic {
+    let message = format!(
+        "the generated types ignore the provider's `{name}`: it is a `{}`, and they need a `{}`",
+        old.name(),
+        new.name()
+    );
+    Diagnostic::note(Code::NameCollision, message).help(format!(
+        "to set it, add `{name}` to `provider.beside.arguments`"
+    ))
+}
+
+/// A user may have pointed the old provider to another server, by an argument that we do not know. The generated types
+/// must not take the credentials for that server to the document's.
+fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut Sink) {
+    let mut stated = old.mapping.arguments.keys();
+    let is_stated = old.has_endpoint
+        || stated.any(|name| name == ENDPOINT || model.variables.contains_key(name));
+    let may_be_elsewhere = old
+        .schema
+        .arguments
+        .values()
+        .any(|one| matches!(one.ty, Type::String));
+    let default = &mut model.endpoint.default;
+    let is_local = default
+        .parse()
+        .is_ok_and(|url| crate::source::remote::is_loopback(&url));
+    let Some((_, rest)) = default
+        .split_once("://")
+        .filter(|_| may_be_elsewhere && !is_stated && !is_local)
+    else {
+        return;
+    };
+    *default = rest
+        .find('/')
+        .map(|start| rest[start..].to_owned())
+        .unwrap_or_default();
+    let message = "the generated types need `endpoint` in the provider block: the document's server may not be the one \
+        that the old provider uses";
+    sink.push(Diagnostic::warning(Code::ResourceIncomplete, message).help(
+        "say where the old provider has the URL, as in `provider.beside.arguments.endpoint: [address, \"env:ACME_URL\"]`, \
+         or set `provider.endpoint` if there is only one server",
+    ));
+}

@@ -1,0 +1,65 @@
+//! A draft that keeps the old provider, and the generated types that resemble its own.
+
+use super::listed;
+use super::types::{self, Certainty, Profile};
+use crate::draft::Draft;
+use crate::provider_schema::{ProviderSchema, Type};
+use crate::report::Analysis;
+use std::collections::BTreeMap;
+
+impl Draft {
+    /// Makes the finished draft of a successor one that takes over nothing yet, and so loses nothing.
+    pub(crate) fn keep_predecessor(&mut self, old: &ProviderSchema, executable: &str) {
+        self.not_carried.clear();
+        self.root.entry("generate").suggested();
+        let resources = self.root.entry("resources");
+        resources.introduce(
+            "An entry is served once you uncomment its `takes_over`. `gen diff --mapping` with this file lists the \
+             nearest matches, and then what a move would break.",
+        );
+        for entry in resources
+            .entries_mut()
+            .filter(|entry| entry.has("takes_over"))
+        {
+            entry.entry("takes_over").suggested();
+        }
+        let provider = self.root.entry("provider");
+        let registry = provider.entry("registry").suggested();
+        registry.introduce("The address under which users require the old provider.");
+        registry.text(&format!("your-namespace/{}", old.name()));
+        let beside = provider.entry("beside");
+        beside.entry("executable").text(executable);
+        let strings = old
+            .arguments
+            .iter()
+            .filter(|(_, one)| matches!(one.ty, Type::String));
+        let strings = listed(strings.map(|(name, _)| name));
+        if !strings.is_empty() {
+            beside.remark(&format!(
+                "Say which old arguments and environment variables give the endpoint and the credentials: {strings}."
+            ));
+            beside.suggest("arguments: {endpoint: [ARGUMENT, \"env:VARIABLE\"]}");
+        }
+    }
+}
+
+/// The names of generated types, by the address of the old type that each is likely to be.
+pub(crate) fn resembling(old: &ProviderSchema, analysis: &Analysis) -> BTreeMap<String, String> {
+    let model = &analysis.model;
+    let resources = model.resources.iter();
+    let resources =
+        resources.map(|(name, one)| (name.as_str(), Profile::of_resource(name, one, analysis)));
+    let sources = model.data_sources.iter();
+    let sources =
+        sources.map(|(name, one)| (name.as_str(), Profile::of_data_source(name, one, analysis)));
+    let kinds = [
+        ("", &old.resources, resources.collect()),
+        ("data.", &old.data_sources, sources.collect()),
+    ];
+    let matches = kinds.into_iter().flat_map(|(prefix, types, profiles)| {
+        let all = types::match_all(old, types, &profiles).into_iter();
+        all.filter(|(_, found)| found.certainty != Certainty::Doubtful)
+            .map(move |(name, found)| (format!("{prefix}{name}"), found.name.to_owned()))
+    });
+    matches.collect()
+}

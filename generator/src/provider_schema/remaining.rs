@@ -1,0 +1,106 @@
+//! A generated provider beside an old one: what has moved, and what is still the old provider's.
+
+use super::compare::{compare_served, distance};
+use super::{ProviderSchema, Types, served};
+use crate::evolve::Change;
+use crate::model::Provider;
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// A type or function that the old provider serves.
+#[derive(Debug, Serialize)]
+pub struct Remaining {
+    pub kind: &'static str,
+    pub name: String,
+    /// The generated type that could take its place.
+    pub counterpart: Option<String>,
+    /// The breaking changes of attributes, if it did.
+    pub differences: Option<usize>,
+}
+
+/// All changes from `earlier` to the provider that `model` and `beside` are together.
+pub fn compare_beside(
+    mut earlier: ProviderSchema,
+    beside: &ProviderSchema,
+    model: &Provider,
+) -> Vec<Change> {
+    let mut new = served::schema(model);
+    let forget_kept = |earlier: &mut Types, beside: &Types, new: &Types| {
+        earlier.retain(|name, _| new.contains_key(name) || !beside.contains_key(name));
+    };
+    forget_kept(&mut earlier.resources, &beside.resources, &new.resources);
+    forget_kept(
+        &mut earlier.list_resources,
+        &beside.list_resources,
+        &new.resources,
+    );
+    forget_kept(
+        &mut earlier.data_sources,
+        &beside.data_sources,
+        &new.data_sources,
+    );
+    forget_kept(&mut earlier.ephemeral, &beside.ephemeral, &new.ephemeral);
+    forget_kept(&mut earlier.actions, &beside.actions, &new.actions);
+    new.functions.extend(beside.functions.iter().cloned());
+    new.arguments
+        .retain(|name, _| model.extensions.offers(name));
+    new.arguments.extend(beside.arguments.clone());
+    compare_served(&earlier, &new, model)
+}
+
+/// What `old` serves beside `model`, the nearest to a match first. `whole` has all types that could be generated, and
+/// `resembling` those that may be an old one under another name, by its address.
+pub fn remaining(
+    old: &ProviderSchema,
+    model: &Provider,
+    whole: &Provider,
+    resembling: &BTreeMap<String, String>,
+) -> Vec<Remaining> {
+    let (served, possible) = (served::schema(model), served::schema(whole));
+    let is_hand_written = |prefix: &str, name: &str| {
+        let names = match prefix {
+            "" => &model.custom.resources[..],
+            "data." => &model.custom.data_sources[..],
+            _ => &[],
+        };
+        names
+            .iter()
+            .any(|short| name == format!("{}_{short}", model.name))
+    };
+    let mut all = Vec::new();
+    let others = served.kinds().into_iter().zip(possible.kinds());
+    for ((prefix, kind, types), ((.., served), (.., possible))) in
+        old.kinds().into_iter().zip(others)
+    {
+        let is_kept = |name: &String| !served.contains_key(name) && !is_hand_written(prefix, name);
+        for (name, schema) in types.iter().filter(|(name, _)| is_kept(name)) {
+            // One that has an old name is the counterpart of that type.
+            let other = resembling
+                .get(&format!("{prefix}{name}"))
+                .filter(|other| !types.contains_key(*other));
+            let counterpart = [name]
+                .into_iter()
+                .chain(other)
+                .find_map(|name| possible.get_key_value(name));
+            let resource = |name| whole.resources.get(name).filter(|_| prefix.is_empty());
+            all.push(Remaining {
+                kind,
+                name: name.clone(),
+                counterpart: counterpart.map(|(name, _)| name.clone()),
+                differences: counterpart.map(|(name, new)| distance(schema, new, resource(name))),
+            });
+        }
+    }
+    all.extend(
+        old.functions
+            .difference(&served.functions)
+            .map(|name| Remaining {
+                kind: "function",
+                name: name.clone(),
+                counterpart: None,
+                differences: None,
+            }),
+    );
+    all.sort_by_key(|one| one.differences.unwrap_or(usize::MAX));
+    all
+}

@@ -1,0 +1,269 @@
+//! The task that owns the old process: it starts it, watches it, and ends it.
+
+use super::fault::{Cause, Fault};
+use super::handshake::Handshake;
+use super::launcher;
+use super::protocol::Protocol;
+use crate::grpc;
+use http::Response;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::Duration;
+use tfplugin6::client::{Channel, Identity};
+use tfplugin6::proto::plugin::grpc_stdio_client::GrpcStdioClient;
+use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
+use tokio::process::Child;
+use tokio::sync::watch;
+use tokio::task::JoinHandle;
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
+use tonic::Status;
+use tonic::body::Body;
+use tonic::codegen::Service as _;
+
+/// The seconds that the process has to start, to return its schema, or to respond to a health check.
+pub(super) const PATIENCE: u32 = 30;
+const HEALTH_INTERVAL: Duration = Duration::from_secs(2);
+/// Less than the two seconds after which Terraform kills this process.
+const SHUTDOWN: Duration = Duration::from_millis(1500);
+const LAUNCHER_EXIT: Duration = Duration::from_millis(200);
+/// The most bytes of the handshake line, and of the output that explains a failed start.
+const LONGEST_OUTPUT: u64 = 8 << 10;
+
+/// Where the standard error of the old provider goes. It has all levels of the log, which Terraform filters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Log {
+    /// To that of this process.
+    Inherited,
+    /// Only into the error of a failed start.
+    Hidden,
+}
+
+pub(super) enum State {
+    Starting,
+    Running(Connection),
+    Ended(Fault),
+}
+
+#[derive(Clone)]
+pub(super) struct Connection {
+    channel: Channel,
+    pub protocol: Protocol,
+}
+
+impl Connection {
+    pub(super) async fn send(&self, path: &str, body: Body) -> Result<Response<Body>, Status> {
+        let response = self.channel.clone().call(grpc::request(path, body)?).await;
+        let response = response.map_err(|error| Status::from_error(error.into()))?;
+        Ok(response.map(Body::new))
+    }
+
+    /// Returns when the process no longer responds. Any response will do, and a slow RPC does not delay it.
+    async fn hung(&self) {
+        let check = || self.send("/grpc.health.v1.Health/Check", grpc::body(&[]));
+        loop {
+            sleep(HEALTH_INTERVAL).await;
+            if patiently(check()).await.is_none() {
+                return;
+            }
+        }
+    }
+
+    /// go-plugin sends what a provider prints after the handshake, and blocks the provider if nobody reads it.
+    async fn relay_output(self, log: Log) -> Result<(), Status> {
+        let mut chunks = GrpcStdioClient::new(self.channel)
+            .stream_stdio(())
+            .await?
+            .into_inner();
+        while let Some(chunk) = chunks.message().await? {
+            for line in String::from_utf8_lossy(&chunk.data)
+                .lines()
+                .filter(|_| log == Log::Inherited)
+            {
+                let _ =
+                    io::stderr().write_all(format!("[WARN] unexpected data: {line}\n").as_bytes());
+            }
+        }
+        Ok(())
+    }
+}
+
+/// `None` after [`PATIENCE`]. It counts seconds one by one, so that Ctrl-Z or a sleeping machine does not use it up.
+pub(super) async fn patiently<T>(work: impl Future<Output = T>) -> Option<T> {
+    let mut work = std::pin::pin!(work);
+    for _ in 0..PATIENCE {
+        if let Ok(done) = timeout(Duration::from_secs(1), &mut work).await {
+            return Some(done);
+        }
+    }
+    None
+}
+
+pub(super) fn start(path: PathBuf, log: Log, stop: CancellationToken) -> watch::Receiver<State> {
+    let (state, receiver) = watch::channel(State::Starting);
+    tokio::spawn(async move {
+        let cause = match spawn(&path, log) {
+            Ok((mut process, identity)) => {
+                let cause = process.run(identity, &state, &stop).await;
+                process.end(cause).await
+            }
+            Err(cause) => cause,
+        };
+        state.send_replace(State::Ended(Fault::new(&path, cause)));
+    });
+    receiver
+}
+
+struct Process {
+    child: Child,
+    /// Waiting for the child would close it.
+    lifeline: Option<tokio::process::ChildStdin>,
+    log: Log,
+    hidden_output: Option<JoinHandle<String>>,
+}
+
+fn not_started(error: io::Error) -> Cause {
+    Cause::NotStarted(error.to_string())
+}
+
+fn spawn(path: &Path, log: Log) -> Result<(Process, Identity), Cause> {
+    if !path.exists() {
+        return Err(Cause::Missing);
+    }
+    let identity = Identity::generate().map_err(not_started)?;
+    // A bare name would be searched in the `PATH`.
+    let mut command = launcher::command(&std::path::absolute(path).map_err(not_started)?);
+    command
+        .env("TF_PLUGIN_MAGIC_COOKIE", tfplugin6::MAGIC_COOKIE)
+        .env("PLUGIN_PROTOCOL_VERSIONS", "6,5")
+        .env("PLUGIN_MIN_PORT", "10000")
+        .env("PLUGIN_MAX_PORT", "25000")
+        .env("PLUGIN_CLIENT_CERT", identity.pem())
+        .env_remove("PLUGIN_MULTIPLEX_GRPC")
+        .stdout(Stdio::piped());
+    if log == Log::Hidden {
+        command.stderr(Stdio::piped());
+    }
+    let mut child = command.spawn().map_err(not_started)?;
+    let process = Process {
+        lifeline: child.stdin.take(),
+        hidden_output: child
+            .stderr
+            .take()
+            .map(|output| tokio::spawn(beginning(output))),
+        child,
+        log,
+    };
+    Ok((process, identity))
+}
+
+/// Reads to the end, so that the writer never blocks.
+async fn beginning(mut output: impl AsyncRead + Unpin) -> String {
+    let mut kept = Vec::new();
+    let _ = (&mut output)
+        .take(LONGEST_OUTPUT)
+        .read_to_end(&mut kept)
+        .await;
+    let _ = tokio::io::copy(&mut output, &mut tokio::io::sink()).await;
+    String::from_utf8_lossy(&kept).into_owned()
+}
+
+impl Process {
+    /// Returns when the process has ended, or must be ended.
+    async fn run(
+        &mut self,
+        identity: Identity,
+        state: &watch::Sender<State>,
+        stop: &CancellationToken,
+    ) -> Cause {
+        let connection = match stop
+            .run_until_cancelled(patiently(self.connect(identity)))
+            .await
+        {
+            Some(Some(Ok(connection))) => connection,
+            Some(Some(Err(cause))) => return cause,
+            Some(None) => return Cause::Hung,
+            None => return Cause::Stopped,
+        };
+        tokio::spawn(connection.clone().relay_output(self.log));
+        state.send_replace(State::Running(connection.clone()));
+        tokio::select! {
+            status = self.child.wait() => return status.map_or(Cause::Disconnected, Cause::Exited),
+            () = connection.hung() => return Cause::Hung,
+            () = stop.cancelled() => {}
+        }
+        let shutdown = async {
+            let _ = connection
+                .send("/plugin.GRPCController/Shutdown", grpc::body(&[]))
+                .await;
+            self.child.wait().await
+        };
+        let _ = timeout(SHUTDOWN, shutdown).await;
+        Cause::Stopped
+    }
+
+    async fn connect(&mut self, identity: Identity) -> Result<Connection, Cause> {
+        let mut output = BufReader::new(self.child.stdout.take().ok_or(Cause::Disconnected)?);
+        let mut line = Vec::new();
+        let mut limited = (&mut output).take(LONGEST_OUTPUT);
+        limited
+            .read_until(b'\n', &mut line)
+            .await
+            .map_err(not_started)?;
+        tokio::spawn(beginning(output));
+        let line = String::from_utf8_lossy(&line);
+        if line.is_empty() {
+            let status = self.child.wait().await.map_err(not_started)?;
+            return Err(Cause::NotStarted(format!(
+                "it ended without a provider's handshake ({status})"
+            )));
+        }
+        if let Some(error) = line.strip_prefix(launcher::FAILED) {
+            return Err(Cause::NotStarted(error.to_owned()));
+        }
+        let needs_tls =
+            std::env::var_os("TF_DISABLE_PLUGIN_TLS").is_none_or(|value| value.is_empty());
+        let handshake = Handshake::parse(&line, needs_tls).map_err(Cause::NotStarted)?;
+        let protocol = handshake.protocol;
+        let channel = handshake.connect(identity).await.map_err(not_started)?;
+        Ok(Connection { channel, protocol })
+    }
+
+    /// Makes sure that the process is gone.
+    async fn end(mut self, cause: Cause) -> Cause {
+        // A launcher that has stayed must do the killing, or the old provider would outlive it.
+        drop(self.lifeline);
+        if timeout(LAUNCHER_EXIT, self.child.wait()).await.is_err() {
+            let _ = self.child.kill().await;
+        }
+        match (cause, self.hidden_output) {
+            // It has received no configuration, so its output has no secret.
+            (Cause::NotStarted(reason), Some(output)) => match timeout(LAUNCHER_EXIT, output).await
+            {
+                Ok(Ok(output)) if !output.is_empty() => {
+                    Cause::NotStarted(format!("{reason}: {output}"))
+                }
+                _ => Cause::NotStarted(reason),
+            },
+            (cause, _) => cause,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Duration, PATIENCE, patiently, sleep};
+
+    #[tokio::test(start_paused = true)]
+    async fn a_suspended_machine_does_not_use_up_the_patience() {
+        let long = Duration::from_secs(u64::from(PATIENCE) + 1);
+        assert_eq!(patiently(sleep(long)).await, None);
+        let after_waking = async {
+            tokio::time::advance(long).await;
+            sleep(Duration::from_secs(2)).await;
+        };
+        assert_eq!(patiently(after_waking).await, Some(()));
+    }
+}

@@ -1,0 +1,131 @@
+//! The one provider block, and the configuration that each provider gets from it.
+
+mod source;
+
+pub use source::{Placeholder, Source};
+
+use crate::{Arguments, wire};
+use prost::Message as _;
+use rmpv::Value;
+use tfplugin6::proto::{self, DynamicValue, schema};
+use tfsdk::Type;
+use tfsdk::schema::{AttributeKind, Block};
+use tonic::Status;
+
+type Members = Vec<(Value, Value)>;
+
+pub(crate) struct ProviderBlock {
+    /// The arguments that only the new provider has.
+    added: Vec<schema::Attribute>,
+    derived: Vec<Derived>,
+}
+
+/// An argument of the new provider whose value is in the old arguments or in the environment.
+struct Derived {
+    name: &'static str,
+    ty: Type,
+    sources: Vec<Source<'static>>,
+}
+
+impl ProviderBlock {
+    /// `new` is the block of the new provider, whose arguments are optional and have no nested attributes.
+    pub(crate) fn new(new: &Block, arguments: Arguments) -> Self {
+        let (mut added, mut derived) = (Vec::new(), Vec::new());
+        for (name, attribute) in &new.attributes {
+            let AttributeKind::Type(ty) = &attribute.kind else {
+                continue;
+            };
+            match arguments.iter().find(|(listed, _)| listed == name) {
+                Some((name, sources)) => derived.push(Derived {
+                    name,
+                    ty: ty.clone(),
+                    sources: sources
+                        .iter()
+                        .filter_map(|one| Source::parse(one))
+                        .collect(),
+                }),
+                None => added.push(schema::Attribute {
+                    name: name.to_string(),
+                    r#type: ty.to_json().into(),
+                    description: attribute.description.to_string(),
+                    description_kind: proto::StringKind::Markdown.into(),
+                    optional: true,
+                    sensitive: attribute.sensitive,
+                    ..Default::default()
+                }),
+            }
+        }
+        Self { added, derived }
+    }
+
+    /// What is merged into the schema of the old block.
+    pub(crate) fn additions(&self) -> proto::Schema {
+        let block = schema::Block {
+            attributes: self.added.clone(),
+            ..Default::default()
+        };
+        proto::Schema {
+            block: Some(block),
+            version: 0,
+        }
+    }
+
+    /// A paragraph for the new provider's diagnostics, which name its own arguments.
+    pub(crate) fn origins(&self) -> String {
+        let lines = self.derived.iter().filter_map(|one| {
+            let sources = Vec::from_iter(one.sources.iter().map(|source| format!("`{source}`")));
+            let (name, sources) = (one.name, sources.join(" or "));
+            (!sources.is_empty() && sources != format!("`{name}`"))
+                .then(|| format!("\n  `{name}` is taken from {sources}"))
+        });
+        match String::from_iter(lines) {
+            lines if lines.is_empty() => lines,
+            lines => format!("\n\nIn this provider,{lines}"),
+        }
+    }
+
+    fn is_added(&self, key: &Value) -> bool {
+        self.added.iter().any(|one| key.as_str() == Some(&one.name))
+    }
+
+    /// `request`, whose `field` is the configuration, for the old provider.
+    pub(crate) fn old_request(&self, request: &[u8], field: u32) -> Result<Vec<u8>, Status> {
+        rewritten(request, field, |members| {
+            members.retain(|(key, _)| !self.is_added(key));
+        })
+    }
+
+    /// The same for the new provider.
+    pub(crate) fn new_request(&self, request: &[u8], field: u32) -> Result<Vec<u8>, Status> {
+        let environment = |name: &str| std::env::var(name).ok();
+        rewritten(request, field, |members| {
+            let derived = Vec::from_iter(self.derived.iter().map(|one| {
+                let mut sources = one.sources.iter();
+                let value = sources.find_map(|source| source.value(&one.ty, members, &environment));
+                (one.name.into(), value.unwrap_or(Value::Nil))
+            }));
+            members.retain(|(key, _)| self.is_added(key));
+            members.extend(derived);
+        })
+    }
+}
+
+fn rewritten(
+    request: &[u8],
+    field: u32,
+    change: impl FnOnce(&mut Members),
+) -> Result<Vec<u8>, Status> {
+    let unreadable = || Status::invalid_argument("the provider's configuration is not MessagePack");
+    let mut config =
+        DynamicValue::decode(wire::content(request, field)?).map_err(wire::malformed)?;
+    let mut value = rmpv::decode::read_value(&mut &config.msgpack[..]).map_err(|_| unreadable())?;
+    if let Value::Map(members) = &mut value {
+        change(members);
+    }
+    let mut bytes = Vec::new();
+    rmpv::encode::write_value(&mut bytes, &value).map_err(|_| unreadable())?;
+    config.msgpack = bytes.into();
+    let mut request = wire::filtered(request, |number, _| number != field)?;
+    wire::append(&mut request, field, &config);
+    Ok(request)
+}
