@@ -47,12 +47,17 @@ impl OldTypes {
             stays(address)
         });
         skipped.sort();
+        self.report_needless(&model.name, mapping, sink);
         mapping.resources.retain(|short, _| {
             let name = format!("{}_{short}", model.name);
             resources.contains_key(&name) || !self.0.contains(&name)
         });
-        let taken_over = resources.keys().filter(|name| self.0.contains(*name));
-        model.extensions.beside.get_or_insert_default().taken_over = taken_over.cloned().collect();
+        model
+            .extensions
+            .beside
+            .get_or_insert_default()
+            .types
+            .clone_from(&self.0);
         for types in model.extensions.default_values.values_mut() {
             types.retain(|name| resources.contains_key(name));
         }
@@ -82,6 +87,31 @@ impl OldTypes {
                     .at_value(&entry.position, "")
                     .help(help),
             );
+        }
+    }
+
+    /// A misspelt name would publish a new type.
+    fn report_needless(&self, provider: &str, mapping: &Mapping, sink: &mut Sink) {
+        for (short, entry) in &mapping.resources {
+            let name = format!("{provider}_{short}");
+            if entry.layout.takes_over.is_some()
+                && entry.state.moved_from.is_empty()
+                && !self.0.contains(&name)
+            {
+                let message = format!("the old provider has no resource `{name}` to take over");
+                let help = match nearest(&self.0, &name) {
+                    Some(near) => format!("did you mean `{near}`?"),
+                    None => {
+                        "give the entry the name of the old resource, without the provider's prefix"
+                            .to_owned()
+                    }
+                };
+                sink.push(
+                    Diagnostic::warning(Code::MappingUnmatched, message)
+                        .at(&entry.position, "")
+                        .help(help),
+                );
+            }
         }
     }
 }

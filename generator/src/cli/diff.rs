@@ -99,7 +99,15 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, Later), u8> {
         Some(Earlier::Model(old)) => {
             let lock = Lock::preview(*old);
             let new = later(arguments, &lock).ok_or(WRONG)?;
-            Ok((evolve::diff(lock.previous().ok_or(WRONG)?, &new.model), new))
+            let previous = lock.previous().ok_or(WRONG)?;
+            let moves = new
+                .old
+                .iter()
+                .flat_map(|old| old.breaking_moves(Some(previous), &new.model));
+            Ok((
+                moves.chain(evolve::diff(previous, &new.model)).collect(),
+                new,
+            ))
         }
         Some(Earlier::Schema(sources, number)) => {
             let new = later(arguments, &input::lock(input)).ok_or(WRONG)?;
@@ -165,29 +173,29 @@ fn listed(remaining: &[Remaining], bullet: &str) -> String {
     if remaining.is_empty() {
         return "\nNo type is still the old provider's.\n".to_owned();
     }
-    let lines = remaining.iter().map(
-        |Remaining {
-             kind,
-             name,
-             counterpart,
-             differences,
-         }| {
-            let distance = match differences {
-                None => "nothing generated matches it".to_owned(),
-                Some(0) => "no breaking difference".to_owned(),
-                Some(number) => report::count(*number, "breaking difference"),
-            };
-            let other = counterpart.iter().filter(|other| *other != name);
-            let other = String::from_iter(
-                other.map(|other| format!(" from `{other}`, which has another name")),
-            );
-            format!("{bullet}{kind} `{name}`: {distance}{other}\n")
-        },
-    );
-    format!(
-        "\nStill the old provider's, the nearest to a match first:\n\n{}",
-        String::from_iter(lines)
-    )
+    let (matched, others) =
+        remaining.split_at(remaining.partition_point(|one| one.differences.is_some()));
+    let mut text = "\nStill the old provider's, the nearest to a match first:\n\n".to_owned();
+    for Remaining {
+        kind,
+        name,
+        counterpart,
+        differences,
+    } in matched
+    {
+        let distance = report::count(differences.unwrap_or_default(), "breaking difference");
+        let other = counterpart.iter().filter(|other| *other != name);
+        let other = String::from_iter(
+            other.map(|other| format!(" from `{other}`, which has another name")),
+        );
+        text += &format!("{bullet}{kind} `{name}`: {distance}{other}\n");
+    }
+    for same in others.chunk_by(|one, other| one.kind == other.kind) {
+        let names = Vec::from_iter(same.iter().map(|one| one.name.as_str())).join("`, `");
+        let number = report::count(same.len(), same[0].kind);
+        text += &format!("{bullet}{number} without a likely match: `{names}`\n");
+    }
+    text
 }
 
 enum Earlier {

@@ -349,6 +349,14 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
             one_line(note)
         ));
     }
+    if input.beside.is_some() {
+        return report::out(&format!(
+            "{}: every type of the old provider stays with it\n\
+             next: set `provider.registry` and `provider.beside.arguments`, then run gen diff {}\n",
+            path.display(),
+            input.spelled().join(" "),
+        ));
+    }
     report::out(&format!(
         "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\
          after the first release leave out `--no-lock`, so that names stay and states are upgraded\n\

@@ -65,9 +65,13 @@ fn once(
             model.name
         ));
     }
-    let Some(changes) =
-        regenerate::changes(lock, &model, &arguments.input, "release a major version")
-    else {
+    let Some(changes) = regenerate::changes(
+        lock,
+        &model,
+        old.as_ref(),
+        &arguments.input,
+        "release a major version",
+    ) else {
         return WRONG;
     };
     if report::strictly(&arguments.input, complete, DONE) != DONE {

@@ -1,6 +1,7 @@
 //! What `gen provider` does with models on disk: the one it replays, and the one it replaces.
 
 use super::arguments::{InputArguments, ProviderArguments};
+use super::beside::OldProvider;
 use super::input::Understood;
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -107,13 +108,19 @@ pub fn test_document(model: &Path, out: &Path) -> Option<String> {
 pub fn changes(
     lock: Lock,
     model: &Provider,
+    old: Option<&OldProvider>,
     input: &InputArguments,
     accept: &str,
 ) -> Option<Vec<Change>> {
-    let changes = lock
+    let mut changes = lock
         .previous()
         .map(|old| evolve::diff(old, model))
         .unwrap_or_default();
+    changes.splice(
+        ..0,
+        old.iter()
+            .flat_map(|old| old.breaking_moves(lock.previous(), model)),
+    );
     let mut sink = Sink::default();
     for change in changes.iter().filter(|change| change.breaking) {
         let message = format!("breaking change: {}", change.sentence());

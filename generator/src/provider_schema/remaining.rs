@@ -2,7 +2,7 @@
 
 use super::compare::{compare_served, distance};
 use super::{ProviderSchema, Types, served};
-use crate::evolve::Change;
+use crate::evolve::{Change, serves};
 use crate::model::Provider;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -56,24 +56,10 @@ pub fn remaining(
     whole: &Provider,
     resembling: &BTreeMap<String, String>,
 ) -> Vec<Remaining> {
-    let (served, possible) = (served::schema(model), served::schema(whole));
-    let is_hand_written = |prefix: &str, name: &str| {
-        let names = match prefix {
-            "" => &model.custom.resources[..],
-            "data." => &model.custom.data_sources[..],
-            _ => &[],
-        };
-        names
-            .iter()
-            .any(|short| name == format!("{}_{short}", model.name))
-    };
+    let possible = served::schema(whole);
     let mut all = Vec::new();
-    let others = served.kinds().into_iter().zip(possible.kinds());
-    for ((prefix, kind, types), ((.., served), (.., possible))) in
-        old.kinds().into_iter().zip(others)
-    {
-        let is_kept = |name: &String| !served.contains_key(name) && !is_hand_written(prefix, name);
-        for (name, schema) in types.iter().filter(|(name, _)| is_kept(name)) {
+    for ((prefix, kind, types), (.., possible)) in old.kinds().into_iter().zip(possible.kinds()) {
+        for (name, schema) in types.iter().filter(|(name, _)| !serves(model, kind, name)) {
             // One that has an old name is the counterpart of that type.
             let other = resembling
                 .get(&format!("{prefix}{name}"))
@@ -93,7 +79,8 @@ pub fn remaining(
     }
     all.extend(
         old.functions
-            .difference(&served.functions)
+            .iter()
+            .filter(|name| !model.custom.functions.contains(name))
             .map(|name| Remaining {
                 kind: "function",
                 name: name.clone(),

@@ -19,7 +19,7 @@ pub use provider_block::{Placeholder, Source};
 
 use combined::Combined;
 use provider_block::ProviderBlock;
-use std::path::PathBuf;
+use std::cell::Cell;
 use std::process::ExitCode;
 use std::sync::Arc;
 use tfplugin6::handler::Handler;
@@ -49,7 +49,7 @@ impl Beside {
     }
 
     /// The arguments of the new provider that take the first [`Source`] with a value. All others are added to the old
-    /// provider block, so each name that both providers have must be here.
+    /// provider block, so each name that both providers have must be here. `headers.X-Team` names one entry of a map.
     #[must_use]
     pub const fn arguments(mut self, arguments: Arguments) -> Self {
         self.arguments = arguments;
@@ -66,22 +66,23 @@ impl Beside {
         let block = ProviderBlock::new(&new.schema().block, self.arguments);
         Arc::new(Combined::new(handler, old, block))
     }
-
-    fn packaged(&self) -> PathBuf {
-        let name = format!("{}{}", self.executable, std::env::consts::EXE_SUFFIX);
-        old::launcher::own_path().with_file_name(FOLDER).join(name)
-    }
 }
 
-/// Like [`tfsdk::serve::try_serve_with`], beside the old provider in the package.
+/// Like [`tfsdk::serve::try_serve_with`], beside the old provider in the package. `started` is that provider, if the
+/// caller has started it already.
 pub fn serve<P: Provider>(
     build: impl FnOnce() -> Result<P, Diagnostics>,
     address: &str,
     beside: &Beside,
+    started: Option<OldProvider>,
 ) -> ExitCode {
     launch_if_asked().unwrap_or_else(|| {
-        let old = || OldProvider::new(beside.packaged(), Log::Inherited);
-        let combine = |new: &P, handler| beside.combine(new, handler, old());
+        let executable = format!("{}{}", beside.executable, std::env::consts::EXE_SUFFIX);
+        let packaged = || OldProvider::packaged(executable.as_ref());
+        // In debug mode, each connection has its own.
+        let first = Cell::new(Some(started.unwrap_or_else(packaged)));
+        let combine =
+            |new: &P, handler| beside.combine(new, handler, first.take().unwrap_or_else(packaged));
         tfsdk::serve::try_serve_wrapped(build, combine, address)
     })
 }

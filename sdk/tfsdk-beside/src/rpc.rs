@@ -15,12 +15,14 @@ pub(crate) type Entries = &'static [(u32, Kind)];
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Route {
-    /// To the owner of the type that this field of the request names.
-    Owner(Kind, u32),
+    /// To the owner of the type that the request's first field names.
+    Owner(Kind),
     /// The same, for a stream of responses.
     Stream(Kind),
     /// To the owner, unless it is a destroy plan that the old provider does not expect.
     Plan,
+    /// To the owner of the target.
+    Move,
     /// To both, whose entries are joined.
     Join(Entries),
     Metadata,
@@ -63,7 +65,6 @@ pub(crate) const SCHEMA_ENTRIES: Entries = &[
 impl Rpc {
     /// `None` for state stores and for RPCs of later versions, which only the old provider can have.
     pub(crate) fn named(name: &str) -> Option<Self> {
-        let owner = |kind| Route::Owner(kind, 1);
         let (route, diagnostics) = match name {
             METADATA => (Route::Metadata, Some(2)),
             SCHEMA => (Route::Schema, Some(4)),
@@ -73,26 +74,26 @@ impl Rpc {
             CONFIGURE => (Route::Configure, Some(1)),
             "StopProvider" => (Route::Stop, None),
             "ValidateResourceConfig" | "ValidateListResourceConfig" => {
-                (owner(Kind::Resource), Some(1))
+                (Route::Owner(Kind::Resource), Some(1))
             }
             "UpgradeResourceState"
             | "UpgradeResourceIdentity"
             | "ReadResource"
             | "ImportResourceState"
-            | "GenerateResourceConfig" => (owner(Kind::Resource), Some(2)),
+            | "GenerateResourceConfig" => (Route::Owner(Kind::Resource), Some(2)),
             "PlanResourceChange" => (Route::Plan, Some(4)),
-            "ApplyResourceChange" => (owner(Kind::Resource), Some(3)),
-            "MoveResourceState" => (Route::Owner(Kind::Resource, 5), Some(2)),
+            "ApplyResourceChange" => (Route::Owner(Kind::Resource), Some(3)),
+            "MoveResourceState" => (Route::Move, Some(2)),
             "ListResource" => (Route::Stream(Kind::Resource), None),
-            "ValidateDataResourceConfig" => (owner(Kind::DataSource), Some(1)),
-            "ReadDataSource" => (owner(Kind::DataSource), Some(2)),
+            "ValidateDataResourceConfig" => (Route::Owner(Kind::DataSource), Some(1)),
+            "ReadDataSource" => (Route::Owner(Kind::DataSource), Some(2)),
             "ValidateEphemeralResourceConfig"
             | "OpenEphemeralResource"
             | "RenewEphemeralResource"
-            | "CloseEphemeralResource" => (owner(Kind::Ephemeral), Some(1)),
-            "ValidateActionConfig" | "PlanAction" => (owner(Kind::Action), Some(1)),
+            | "CloseEphemeralResource" => (Route::Owner(Kind::Ephemeral), Some(1)),
+            "ValidateActionConfig" | "PlanAction" => (Route::Owner(Kind::Action), Some(1)),
             "InvokeAction" => (Route::Stream(Kind::Action), None),
-            "CallFunction" => (owner(Kind::Function), None),
+            "CallFunction" => (Route::Owner(Kind::Function), None),
             _ => return None,
         };
         Some(Self { route, diagnostics })

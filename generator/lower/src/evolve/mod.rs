@@ -9,7 +9,7 @@ mod lock;
 mod pairs;
 mod simulate;
 
-pub use diff::{Change, Rule, diff};
+pub use diff::{Change, Rule, diff, serves};
 pub use history::record;
 pub use lock::{AFRESH, Lock};
 

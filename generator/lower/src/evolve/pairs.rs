@@ -76,7 +76,7 @@ pub(super) fn resources<'a>(old: &'a Provider, new: &'a Provider) -> Pairs<'a, R
     let mut pairs = types(&old.resources, &new.resources);
     let taken_over = pairs
         .added
-        .extract_if(.., |name, _| new.extensions.has_taken_over(name));
+        .extract_if(.., |name, _| new.extensions.is_old_type(name));
     let taken_over = Vec::from_iter(taken_over);
     for (name, resource) in &new.resources {
         for former in &resource.state.moved_from {

@@ -1,7 +1,7 @@
 //! The old provider that serves the types which this one lacks.
 
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -10,11 +10,12 @@ pub struct Beside {
     /// Its file name in a package, without `.exe`.
     pub executable: String,
     /// The arguments that are not added to the old provider block, each with the sources of its value.
+    /// `headers.X-Team` is one entry of a map.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub arguments: BTreeMap<String, Vec<String>>,
-    /// The resource types that it has too. Their history is the old provider's, not that of a type in the lock.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub taken_over: Vec<String>,
+    /// The addresses of all its types, also of those that are taken over: `acme_pet`, `data.acme_pet`.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub types: BTreeSet<String>,
     /// What releases pack, by Terraform's `OS_ARCH`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub platforms: BTreeMap<String, PinnedFile>,

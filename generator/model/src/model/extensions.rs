@@ -85,15 +85,15 @@ impl Extensions {
 
     /// Whether users write the argument `name` themselves, and it is not taken from an old provider's block.
     pub fn offers(&self, name: &str) -> bool {
-        self.beside
-            .as_ref()
-            .is_none_or(|old| !old.arguments.contains_key(name))
+        let mut derived = self.beside.iter().flat_map(|old| old.arguments.keys());
+        derived.all(|address| address.split('.').next() != Some(name))
     }
 
-    /// Whether a resource type was an old provider's.
-    pub fn has_taken_over(&self, type_name: &str) -> bool {
-        let mut names = self.beside.iter().flat_map(|old| &old.taken_over);
-        names.any(|name| name == type_name)
+    /// Whether an old provider has the type with this address.
+    pub fn is_old_type(&self, address: &str) -> bool {
+        self.beside
+            .as_ref()
+            .is_some_and(|old| old.types.contains(address))
     }
 
     /// The Cargo features of `tfsdk-rest` that the crate needs.

@@ -5,7 +5,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::mapping::Placed;
 use crate::model::Provider;
 use crate::provider_schema::{self, Members, Type};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_beside::{Placeholder, Source};
 
 const ENDPOINT: &str = "endpoint";
@@ -19,18 +19,15 @@ pub(super) fn sources(
     let (new, stated) = (provider_schema::arguments(model), &old.mapping.arguments);
     let mut all = BTreeMap::new();
     for (name, sources) in stated {
-        let Some(argument) = new.get(name) else {
-            let message = format!("the generated provider has no argument `{name}`");
-            let error = Diagnostic::error(Code::MappingUnmatched, message);
-            sink.push(
-                error
-                    .at(&old.mapping.position.child("arguments").child(name), "")
-                    .help(choice(&new, name)),
-            );
-            continue;
+        let wanted = match wanted_type(&new, name) {
+            Ok(wanted) => wanted,
+            Err(error) => {
+                sink.push(error.at(&old.mapping.position.child("arguments").child(name), ""));
+                continue;
+            }
         };
         for source in sources {
-            if let Err(error) = check(source, &argument.ty, &old.schema.arguments) {
+            if let Err(error) = check(source, wanted, &old.schema.arguments) {
                 sink.push(error.at_value(&source.position, ""));
             }
         }
@@ -42,7 +39,11 @@ pub(super) fn sources(
     for (name, argument) in new.iter().filter(|(name, _)| !stated.contains_key(*name)) {
         if let Some(namesake) = old.schema.arguments.get(name) {
             let is_shared = namesake.ty.name() == argument.ty.name();
-            if !is_shared {
+            if !is_shared
+                && !stated
+                    .keys()
+                    .any(|entry| entry.starts_with(&format!("{name}.")))
+            {
                 sink.push(unshared(name, &namesake.ty, &argument.ty));
             }
             all.insert(
@@ -53,6 +54,50 @@ pub(super) fn sources(
     }
     withhold_default_endpoint(old, model, sink);
     all
+}
+
+/// The old arguments that `model` takes values from.
+pub(super) fn used(model: &Provider) -> BTreeSet<&str> {
+    let sources = model
+        .extensions
+        .beside
+        .iter()
+        .flat_map(|old| old.arguments.values().flatten());
+    let sources = Vec::from_iter(sources.filter_map(|one| Source::parse(one)));
+    let placeholders = sources.iter().flat_map(Source::placeholders);
+    let names = placeholders.filter_map(|one| match one {
+        Placeholder::Argument(address) => address.split('.').next(),
+        _ => None,
+    });
+    names.collect()
+}
+
+/// `address` is a generated argument, or an entry of one: `headers.X-Team`.
+fn wanted_type<'a>(new: &'a Members, address: &str) -> super::Result<&'a Type> {
+    let (name, key) = address
+        .split_once('.')
+        .map_or((address, None), |(name, key)| (name, Some(key)));
+    let Some(argument) = new.get(name) else {
+        let message = format!("the generated provider has no argument `{name}`");
+        let help = format!(
+            "{}; `provider.auth`, `tls` and `extra_headers` add more",
+            choice(new, name)
+        );
+        return Err(Diagnostic::error(Code::MappingUnmatched, message)
+            .help(help)
+            .into());
+    };
+    match (key, &argument.ty) {
+        (None, ty) => Ok(ty),
+        (Some(key), Type::Map(element)) if !key.is_empty() => Ok(element),
+        _ => {
+            let error = Diagnostic::error(
+                Code::MappingValue,
+                format!("`{address}` is not an entry of a map"),
+            );
+            Err(error.help(format!("write `{name}` alone")).into())
+        }
+    }
 }
 
 fn choice(known: &Members, name: &str) -> String {
@@ -78,7 +123,9 @@ fn check(text: &Placed<String>, wanted: &Type, old: &Members) -> super::Result<(
             _ => &Type::String,
         };
         let is_same = !source.is_template() && found.name() == wanted.name();
-        if !(is_same || found.is_primitive() && wanted.is_primitive()) {
+        let has_string =
+            source.is_template() || [found, wanted].iter().any(|ty| matches!(ty, Type::String));
+        if !(is_same || has_string && found.is_primitive() && wanted.is_primitive()) {
             let message = format!(
                 "a `{}` cannot give the value of a `{}`",
                 found.name(),
@@ -120,7 +167,12 @@ fn unshared(name: &str, old: &Type, new: &Type) -> Diagnostic {
 /// A user may have pointed the old provider to another server, by an argument that we do not know. The generated types
 /// must not take the credentials for that server to the document's.
 fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut Sink) {
-    let mut stated = old.mapping.arguments.keys();
+    let stated = old
+        .mapping
+        .arguments
+        .iter()
+        .filter(|(_, sources)| !sources.is_empty());
+    let mut stated = stated.map(|(name, _)| name);
     let is_stated = old.has_endpoint
         || stated.any(|name| name == ENDPOINT || model.variables.contains_key(name));
     let may_be_elsewhere = old

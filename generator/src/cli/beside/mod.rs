@@ -5,14 +5,13 @@ mod pins;
 
 use super::arguments::InputArguments;
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::evolve::Change;
+use crate::evolve::{Change, serves};
 use crate::mapping::{self, BesideMapping, Placed};
 use crate::model::{Beside, Provider};
 use crate::provider_schema::{self, ProviderSchema};
 use crate::source::Sources;
 use crate::{Inputs, naming};
 use gen_lower::OldTypes;
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use tfsdk_beside::Log;
 
@@ -97,7 +96,15 @@ impl OldProvider {
             sink.push(Diagnostic::warning(Code::Unnamed, message).help(help));
         }
         model.extensions.beside = Some(beside);
-        self.note_breaking_moves(model, sink);
+        if let names @ [_, ..] = &self.ignored_arguments(model)[..] {
+            let message = format!(
+                "the generated types ignore these arguments of the provider block: `{}`",
+                names.join("`, `")
+            );
+            sink.push(Diagnostic::note(Code::MappingUnmatched, message).help(
+                "if one selects the server, a tenant or the credentials, add it to `provider.beside.arguments`",
+            ));
+        }
     }
 
     /// The changes from the old provider alone to both together.
@@ -109,19 +116,20 @@ impl OldProvider {
         provider_schema::compare_beside(alone, &self.schema, model)
     }
 
-    /// A note, because the vendor may have accepted them.
-    fn note_breaking_moves(&self, model: &Provider, sink: &mut Sink) {
-        let breaking = self.changes(model).into_iter().filter(|one| one.breaking);
-        let names = BTreeSet::from_iter(breaking.map(|one| format!("`{}`", one.name)));
-        if !names.is_empty() {
-            let names = Vec::from_iter(names).join(", ");
-            let message =
-                format!("some configurations or states of the old provider do not fit {names}");
-            sink.push(
-                Diagnostic::note(Code::BreakingChange, message)
-                    .help("`gen diff` with the same inputs lists the differences"),
-            );
-        }
+    /// What breaks in the types that have moved since `previous`.
+    pub fn breaking_moves(&self, previous: Option<&Provider>, model: &Provider) -> Vec<Change> {
+        let mut changes = self.changes(model);
+        changes.retain(|one| {
+            one.breaking && previous.is_none_or(|previous| !serves(previous, one.kind, &one.name))
+        });
+        changes
+    }
+
+    /// The arguments of its block from which no generated one gets a value.
+    pub fn ignored_arguments(&self, model: &Provider) -> Vec<&str> {
+        let used = arguments::used(model);
+        let all = self.schema.arguments.keys().map(String::as_str);
+        all.filter(|name| !used.contains(name)).collect()
     }
 }
 
@@ -169,6 +177,12 @@ fn file_name(executable: &Path) -> &str {
 /// Runs the executable.
 pub fn schema(executable: &Path) -> Result<ProviderSchema> {
     let failed = |message: String| {
+        if executable.extension().is_some_and(|one| one == "zip") {
+            return Box::new(
+                Diagnostic::error(Code::MappingFile, message)
+                    .help("unpack the archive, and name the executable in it"),
+            );
+        }
         let help = "name the provider's executable for this machine, such as the one that `terraform init` has put \
             below `.terraform/providers`";
         Box::new(Diagnostic::error(Code::MappingFile, message).help(help))

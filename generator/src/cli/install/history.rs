@@ -108,10 +108,12 @@ impl History {
         let version = if is_same {
             last
         } else {
-            last.next(package.checksum())
+            last.next_above(package.old_version(), package.checksum())
         };
         let required = self.required(address).filter(|required| {
-            *required > last && *required != version && *required != Version::FIRST_COUNTED
+            *required > last.max(package.old_version().unwrap_or_default())
+                && *required != version
+                && *required != Version::FIRST_COUNTED
         });
         match required {
             None => Ok(version),

@@ -101,7 +101,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         other => other?,
     };
     let is_first = lock.previous().is_none();
-    let Some(changes) = regenerate::changes(lock, &model, input, "accept it") else {
+    let Some(changes) = regenerate::changes(lock, &model, old.as_ref(), input, "accept it") else {
         return Ok(WRONG);
     };
     if report::strictly(input, complete, DONE) != DONE {

@@ -69,6 +69,10 @@ impl Package {
         fs::read(folder.join(MODEL)).is_ok_and(|bytes| bytes == self.model.as_bytes())
     }
 
+    pub fn old_version(&self) -> Option<Version> {
+        Version::of_executable(self.old.first()?.file_name()?.to_str()?)
+    }
+
     pub fn has_old_provider_of(&self, folder: &Path) -> bool {
         self.old.first().is_none_or(|original| {
             let copy = folder.join(old_name(original));

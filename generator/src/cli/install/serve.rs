@@ -9,6 +9,7 @@ use crate::source::{Sources, top_level_value};
 use std::path::Path;
 use std::process::ExitCode;
 use tfsdk::Diagnostics;
+use tfsdk_beside::OldProvider;
 use tfsdk_rest::RestProvider;
 
 const REINSTALL: &str = "Restore the package from a copy. Otherwise run `gen install` again, follow its advice, and run \
@@ -22,6 +23,7 @@ pub fn serve_if_installed() -> Option<ExitCode> {
         .or_else(|| Some(std::env::args_os().next()?.into()))?;
     let name = program.file_name()?.to_str()?.strip_prefix(PREFIX)?;
     let (name, version) = name.split_once("_v").unwrap_or((name, ""));
+    let old = start_old_provider(program.parent()?);
     let model = load(program.parent()?);
     let address = model
         .as_ref()
@@ -36,9 +38,19 @@ pub fn serve_if_installed() -> Option<ExitCode> {
         Ok(RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)))
     };
     Some(match beside {
-        Some(beside) => tfsdk_beside::serve(build, &address, &beside),
+        Some(beside) => tfsdk_beside::serve(build, &address, &beside, old),
         None => tfsdk::serve::try_serve_with(build, &address),
     })
+}
+
+/// Before the model is read, which takes about as long. It is the only executable in its folder.
+fn start_old_provider(folder: &Path) -> Option<OldProvider> {
+    let mut files = super::mirror::entries(&folder.join(tfsdk_beside::FOLDER));
+    files.retain(|file| package::is_executable(file));
+    match &files[..] {
+        [only] => only.file_name().map(OldProvider::packaged),
+        _ => None,
+    }
 }
 
 fn load(folder: &Path) -> Result<Provider, Diagnostics> {

@@ -2,6 +2,7 @@
 //!
 //! The patch number is a count of the installs that changed something, followed by digits of the package's checksum. So
 //! versions rise, stay below a crate's 0.1.0, and differ between two projects or branches that have the same count.
+//! Beside an old provider they begin with its major and minor version, which the constraints of existing modules require.
 
 use std::fmt;
 
@@ -33,20 +34,37 @@ impl Version {
 
     /// The successor, for a package with this checksum.
     pub fn next(self, checksum: u32) -> Self {
-        let count = if self.is_of_install() {
-            self.2 / FINGERPRINTS
+        let Self(major, minor, patch) = if self.is_of_install() {
+            self
         } else {
-            0
+            Self::default()
         };
         Self(
-            0,
-            0,
-            (count + 1) * FINGERPRINTS + u64::from(checksum) % FINGERPRINTS,
+            major,
+            minor,
+            (patch / FINGERPRINTS + 1) * FINGERPRINTS + u64::from(checksum) % FINGERPRINTS,
         )
     }
 
+    /// Like [`Self::next`], and above the version of an `old` provider.
+    pub fn next_above(self, old: Option<Self>, checksum: u32) -> Self {
+        match (self.next(checksum), old) {
+            (next, Some(old)) if next <= old => {
+                let count = (next.2 / FINGERPRINTS).max(old.2 / FINGERPRINTS + 1);
+                Self(old.0, old.1, count * FINGERPRINTS + next.2 % FINGERPRINTS)
+            }
+            (next, _) => next,
+        }
+    }
+
+    /// That in a name such as `terraform-provider-acme_v2.7.0_x5`.
+    pub fn of_executable(name: &str) -> Option<Self> {
+        name.split('_')
+            .find_map(|part| Self::parse(part.strip_prefix('v')?))
+    }
+
     pub fn is_of_install(self) -> bool {
-        (self.0, self.1) == (0, 0)
+        (self.0, self.1) == (0, 0) || self.2 >= FINGERPRINTS
     }
 
     /// Whether a release wrote it that kept no lock in the project.
@@ -83,6 +101,17 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn versions_rise_above_that_of_an_old_provider(old in (0..3_u32, 0..3_u32, 0..3_000_000_u64), checksums: [u32; 4]) {
+            let (old, mut version) = (Version(old.0, old.1, old.2), Version::default());
+            for checksum in checksums {
+                let next = version.next_above(Some(old), checksum);
+                prop_assert!(version < next && old < next && next.is_of_install());
+                prop_assert_eq!((next.0, next.1), (old.0, old.1));
+                version = next;
+            }
+        }
+
         #[test]
         fn versions_rise_and_stay_below_that_of_a_crate(first in 0..5_000_000_u64, checksums: [u32; 8]) {
             let mut version = Version(0, 0, first);

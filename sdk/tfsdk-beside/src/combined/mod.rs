@@ -19,6 +19,10 @@ use tokio::sync::OnceCell;
 use tonic::body::Body;
 use tonic::{Code, Status};
 
+const TYPE_NAME: u32 = 1;
+const MOVE_SOURCE: u32 = 2;
+const MOVE_TARGET: u32 = 5;
+const MOVE_PRIVATE: u32 = 6;
 const METADATA_CAPABILITIES: u32 = 1;
 const SCHEMA_PROVIDER: u32 = 1;
 const SCHEMA_CAPABILITIES: u32 = 6;
@@ -122,13 +126,21 @@ impl Combined {
         let request = &grpc::message(body).await?;
         let response = match rpc.route {
             Route::Stream(kind) => return self.stream(name, kind, request).await,
-            Route::Owner(kind, field) if self.is_new(kind, request, field).await? => {
+            Route::Owner(kind) if self.is_new(kind, request, TYPE_NAME).await? => {
                 self.new.configured_call(name, rpc, request).await?
             }
-            Route::Plan if self.is_new(Kind::Resource, request, 1).await? => {
+            Route::Plan if self.is_new(Kind::Resource, request, TYPE_NAME).await? => {
                 self.new.configured_call(name, rpc, request).await?
             }
-            Route::Owner(..) => self.old.call(name, request).await?,
+            Route::Move if self.is_new(Kind::Resource, request, MOVE_TARGET).await? => {
+                self.new.configured_call(name, rpc, request).await?
+            }
+            // HashiCorp's libraries cannot decode our private state, and would fail before they look at the types.
+            Route::Move if self.is_new(Kind::Resource, request, MOVE_SOURCE).await? => {
+                let request = wire::filtered(request, |field, _| field != MOVE_PRIVATE)?;
+                self.old.call(name, &request).await?
+            }
+            Route::Owner(_) | Route::Move => self.old.call(name, request).await?,
             Route::Plan => self.old_plan(name, request).await?,
             Route::Join(entries) => {
                 let old = match self.old.call(name, request).await {
@@ -178,7 +190,7 @@ impl Combined {
         kind: Kind,
         request: &[u8],
     ) -> Result<Response<Body>, Failure> {
-        match self.is_new(kind, request, 1).await? {
+        match self.is_new(kind, request, TYPE_NAME).await? {
             true => self.new.configured_stream(name, request).await,
             false => Ok(self.old.stream(name, grpc::body(request)).await?),
         }

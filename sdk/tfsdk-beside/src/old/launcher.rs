@@ -16,8 +16,8 @@ pub(crate) fn own_path() -> PathBuf {
 }
 
 /// Starts the launcher of `executable`. It must be spawned by a thread that outlives it.
-pub(super) fn command(executable: &Path) -> tokio::process::Command {
-    let mut command = tokio::process::Command::new(own_path());
+pub(super) fn command(executable: &Path) -> Command {
+    let mut command = Command::new(own_path());
     command
         .arg(FLAG)
         .arg(std::process::id().to_string())

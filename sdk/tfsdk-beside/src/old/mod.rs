@@ -1,4 +1,4 @@
-//! The old provider: a child process that is started by the first RPC, and speaks protocol 6 whatever its own version.
+//! The old provider: a child process that speaks protocol 6 whatever its own version.
 
 mod fault;
 mod handshake;
@@ -16,10 +16,11 @@ use futures_util::StreamExt as _;
 use http::Response;
 use http_body::Frame;
 use http_body_util::{BodyStream, StreamBody};
-use process::{Connection, State};
+use process::{Connection, Process, Spawned, State};
 use prost::Message as _;
+use std::ffi::OsStr;
 use std::path::PathBuf;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
 use tfplugin6::proto::diagnostic::Severity;
 use tfplugin6::proto::{get_provider_schema, get_resource_identity_schemas};
@@ -37,6 +38,8 @@ const LAST_WORDS: Duration = Duration::from_secs(2);
 pub struct OldProvider {
     path: PathBuf,
     log: Log,
+    /// The process, if it was started before the first RPC.
+    early: Mutex<Option<Spawned>>,
     state: OnceLock<watch::Receiver<State>>,
     stop: CancellationToken,
 }
@@ -63,9 +66,23 @@ impl OldProvider {
         Self {
             path,
             log,
+            early: Mutex::default(),
             state: OnceLock::new(),
             stop: CancellationToken::new(),
         }
+    }
+
+    /// The one named `executable` in this program's package. If Terraform has started this program, the old one starts
+    /// at once, and so loads while this one does.
+    pub fn packaged(executable: &OsStr) -> Self {
+        let path = launcher::own_path()
+            .with_file_name(crate::FOLDER)
+            .join(executable);
+        let is_plugin =
+            std::env::var_os(process::COOKIE).is_some() && std::env::args_os().len() == 1;
+        let mut old = Self::new(path, Log::Inherited);
+        old.early = Mutex::new(is_plugin.then(|| Process::spawn(&old.path, old.log)));
+        old
     }
 
     /// Starts the process, reads its schemas, and stops it.
@@ -158,13 +175,17 @@ impl OldProvider {
     /// Ends the process, if it was started, and waits for that.
     pub(crate) async fn stop(&self) {
         self.stop.cancel();
-        if self.state.get().is_some() {
+        if self.state.get().is_some() || self.early.lock().is_ok_and(|early| early.is_some()) {
             ending(self.state()).await;
         }
     }
 
     fn state(&self) -> watch::Receiver<State> {
-        let start = || process::start(self.path.clone(), self.log, self.stop.clone());
+        let start = || {
+            let early = self.early.lock().ok().and_then(|mut early| early.take());
+            let spawned = early.unwrap_or_else(|| Process::spawn(&self.path, self.log));
+            process::watch(self.path.clone(), spawned, self.stop.clone())
+        };
         self.state.get_or_init(start).clone()
     }
 

@@ -8,12 +8,12 @@ use crate::grpc;
 use http::Response;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Child, ExitStatus, Stdio};
 use std::time::Duration;
 use tfplugin6::client::{Channel, Identity};
 use tfplugin6::proto::plugin::grpc_stdio_client::GrpcStdioClient;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncReadExt as _, BufReader};
-use tokio::process::Child;
+use tokio::process::{ChildStderr, ChildStdout};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
@@ -28,6 +28,10 @@ const HEALTH_INTERVAL: Duration = Duration::from_secs(2);
 /// Less than the two seconds after which Terraform kills this process.
 const SHUTDOWN: Duration = Duration::from_millis(1500);
 const LAUNCHER_EXIT: Duration = Duration::from_millis(200);
+/// How often the exit status is asked for.
+const WHILE_RUNNING: Duration = Duration::from_millis(200);
+const WHILE_ENDING: Duration = Duration::from_millis(1);
+pub(super) const COOKIE: &str = "TF_PLUGIN_MAGIC_COOKIE";
 /// The most bytes of the handshake line, and of the output that explains a failed start.
 const LONGEST_OUTPUT: u64 = 8 << 10;
 
@@ -101,13 +105,25 @@ pub(super) async fn patiently<T>(work: impl Future<Output = T>) -> Option<T> {
     None
 }
 
-pub(super) fn start(path: PathBuf, log: Log, stop: CancellationToken) -> watch::Receiver<State> {
+/// Takes charge of the process that [`Process::spawn`] has returned for `path`.
+pub(super) fn watch(
+    path: PathBuf,
+    spawned: Spawned,
+    stop: CancellationToken,
+) -> watch::Receiver<State> {
     let (state, receiver) = watch::channel(State::Starting);
     tokio::spawn(async move {
-        let cause = match spawn(&path, log) {
+        let cause = match spawned {
             Ok((mut process, identity)) => {
+                let output = process
+                    .child
+                    .stderr
+                    .take()
+                    .and_then(|pipe| ChildStderr::from_std(pipe).ok());
+                let output = output.map(|pipe| tokio::spawn(beginning(pipe)));
                 let cause = process.run(identity, &state, &stop).await;
-                process.end(cause).await
+                process.end().await;
+                explained(cause, output).await
             }
             Err(cause) => cause,
         };
@@ -116,47 +132,29 @@ pub(super) fn start(path: PathBuf, log: Log, stop: CancellationToken) -> watch::
     receiver
 }
 
-struct Process {
+pub(super) type Spawned = Result<(Process, Identity), Cause>;
+
+/// Its child is not tokio's, so that it can start before there is a runtime.
+pub(super) struct Process {
     child: Child,
-    /// Waiting for the child would close it.
-    lifeline: Option<tokio::process::ChildStdin>,
     log: Log,
-    hidden_output: Option<JoinHandle<String>>,
 }
 
 fn not_started(error: io::Error) -> Cause {
     Cause::NotStarted(error.to_string())
 }
 
-fn spawn(path: &Path, log: Log) -> Result<(Process, Identity), Cause> {
-    if !path.exists() {
-        return Err(Cause::Missing);
+/// A provider that did not start has received no configuration, so its output has no secret.
+async fn explained(cause: Cause, output: Option<JoinHandle<String>>) -> Cause {
+    match (cause, output) {
+        (Cause::NotStarted(reason), Some(output)) => match timeout(LAUNCHER_EXIT, output).await {
+            Ok(Ok(output)) if !output.is_empty() => {
+                Cause::NotStarted(format!("{reason}: {output}"))
+            }
+            _ => Cause::NotStarted(reason),
+        },
+        (cause, _) => cause,
     }
-    let identity = Identity::generate().map_err(not_started)?;
-    // A bare name would be searched in the `PATH`.
-    let mut command = launcher::command(&std::path::absolute(path).map_err(not_started)?);
-    command
-        .env("TF_PLUGIN_MAGIC_COOKIE", tfplugin6::MAGIC_COOKIE)
-        .env("PLUGIN_PROTOCOL_VERSIONS", "6,5")
-        .env("PLUGIN_MIN_PORT", "10000")
-        .env("PLUGIN_MAX_PORT", "25000")
-        .env("PLUGIN_CLIENT_CERT", identity.pem())
-        .env_remove("PLUGIN_MULTIPLEX_GRPC")
-        .stdout(Stdio::piped());
-    if log == Log::Hidden {
-        command.stderr(Stdio::piped());
-    }
-    let mut child = command.spawn().map_err(not_started)?;
-    let process = Process {
-        lifeline: child.stdin.take(),
-        hidden_output: child
-            .stderr
-            .take()
-            .map(|output| tokio::spawn(beginning(output))),
-        child,
-        log,
-    };
-    Ok((process, identity))
 }
 
 /// Reads to the end, so that the writer never blocks.
@@ -171,6 +169,37 @@ async fn beginning(mut output: impl AsyncRead + Unpin) -> String {
 }
 
 impl Process {
+    pub(super) fn spawn(path: &Path, log: Log) -> Spawned {
+        if !path.exists() {
+            return Err(Cause::Missing);
+        }
+        let identity = Identity::generate().map_err(not_started)?;
+        // A bare name would be searched in the `PATH`.
+        let mut command = launcher::command(&std::path::absolute(path).map_err(not_started)?);
+        command
+            .env(COOKIE, tfplugin6::MAGIC_COOKIE)
+            .env("PLUGIN_PROTOCOL_VERSIONS", "6,5")
+            .env("PLUGIN_MIN_PORT", "10000")
+            .env("PLUGIN_MAX_PORT", "25000")
+            .env("PLUGIN_CLIENT_CERT", identity.pem())
+            .env_remove("PLUGIN_MULTIPLEX_GRPC")
+            .stdout(Stdio::piped());
+        if log == Log::Hidden {
+            command.stderr(Stdio::piped());
+        }
+        let child = command.spawn().map_err(not_started)?;
+        Ok((Self { child, log }, identity))
+    }
+
+    async fn exit(&mut self, interval: Duration) -> io::Result<ExitStatus> {
+        loop {
+            match self.child.try_wait()? {
+                Some(status) => return Ok(status),
+                None => sleep(interval).await,
+            }
+        }
+    }
+
     /// Returns when the process has ended, or must be ended.
     async fn run(
         &mut self,
@@ -178,19 +207,22 @@ impl Process {
         state: &watch::Sender<State>,
         stop: &CancellationToken,
     ) -> Cause {
-        let connection = match stop
-            .run_until_cancelled(patiently(self.connect(identity)))
-            .await
-        {
-            Some(Some(Ok(connection))) => connection,
-            Some(Some(Err(cause))) => return cause,
-            Some(None) => return Cause::Hung,
-            None => return Cause::Stopped,
+        let given_up = async {
+            stop.cancelled().await;
+            sleep(LAUNCHER_EXIT).await;
+        };
+        let connection = tokio::select! {
+            connected = patiently(self.connect(identity)) => connected.unwrap_or(Err(Cause::Hung)),
+            () = given_up => Err(Cause::Stopped),
+        };
+        let connection = match connection {
+            Ok(connection) => connection,
+            Err(cause) => return cause,
         };
         tokio::spawn(connection.clone().relay_output(self.log));
         state.send_replace(State::Running(connection.clone()));
         tokio::select! {
-            status = self.child.wait() => return status.map_or(Cause::Disconnected, Cause::Exited),
+            status = self.exit(WHILE_RUNNING) => return status.map_or(Cause::Disconnected, Cause::Exited),
             () = connection.hung() => return Cause::Hung,
             () = stop.cancelled() => {}
         }
@@ -198,14 +230,15 @@ impl Process {
             let _ = connection
                 .send("/plugin.GRPCController/Shutdown", grpc::body(&[]))
                 .await;
-            self.child.wait().await
+            self.exit(WHILE_ENDING).await
         };
         let _ = timeout(SHUTDOWN, shutdown).await;
         Cause::Stopped
     }
 
     async fn connect(&mut self, identity: Identity) -> Result<Connection, Cause> {
-        let mut output = BufReader::new(self.child.stdout.take().ok_or(Cause::Disconnected)?);
+        let pipe = self.child.stdout.take().ok_or(Cause::Disconnected)?;
+        let mut output = BufReader::new(ChildStdout::from_std(pipe).map_err(not_started)?);
         let mut line = Vec::new();
         let mut limited = (&mut output).take(LONGEST_OUTPUT);
         limited
@@ -215,7 +248,7 @@ impl Process {
         tokio::spawn(beginning(output));
         let line = String::from_utf8_lossy(&line);
         if line.is_empty() {
-            let status = self.child.wait().await.map_err(not_started)?;
+            let status = self.exit(WHILE_ENDING).await.map_err(not_started)?;
             return Err(Cause::NotStarted(format!(
                 "it ended without a provider's handshake ({status})"
             )));
@@ -232,22 +265,15 @@ impl Process {
     }
 
     /// Makes sure that the process is gone.
-    async fn end(mut self, cause: Cause) -> Cause {
+    async fn end(mut self) {
         // A launcher that has stayed must do the killing, or the old provider would outlive it.
-        drop(self.lifeline);
-        if timeout(LAUNCHER_EXIT, self.child.wait()).await.is_err() {
-            let _ = self.child.kill().await;
-        }
-        match (cause, self.hidden_output) {
-            // It has received no configuration, so its output has no secret.
-            (Cause::NotStarted(reason), Some(output)) => match timeout(LAUNCHER_EXIT, output).await
-            {
-                Ok(Ok(output)) if !output.is_empty() => {
-                    Cause::NotStarted(format!("{reason}: {output}"))
-                }
-                _ => Cause::NotStarted(reason),
-            },
-            (cause, _) => cause,
+        drop(self.child.stdin.take());
+        if timeout(LAUNCHER_EXIT, self.exit(WHILE_ENDING))
+            .await
+            .is_err()
+            && self.child.kill().is_ok()
+        {
+            let _ = self.exit(WHILE_ENDING).await;
         }
     }
 }

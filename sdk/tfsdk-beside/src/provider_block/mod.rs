@@ -22,9 +22,63 @@ pub(crate) struct ProviderBlock {
 
 /// An argument of the new provider whose value is in the old arguments or in the environment.
 struct Derived {
-    name: &'static str,
+    name: String,
     ty: Type,
     sources: Vec<Source<'static>>,
+    /// Of a map of strings, by key.
+    entries: Vec<(&'static str, Vec<Source<'static>>)>,
+}
+
+impl Derived {
+    /// `None` if `arguments` does not have it.
+    fn new(name: &str, ty: &Type, arguments: Arguments) -> Option<Self> {
+        let mut derived = None;
+        for (address, sources) in arguments {
+            let (argument, key) = address.split_once('.').unwrap_or((address, ""));
+            if argument != name {
+                continue;
+            }
+            let own = derived.get_or_insert_with(|| Self {
+                name: name.to_owned(),
+                ty: ty.clone(),
+                sources: Vec::new(),
+                entries: Vec::new(),
+            });
+            let sources = sources
+                .iter()
+                .filter_map(|one| Source::parse(one))
+                .collect();
+            match key {
+                "" => own.sources = sources,
+                key => own.entries.push((key, sources)),
+            }
+        }
+        derived
+    }
+
+    fn value(&self, config: &Members) -> Value {
+        let environment = |name: &str| std::env::var(name).ok();
+        let first = |sources: &[Source<'_>], ty| {
+            sources
+                .iter()
+                .find_map(|one| one.value(ty, config, &environment))
+        };
+        let entries = self.entries.iter();
+        let mut entries =
+            Members::from_iter(entries.filter_map(|(key, sources)| {
+                Some(((*key).into(), first(sources, &Type::String)?))
+            }));
+        match first(&self.sources, &self.ty) {
+            Some(Value::Map(mut whole)) => {
+                whole.retain(|(key, _)| entries.iter().all(|(other, _)| other != key));
+                entries.extend(whole);
+                Value::Map(entries)
+            }
+            Some(other) => other,
+            None if entries.is_empty() => Value::Nil,
+            None => Value::Map(entries),
+        }
+    }
 }
 
 impl ProviderBlock {
@@ -35,15 +89,8 @@ impl ProviderBlock {
             let AttributeKind::Type(ty) = &attribute.kind else {
                 continue;
             };
-            match arguments.iter().find(|(listed, _)| listed == name) {
-                Some((name, sources)) => derived.push(Derived {
-                    name,
-                    ty: ty.clone(),
-                    sources: sources
-                        .iter()
-                        .filter_map(|one| Source::parse(one))
-                        .collect(),
-                }),
+            match Derived::new(name, ty, arguments) {
+                Some(one) => derived.push(one),
                 None => added.push(schema::Attribute {
                     name: name.to_string(),
                     r#type: ty.to_json().into(),
@@ -74,7 +121,7 @@ impl ProviderBlock {
     pub(crate) fn origins(&self) -> String {
         let lines = self.derived.iter().filter_map(|one| {
             let sources = Vec::from_iter(one.sources.iter().map(|source| format!("`{source}`")));
-            let (name, sources) = (one.name, sources.join(" or "));
+            let (name, sources) = (&one.name, sources.join(" or "));
             (!sources.is_empty() && sources != format!("`{name}`"))
                 .then(|| format!("\n  `{name}` is taken from {sources}"))
         });
@@ -97,13 +144,12 @@ impl ProviderBlock {
 
     /// The same for the new provider.
     pub(crate) fn new_request(&self, request: &[u8], field: u32) -> Result<Vec<u8>, Status> {
-        let environment = |name: &str| std::env::var(name).ok();
         rewritten(request, field, |members| {
-            let derived = Vec::from_iter(self.derived.iter().map(|one| {
-                let mut sources = one.sources.iter();
-                let value = sources.find_map(|source| source.value(&one.ty, members, &environment));
-                (one.name.into(), value.unwrap_or(Value::Nil))
-            }));
+            let derived = self
+                .derived
+                .iter()
+                .map(|one| (one.name.as_str().into(), one.value(members)));
+            let derived = Members::from_iter(derived);
             members.retain(|(key, _)| self.is_added(key));
             members.extend(derived);
         })

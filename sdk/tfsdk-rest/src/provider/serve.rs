@@ -26,5 +26,5 @@ pub fn serve_beside(
         return serve_extended(declaration, extensions);
     }
     let provider = || Ok(RestProvider::new(declaration).extended(extensions));
-    tfsdk_beside::serve(provider, declaration.address, beside)
+    tfsdk_beside::serve(provider, declaration.address, beside, None)
 }

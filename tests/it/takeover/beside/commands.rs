@@ -60,6 +60,45 @@ fn the_states_of_a_moved_type_get_no_upgrade_from_the_lock() {
 }
 
 #[test]
+fn a_move_that_breaks_is_a_breaking_change_once_and_so_is_the_way_back() {
+    let project = project(&mapping(ENDPOINT, ""));
+    project.write("versions.tf", "terraform {\nrequired_providers {\nkiosk = { source = \"acme/kiosk\", version = \"2.7.0\" }\n}\n}\n");
+    let install = || project.text("install --mirror mirror --out versions.tf", 0);
+    assert_has(
+        &install(),
+        &["acme/kiosk 2.7.1", "ignore these arguments", "`region`"],
+    );
+    project.write(
+        "mapping.yaml",
+        &mapping(ENDPOINT, "resources: {card: {takes_over: framework}}"),
+    );
+    assert_has(
+        &install(),
+        &[
+            "breaking change: resource `kiosk_card`: `points` was removed",
+            "acme/kiosk 2.7.2",
+        ],
+    );
+    assert!(!install().contains("breaking"));
+    project.write(
+        "mapping.yaml",
+        &mapping(
+            ENDPOINT,
+            "resources: {crad: {at: /cards, takes_over: framework}}",
+        ),
+    );
+    assert_has(&project.text("model", 0), &["did you mean `kiosk_card`?"]);
+    project.write("mapping.yaml", &mapping(ENDPOINT, ""));
+    assert_has(
+        &install(),
+        &[
+            "`kiosk_card` is now the old provider's",
+            "import the object again",
+        ],
+    );
+}
+
+#[test]
 fn the_documents_server_is_the_default_only_if_the_mapping_has_the_old_endpoint() {
     let project = project(&mapping("", ""));
     assert_has(
@@ -156,13 +195,18 @@ fn mistakes_in_the_mapping_are_shown_where_they_are() {
             "a resource needs `takes_over` in its own entry",
         ),
         (
-            "platforms: {linux: old}",
+            "platforms: {linux_x64: old}",
             "a platform such as `linux_amd64`",
         ),
         ("platforms: {linux_arm64: absent}", "cannot read"),
         (
             "platforms: {linux_arm64: {file: 'https://acme.example/old.zip'}}",
             "sha256",
+        ),
+        ("arguments: {max_retries: insecure}", "a `bool` cannot give"),
+        (
+            "arguments: {endpoint.host: region}",
+            "not an entry of a map",
         ),
         ("licence: absent", "cannot read"),
     ] {
@@ -255,7 +299,7 @@ fn another_old_executable_is_another_version() {
         "provider: {name: kiosk, registry: acme/kiosk}",
     );
     assert_has(
-        &project.text("install --mirror mirror", 0),
-        &["breaking change", OLD],
+        &project.text("install --mirror mirror --verbose", 0),
+        &[OLD, "resource `kiosk_stand` was removed"],
     );
 }

@@ -112,6 +112,31 @@ async fn a_block_that_only_the_old_provider_understands_fails_only_new_types() -
         .map(drop)
 }
 
+#[tokio::test]
+async fn an_old_argument_becomes_a_header_of_the_new_types() -> Result<(), Failure> {
+    let project = project(&mapping(
+        "arguments: {headers.X-Relay: relay_name}",
+        "  extra_headers: true\n",
+    ));
+    let (sender, mut received) = tokio::sync::mpsc::unbounded_channel();
+    let record = move |headers: axum::http::HeaderMap| async move {
+        let _ = sender.send(format!("{headers:?}"));
+        axum::Json(json!({"id": "w1", "name": "a"}))
+    };
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
+        .await
+        .expect("a port");
+    let url = format!("http://{}", listener.local_addr().expect("an address"));
+    tokio::spawn(axum::serve(listener, axum::Router::new().fallback(record)).into_future());
+    let mut core = Core::start(&project.install()).await?;
+    core.configure(json!({"endpoint": url, "relay_name": "north", "headers": {"X-Own": "kept"}}))
+        .await?;
+    core.apply("kiosk_widget.new", json!({"name": "a"})).await?;
+    let sent = received.recv().await.expect("a request");
+    assert_has(&sent, &["x-relay", "north", "x-own", "kept"]);
+    Ok(())
+}
+
 const REQUIRED: &str =
     "terraform {\nrequired_providers {\nkiosk = { source = \"acme/kiosk\" }\n}\n}\n";
 

@@ -338,7 +338,11 @@ pub fn index(provider: &model::Provider) -> IndexView {
         provider.description.clone()
     };
     if let Some(old) = &provider.extensions.beside {
-        let derived = Vec::from_iter(old.arguments.keys().map(|name| format!("{} ", code(name))));
+        let derived = Vec::from_iter(
+            old.arguments
+                .keys()
+                .filter_map(|name| Some(format!("{} ", code(name.split('.').next()?)))),
+        );
         arguments.retain(|line| !derived.iter().any(|start| line.starts_with(start)));
         description += &format!("\n\n{}", provider_block::of_old(old));
     }

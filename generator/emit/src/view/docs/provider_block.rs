@@ -207,7 +207,7 @@ pub fn connection(connection: &Connection) -> Vec<Argument<'_>> {
 /// The pages list only what is added to the block of an old provider.
 pub fn of_old(old: &Beside) -> String {
     format!(
-        "The `provider` block also has all arguments of {}, which configure all types.",
+        "The `provider` block also has all arguments of {}. Some of those apply only to its types.",
         code(&old.executable)
     )
 }

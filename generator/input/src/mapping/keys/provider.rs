@@ -47,7 +47,7 @@ blocks! {
     }
     BESIDE: "An old provider that runs beside the generated one. Paths are relative to this file." {
         "executable": Text => "Its executable for this machine, which `gen` runs to read the schema. Default: this machine's entry of `platforms`.";
-        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. Of a list, the first that is set. Default: the old argument of the same name and type; without one, the argument is added to the block.";
+        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, or entries such as `headers.X-Team`, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. Of a list, the first that is set. Default: the old argument of the same name and type; without one, the argument is added to the block.";
         "takes_over": TEXTS => "The data sources, ephemeral resources and actions that move to the generated provider: `data.acme_pet`, `ephemeral.acme_key`, `action.acme_ring`.";
         "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "What a crate's releases pack, by platform such as `linux_amd64`. A string is short for `file`. Default: `executable`, for this machine's platform.";
         "licence": Text => "Its licence file. Default: the files named `LICENSE*`, `LICENCE*`, `COPYING*` or `NOTICE*` beside each executable.";

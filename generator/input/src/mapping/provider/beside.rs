@@ -6,6 +6,10 @@ use crate::model::Beside;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
+/// Those for which a crate is released.
+const SYSTEMS: [&str; 3] = ["linux", "darwin", "windows"];
+const MACHINES: [&str; 2] = ["amd64", "arm64"];
+
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct BesideMapping {
@@ -81,16 +85,8 @@ impl Reader<'_> {
     }
 
     fn platform(&mut self, name: &str, tree: &Tree, at: Position) -> Option<PlatformMapping> {
-        let is_word = |word: &str| {
-            !word.is_empty()
-                && word
-                    .bytes()
-                    .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9'))
-        };
-        if !name
-            .split_once('_')
-            .is_some_and(|(system, machine)| is_word(system) && is_word(machine))
-        {
+        let known = |(system, machine)| SYSTEMS.contains(&system) && MACHINES.contains(&machine);
+        if !name.split_once('_').is_some_and(known) {
             self.wrong(
                 &at,
                 &Tree::String(name.into()),

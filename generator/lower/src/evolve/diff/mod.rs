@@ -1,11 +1,14 @@
 //! What a user of the provider would notice between two models.
 
 mod attribute;
+mod beside;
 mod block;
 mod request;
 mod resource;
 mod structure;
 mod validation;
+
+pub use beside::serves;
 
 use super::pairs::{self, Pairs, call};
 use crate::diagnostic::harmless;
@@ -78,32 +81,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
     };
     block::compare(old, new, &mut log);
     request::provider(old, new, &mut log);
-    if let (Some(beside), None) = (&old.extensions.beside, &new.extensions.beside) {
-        let what = format!(
-            "no longer has the provider block and the remaining types of `{}`",
-            beside.executable
-        );
-        log.breaking(
-            "",
-            Rule::Removed,
-            &what,
-            "Rewrite the provider block, and stop using those types.",
-        );
-    }
-    let mut resources = pairs::resources(old, new);
-    log.kind = "resource";
-    for (name, _) in resources
-        .added
-        .extract_if(.., |name, _| new.extensions.has_taken_over(name))
-    {
-        log.name = name.to_owned();
-        log.compatible(
-            "",
-            Rule::Added,
-            "is now generated, and no longer the old provider's",
-        );
-    }
-    log.types("resource", resources, resource::compare);
+    log.types("resource", pairs::resources(old, new), resource::compare);
     let sources = pairs::types(&old.data_sources, &new.data_sources);
     log.types(
         "data source",
@@ -142,6 +120,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         let [old, new] = [old, new].map(|names| names.iter().map(|name| (name.as_str(), &())));
         log.types(kind, Pairs::new(old, new).by(|name, _| name), |_, _, _| {});
     }
+    beside::compare(old, new, &mut log);
     let mut changes = log.changes;
     changes.sort_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
     changes.dedup();
