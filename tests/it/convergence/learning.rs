@@ -162,10 +162,13 @@ async fn exact_means_exact() {
         })
     };
     let config = json!({"name": "a", "code": "ABC", "steps": ["b", "a"]});
-    api(&document, "", respelling)
-        .await
-        .converges(&config)
-        .await;
+    let mut lenient = api(&document, "", respelling).await;
+    let warning = lenient.apply(&config).await;
+    assert!(
+        warning.contains("{steps: {order: ignore}}") && !warning.contains("`code`"),
+        "{warning}"
+    );
+    lenient.converges(&config).await;
     for name in ["code", "steps"] {
         let mapping =
             format!("resources: {{widget: {{attributes: {{{name}: {{equal: exact}}}}}}}}");

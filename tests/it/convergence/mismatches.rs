@@ -106,7 +106,8 @@ async fn a_completed_value_replaces_nothing_and_any_other_is_drift() {
     })
     .await;
     let config = json!({"rights": ["edit"]});
-    w.converges(config.clone()).await;
+    assert!(w.apply(&config).await.contains("{equal: similar}"));
+    assert_eq!(w.next(&config).await, Action::NoOp);
     w.on_server()["rights"] = json!(["view", "edit", "own"]);
     assert_eq!(w.next(&config).await, Action::Replace);
     w.on_server()["rights"] = json!(["view", "edit"]);

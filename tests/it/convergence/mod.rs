@@ -20,6 +20,7 @@ mod replacing;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
 mod siblings;
+mod structures;
 mod verdicts;
 
 use generator::source::Sources;

@@ -91,6 +91,40 @@ async fn a_get_or_create_is_noticed() {
 }
 
 #[tokio::test]
+async fn a_value_that_the_server_enforces_is_no_sign_of_an_existing_object() {
+    let properties = json!({"zone": text(), "size": {"type": "integer"}, "note": text()});
+    for (name, stored) in [("zone", json!("UTC")), ("size", json!(10))] {
+        for (is_foreign, refuses_updates) in [(false, false), (true, false), (false, true)] {
+            let stored = stored.clone();
+            let document = document("put", properties.clone());
+            let mut api = api(&document, "", move |store, line, body| {
+                if refuses_updates && line.starts_with("PUT") {
+                    return (403, json!({"message": "not yours"}));
+                }
+                store.editing(line, body, |widget| {
+                    widget[name] = stored.clone();
+                    if is_foreign && line.starts_with("POST") {
+                        widget["note"] = json!("theirs");
+                    }
+                })
+            })
+            .await;
+            let config = json!({"name": "a", "zone": "Eruope/Rome", "size": 3, "note": "mine"});
+            let warnings = api.apply(&config).await;
+            assert!(
+                warnings.contains(&format!("`{name}` was planned")),
+                "{warnings}"
+            );
+            assert_eq!(
+                warnings.contains("may have existed"),
+                is_foreign || refuses_updates,
+                "{warnings}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_create_that_fails_after_it_was_stored_gives_the_import_id() {
     for status in [500, 504] {
         let mut api = api(&dated(), "", move |store, line, body| {

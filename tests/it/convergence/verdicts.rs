@@ -7,7 +7,12 @@ use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
 /// A server that stores `stored` for `sent` in `it`.
-async fn storing(update: &str, schema: Json, mapping: &str, [sent, stored]: [Json; 2]) -> Api {
+pub(super) async fn storing(
+    update: &str,
+    schema: Json,
+    mapping: &str,
+    [sent, stored]: [Json; 2],
+) -> Api {
     api(
         &document(update, json!({"it": schema})),
         mapping,
@@ -22,16 +27,16 @@ async fn storing(update: &str, schema: Json, mapping: &str, [sent, stored]: [Jso
     .await
 }
 
-fn with(value: &Json) -> Json {
+pub(super) fn with(value: &Json) -> Json {
     json!({"name": "a", "it": value})
 }
 
-fn map_of(schema: Json) -> Json {
+pub(super) fn map_of(schema: Json) -> Json {
     json!({"type": "object", "additionalProperties": schema})
 }
 
 /// A schema, and its value with a string in it.
-type Place = (Json, fn(&str) -> Json);
+pub(super) type Place = (Json, fn(&str) -> Json);
 
 fn places() -> [Place; 5] {
     let object = json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}});

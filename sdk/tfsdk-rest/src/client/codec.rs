@@ -11,7 +11,7 @@ use tfsdk::{Step, Value};
 /// Translates between a resource's values and HTTP, for tools that send requests of their own. Values are JSON objects
 /// by attribute name.
 #[derive(Clone, Copy, Debug)]
-pub struct Codec(&'static Resource);
+pub struct Codec(pub(crate) &'static Resource);
 
 /// What a provider finds in an object of a response.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +21,18 @@ pub struct Reading {
     pub values: String,
     /// Attributes whose property has another type: the name as the mapping has it, and the property's JSON pointer.
     pub misfits: Vec<(String, String)>,
+}
+
+/// A stored value that a provider accepts with a warning, because it is not proven equal to the configured one.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Similarity {
+    /// The attribute as the mapping names it.
+    pub attribute: String,
+    /// The attribute's mapping entry that the warning names, such as `{equal: similar}`.
+    pub mapping: String,
+    /// The configured and the stored value, as JSON; null for a secret.
+    pub values: [String; 2],
 }
 
 impl Codec {
@@ -98,7 +110,7 @@ impl Codec {
         }
     }
 
-    fn values(self, text: &str) -> Result<Value, String> {
+    pub(crate) fn values(self, text: &str) -> Result<Value, String> {
         let json = Json::parse(text).map_err(|error| error.to_string())?;
         let attributes = self.0.attributes;
         Ok(with_defaults(attributes, &object(attributes, &json)))

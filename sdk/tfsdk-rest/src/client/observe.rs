@@ -1,6 +1,6 @@
 //! Watching and guarding a provider's requests, for tools that run it against a real API.
 
-pub use super::codec::{Codec, Reading};
+pub use super::codec::{Codec, Reading, Similarity};
 
 use super::Client;
 use crate::declaration::{Method, Signing};

@@ -7,7 +7,8 @@ use crate::declaration::{
 };
 use crate::failure::{Remedy, Setting};
 use crate::schema::is_valid;
-use crate::value::secrets::Secrets;
+use crate::value::equality::json_text;
+use crate::value::secrets::{Secrets, mask};
 use crate::value::{View, decode_exactly, elements, enum_members, equal, format, is_zero, pointer};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Step, Value};
@@ -76,7 +77,11 @@ impl Case<'_> {
     }
 
     /// For a value that differs from the plan, the likeliest first.
-    pub(crate) fn of_difference(&self, difference: &Difference) -> Vec<Remedy> {
+    pub(crate) fn of_difference(
+        &self,
+        difference: &Difference,
+        is_in_new_map: bool,
+    ) -> Vec<Remedy> {
         let chain = self.chain();
         let Some(attribute) = chain.last() else {
             return Vec::new();
@@ -90,8 +95,9 @@ impl Case<'_> {
                 .all(|one| elements(returned).contains(one))
         });
         let setting = match (difference.mismatch, attribute.kind) {
-            (Mismatch::Similar, _) => Setting::Similar(narrowest_equality(attribute, values)),
+            (Mismatch::Similar, _) => self.accepting(attribute, values),
             _ if attribute.presence == Presence::Computed => Setting::Volatile,
+            (Mismatch::Kept, _) if is_in_new_map && !self.is_whole() => Setting::Similar("similar"),
             (Mismatch::Kept, _) if is_ignored && self.plan.is_none() => {
                 return self.of_removal(attribute);
             }
@@ -116,6 +122,52 @@ impl Case<'_> {
             _ => Setting::NeverRead,
         };
         vec![self.set(setting)]
+    }
+
+    /// The line that accepts a similar value, and says most about it.
+    fn accepting(&self, attribute: &Attribute, values: Option<&(Value, Value)>) -> Setting {
+        const FORMATS: [(Equality, &str); 5] = [
+            (Equality::CaseInsensitive, "case_insensitive"),
+            (Equality::Form(Form::Decimal), "decimal"),
+            (Equality::Form(Form::DnsName), "dns_name"),
+            (Equality::Form(Form::Duration), "duration"),
+            (Equality::Form(Form::Quantity), "quantity"),
+        ];
+        let Some((sent, stored)) = values else {
+            return Setting::Similar("similar");
+        };
+        let kind = &attribute.kind;
+        let accepts = |equality, stored| equal(kind, equality, sent, stored, View::Returned);
+        let is_plain = matches!(kind, Kind::String) && attribute.sameness() == Equality::Exact;
+        let is_document = is_plain && sent.as_str().and_then(json_text::within).is_some()
+            || matches!(kind, Kind::Json | Kind::Dynamic);
+        let stated = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
+        let texts = stored.as_str().zip(sent.as_str());
+        let format = FORMATS
+            .iter()
+            .find(|(one, _)| is_plain && accepts(*one, stored));
+        match format {
+            _ if texts.is_some_and(|(shown, sent)| mask::covers(shown, sent)) => Setting::Sensitive,
+            _ if stated
+                .as_ref()
+                .is_some_and(|part| accepts(Equality::Json, part)) =>
+            {
+                Setting::Subset
+            }
+            Some((_, word)) => Setting::Similar(word),
+            // `order` would replace another equality.
+            None if matches!(kind, Kind::List(_))
+                && matches!(
+                    attribute.sameness(),
+                    Equality::Exact | Equality::MatchedBy(_)
+                )
+                && self.is_whole()
+                && accepts(Equality::Unordered, stored) =>
+            {
+                Setting::IgnoreOrder
+            }
+            None => Setting::Similar("similar"),
+        }
     }
 
     /// For a create-only value in whose place the API has `stored`.
@@ -259,31 +311,6 @@ impl Case<'_> {
         };
         Some(self.set(setting))
     }
-}
-
-/// The value of `equal` that accepts both `values`, and as little else as possible.
-fn narrowest_equality(attribute: &Attribute, values: Option<&(Value, Value)>) -> &'static str {
-    const FORMATS: [(Form, &str); 4] = [
-        (Form::Decimal, "decimal"),
-        (Form::DnsName, "dns_name"),
-        (Form::Duration, "duration"),
-        (Form::Quantity, "quantity"),
-    ];
-    let is_plain =
-        matches!(attribute.kind, Kind::String) && attribute.sameness() == Equality::Exact;
-    let accepts = |form| {
-        values.is_some_and(|(sent, stored)| {
-            equal(
-                &attribute.kind,
-                Equality::Form(form),
-                sent,
-                stored,
-                View::Whole,
-            )
-        })
-    };
-    let format = FORMATS.iter().find(|(form, _)| is_plain && accepts(*form));
-    format.map_or("similar", |(_, word)| word)
 }
 
 /// Adds the pointers of the members below `json` that are sought.

@@ -205,6 +205,10 @@ impl<'a> Exchange<'a> {
         self.secrets.shown_value(value, 200)
     }
 
+    pub(crate) fn shown_pair(&self, values: [&Value; 2]) -> [Shown; 2] {
+        self.secrets.shown_pair(values, 200)
+    }
+
     /// The same for responses that hold other attributes than the arguments.
     pub(crate) fn returning(mut self, attributes: &'static [Attribute]) -> Self {
         self.secrets.add_attributes(attributes);

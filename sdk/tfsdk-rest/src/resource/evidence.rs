@@ -3,7 +3,6 @@
 use super::RestResource;
 use crate::declaration::{Attribute, Operation, Presence, Sent};
 use crate::failure::Place;
-use crate::value::secrets::mask;
 use crate::value::{Resemblance, declared, from_text, look_up, pointer};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
@@ -283,11 +282,7 @@ impl Likeness {
             }
             likeness.different += 1;
             let is_truncated = found.len() >= SHORTEST_LIMIT && expected.starts_with(&found);
-            let is_masked = mask::covers(&found, &expected);
-            if !is_truncated
-                && !is_masked
-                && Resemblance::of(&expected, &found) == Resemblance::Different
-            {
+            if !is_truncated && Resemblance::of(&expected, &found) == Resemblance::Different {
                 likeness.unrelated += 1;
                 likeness.has_other_name |=
                     id::UNIQUE.contains(&attribute.name) || id::DISPLAYED.contains(&attribute.name);

@@ -31,6 +31,7 @@ mod read;
 mod replacement;
 mod settle;
 mod siblings;
+mod similarities;
 mod stopped;
 mod system_keys;
 mod then;

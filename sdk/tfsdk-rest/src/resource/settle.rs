@@ -31,6 +31,9 @@ pub(super) struct Observed {
     pub compared: Compared,
 }
 
+/// An attribute, and the value that the server has both before and after a repair that sent another.
+pub(super) type Enforced = (&'static str, Value);
+
 impl RestResource {
     /// The memory of the last write that has settled.
     pub(super) fn memory(&self) -> Arc<Memory> {
@@ -74,18 +77,25 @@ impl RestResource {
         written: Written<'_>,
         stored: Value,
         diagnostics: &mut Diagnostics,
-    ) -> Value {
+    ) -> (Value, Vec<Enforced>) {
         let mut observed = self.observe(written, stored, Leniency::Usual);
         if !observed.compared.differences.is_empty()
             && Box::pin(self.shuffles(written, &observed)).await
         {
             observed = self.observe(written, observed.stored, Leniency::Usual);
         }
-        let mut was_blanked = false;
+        let (mut was_blanked, mut enforced) = (false, Vec::new());
         if let Some(repair) = self.plan_repair(written, &observed) {
             match Box::pin(self.repair(written, &repair)).await {
                 Ok(mut stored) => {
                     keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
+                    enforced.extend(
+                        repair
+                            .lost
+                            .iter()
+                            .map(|name| (*name, member(&stored, name).clone())),
+                    );
+                    enforced.retain(|(name, value)| value == member(&observed.stored, name));
                     observed = self.observe(written, stored, Leniency::Usual);
                     was_blanked = repair.was_blanked;
                 }
@@ -117,7 +127,7 @@ impl RestResource {
         let mut record = self.private.get();
         record.findings = findings;
         record.memory = learned.into();
-        value
+        (value, enforced)
     }
 
     /// Whether a list differs from the plan because the server shuffles it.
@@ -252,8 +262,15 @@ impl RestResource {
             ..
         } = written.content;
         let objects = [config, prior, plan];
+        let is_in_new_map = path.parent().is_some_and(|map| {
+            config.get(&map).is_some_and(|one| one.as_map().is_some())
+                && prior.get(&map).is_none_or(Value::is_null)
+        });
         let (address, remedies) = exchange.case(self.declaration, path, objects, |case| {
-            (case.address(), case.of_difference(difference))
+            (
+                case.address(),
+                case.of_difference(difference, is_in_new_map),
+            )
         });
         if let Some(misfit) = exchange.unreadable(path) {
             // The API has a value, and only the provider reads it as null.
@@ -262,9 +279,9 @@ impl RestResource {
             return Finding::new(address, difference.mismatch, remedy.as_slice());
         }
         let [planned, returned] = match &difference.values {
-            Some((planned, returned)) => {
-                [planned, returned].map(|value| exchange.shown(value).to_string())
-            }
+            Some((planned, returned)) => exchange
+                .shown_pair([planned, returned])
+                .map(|one| one.to_string()),
             None => ["(sensitive value)"; 2].map(str::to_owned),
         };
         let [config, prior, plan] = objects.map(|object| {

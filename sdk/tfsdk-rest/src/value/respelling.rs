@@ -1,9 +1,11 @@
 //! How a string that a server has stored relates to the one that was sent: proven equal, similar, or neither.
 
-use super::format::{self, implied, unit::lowercase_outside_units};
+use super::format::{self, implied, slug, unit::lowercase_outside_units};
+use super::secrets::mask;
 use crate::declaration::Form;
 use percent_encoding::percent_decode_str;
 use tfsdk::{Number, Value};
+use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 /// The weakest first, so a value with several parts has the least of theirs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -18,14 +20,26 @@ pub(crate) enum Resemblance {
 impl Resemblance {
     pub(crate) fn of(sent: &str, stored: &str) -> Self {
         let (sent, stored) = (sent.trim(), stored.trim());
-        if lowercase_outside_units(sent) == lowercase_outside_units(stored)
+        let is_recased = lowercase_outside_units(sent) == lowercase_outside_units(stored);
+        if is_recased && implied::cased_parts(sent) == implied::cased_parts(stored)
             || implied::is_certainly_same(sent, stored)
         {
             Self::Equal
-        } else if sent.to_lowercase() != stored.to_lowercase() && is_similar(sent, stored) {
+        } else if is_recased
+            || sent.to_lowercase() != stored.to_lowercase() && is_similar(sent, stored)
+        {
             Self::Similar
         } else {
             Self::Different
+        }
+    }
+
+    /// The best verdict for a value that may have a part which is not proven equal.
+    pub(crate) fn similar_if(has_doubt: bool) -> Self {
+        if has_doubt {
+            Self::Similar
+        } else {
+            Self::Equal
         }
     }
 
@@ -45,10 +59,12 @@ fn is_similar(sent: &str, stored: &str) -> bool {
     let [left, right] = [sent, stored].map(plain);
     has_same_parts(&left, &right)
         || is_qualified(&left, &right)
+        || slug::is_of(sent, stored)
+        || mask::covers(stored, sent)
         || implied::is_possibly_same(sent, stored)
 }
 
-/// In lower case, without padding and the escapes of URLs and HTML.
+/// In lower case, without accents, padding and the escapes of URLs and HTML.
 fn plain(text: &str) -> String {
     const ENTITIES: [(&str, &str); 5] = [
         ("&lt;", "<"),
@@ -58,6 +74,7 @@ fn plain(text: &str) -> String {
         ("&amp;", "&"),
     ];
     let text = percent_decode_str(text).decode_utf8_lossy();
+    let text = String::from_iter(text.nfd().filter(|sign| !is_combining_mark(*sign)));
     let unescape = |text: String, (entity, sign): &(&str, &str)| text.replace(entity, sign);
     ENTITIES
         .iter()
@@ -70,7 +87,7 @@ fn words(text: &str) -> Vec<&str> {
     all.filter(|word| !word.is_empty()).collect()
 }
 
-/// A slug, or lines or items in another order. `1.10.0` is not `11.0.0`, and `10.0.1.2` is not `10.0.2.1`.
+/// Other separators, or lines or items in another order. `1.10.0` is not `11.0.0`, and `10.0.1.2` is not `10.0.2.1`.
 fn has_same_parts(sent: &str, stored: &str) -> bool {
     let is_reordered = |separator| {
         let [sent, stored] = [sent, stored].map(|text| {

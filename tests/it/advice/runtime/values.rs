@@ -334,6 +334,7 @@ async fn unwrap_for_values_in_a_deep_envelope() {
 #[tokio::test]
 async fn similar_for_a_value_that_is_stored_in_a_form_of_its_own() {
     let url = json!({"type": "string", "format": "uri"});
+    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
     for (schema, sent, stored, equal) in [
         (
             of_type("string"),
@@ -347,6 +348,45 @@ async fn similar_for_a_value_that_is_stored_in_a_form_of_its_own() {
             json!("a.example"),
             json!("a.example."),
             "dns_name",
+        ),
+        (
+            of_type("string"),
+            json!("http://a/B"),
+            json!("http://a/b"),
+            "case_insensitive",
+        ),
+        (of_type("string"), json!("[2,1]"), json!("[1,2]"), "similar"),
+        (
+            of_type("string"),
+            json!(r#"{"a":1}"#),
+            json!(r#"{"a":1,"b":2}"#),
+            "subset",
+        ),
+        (
+            of_type("object"),
+            json!(r#"{"a":1}"#),
+            json!({"a": 1, "b": 2}),
+            "subset",
+        ),
+        (
+            of_type("object"),
+            json!(r#"{"a":"X"}"#),
+            json!({"a": "x", "b": 2}),
+            "similar",
+        ),
+        (texts(), json!(["a", "a"]), json!(["a"]), "similar"),
+        (texts(), json!(["a"]), json!(["a", "b"]), "similar"),
+        (
+            labels,
+            json!({"a": "1"}),
+            json!({"a": "1", "b": "2"}),
+            "similar",
+        ),
+        (
+            rules(),
+            json!([{"name": "a"}]),
+            json!([{"name": "a"}, {"name": "b"}]),
+            "similar",
         ),
         (of_type("string"), json!("1h"), json!("3600"), "duration"),
         (of_type("string"), json!("0.5"), json!("500m"), "quantity"),
@@ -367,4 +407,32 @@ async fn similar_for_a_value_that_is_stored_in_a_form_of_its_own() {
         let part = format!("it: {{equal: {equal}}}");
         cures_applies((&with("put", schema), ""), server, &with_it([sent]), &part).await;
     }
+}
+
+fn texts() -> Json {
+    json!({"type": "array", "items": of_type("string")})
+}
+
+fn rules() -> Json {
+    let rule =
+        json!({"type": "object", "required": ["name"], "properties": {"name": of_type("string")}});
+    json!({"type": "array", "items": rule})
+}
+
+#[tokio::test]
+async fn ignore_order_for_a_list_that_is_stored_in_another_order() {
+    let objects = json!([{"name": "a"}, {"name": "b"}]);
+    for (schema, sent) in [(texts(), json!(["a", "b"])), (rules(), objects)] {
+        let server = editing(|widget| widget["it"].as_array_mut().unwrap().reverse());
+        let subject = (&with("put", schema), "");
+        cures_applies(subject, server, &with_it([sent]), "it: {order: ignore}").await;
+    }
+}
+
+#[tokio::test]
+async fn sensitive_for_a_value_that_is_masked() {
+    let server = editing(|widget| widget["it"] = json!("****"));
+    let subject = (&with("put", of_type("string")), "");
+    let configs = with_it([json!("x"), json!("y")]);
+    cures_applies(subject, server, &configs, "it: {sensitive: true}").await;
 }

@@ -1,6 +1,6 @@
 //! Values that the server rewrites, and whether they still mean the same. The provider's rules have no part in this table.
 
-use super::server::Object;
+use super::server::{Behaviour, Object};
 use serde_json::{Value as Json, json};
 
 /// The property that has them.
@@ -23,7 +23,7 @@ const fn rewrite(sent: &'static str, stored: &'static str, keeps_meaning: bool) 
     }
 }
 
-pub const REWRITES: [Rewrite; 10] = [
+pub const REWRITES: [Rewrite; 18] = [
     // Widened.
     rewrite("read", "read-write", false),
     rewrite("admin", "non-admin", false),
@@ -36,12 +36,38 @@ pub const REWRITES: [Rewrite; 10] = [
     // Reordered.
     rewrite("0 5 * * *", "5 0 * * *", false),
     rewrite("deny all\nallow ann", "allow ann\ndeny all", false),
+    rewrite(r#"["deny","allow"]"#, r#"["allow","deny"]"#, false),
+    // Completed.
+    rewrite(r#"{"a":1}"#, r#"{"a":1,"admin":true}"#, false),
+    // In another case, where that counts.
+    rewrite(r#"{"user":"Ann"}"#, r#"{"user":"ann"}"#, false),
+    rewrite("https://a.example/Key", "https://a.example/key", false),
+    // Obscured.
+    rewrite("My Café!", "my-cafe", false),
+    rewrite("plain", "****", false),
+    rewrite("Room 5B", "room 5b", true),
+    rewrite(r#"{"b": 1.0, "a": 2}"#, r#"{"a":2,"b":1}"#, true),
     rewrite("90m", "1h30m0s", true),
     rewrite("2030-01-01T01:00:00+01:00", "2030-01-01T00:00:00Z", true),
 ];
 
 pub fn rewrite_of(sent: &Json) -> Option<Rewrite> {
     REWRITES.into_iter().find(|one| *sent == one.sent)
+}
+
+/// The collections that a server may complete or rearrange.
+pub const COLLECTIONS: [&str; 3] = ["tags", "rules", "labels"];
+
+/// Whether the server stores this configured collection with another key or in another order.
+pub fn is_rearranged(server: Behaviour, name: &str, configured: &Json) -> bool {
+    match configured {
+        Json::Object(_) => name == "labels" && server.fills && configured["system"].is_null(),
+        Json::Array(all) => {
+            let key = |one: &Json| one.get("port").unwrap_or(one).to_string();
+            server.reorders && !all.is_sorted_by_key(key)
+        }
+        _ => false,
+    }
 }
 
 /// Rewrites the grade, and expands the reference. Its link counts before its id.

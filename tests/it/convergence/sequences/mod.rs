@@ -301,6 +301,7 @@ async fn run_sequence(
         is_imported: false,
         is_unwritten: false,
         reported: None,
+        rearranged: Vec::new(),
     };
     run.create_siblings().await;
     run.converge().await;

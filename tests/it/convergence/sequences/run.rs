@@ -1,6 +1,6 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
-use super::meanings::{GRADE, SHELF, rewrite_of};
+use super::meanings::{COLLECTIONS, GRADE, SHELF, is_rearranged, rewrite_of};
 use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
@@ -47,6 +47,8 @@ pub struct Run<'a> {
     pub is_unwritten: bool,
     /// The configured value of which a warning has said that the object has another.
     pub reported: Option<&'static str>,
+    /// The collections of the object about which there has been a warning.
+    pub rearranged: Vec<&'static str>,
 }
 
 impl Run<'_> {
@@ -119,6 +121,17 @@ impl Run<'_> {
                 changed.map(|one| one.sent),
                 "another meaning has passed in silence"
             );
+            let behaviour = self.server().behaviour;
+            for name in COLLECTIONS {
+                // Responses in a random order may happen to have the configured one.
+                let is_hidden = behaviour.shuffles && name != "labels";
+                assert!(
+                    !is_rearranged(behaviour, name, &self.config[name])
+                        || is_hidden
+                        || self.rearranged.contains(&name),
+                    "other `{name}` have passed in silence"
+                );
+            }
         }
         plan
     }
@@ -129,6 +142,7 @@ impl Run<'_> {
         let mut result = self.core.apply_plan(plan, self.config.clone()).await;
         if let Ok(warnings) = &mut result {
             self.take_rewrite_warning(plan.action, warnings);
+            self.take_collection_warnings(plan.action, warnings);
         }
         if let (Some(before), Ok(warnings)) = (before, &result) {
             self.check_changes(plan, &before, warnings);
@@ -153,6 +167,24 @@ impl Run<'_> {
         if let Some(at) = warnings.iter().position(has_both) {
             warnings.remove(at);
             self.reported = Some(one.sent);
+        }
+    }
+
+    /// Leaves a warning of a similar collection in place unless the server has rearranged that.
+    fn take_collection_warnings(&mut self, action: Action, warnings: &mut Vec<Message>) {
+        if !matches!(action, Action::NoOp | Action::Update) {
+            self.rearranged.clear();
+        }
+        let behaviour = self.server().behaviour;
+        for name in COLLECTIONS {
+            let is_about = |one: &Message| subjects(one).any(|own| own == name);
+            if warnings.iter().any(is_about) {
+                self.rearranged.push(name);
+            }
+            let is_shuffled = behaviour.shuffles && self.config[name].get(1).is_some();
+            if is_shuffled || is_rearranged(behaviour, name, &self.config[name]) {
+                warnings.retain(|one| !is_about(one) || !one.summary.contains("similar"));
+            }
         }
     }
 

@@ -252,6 +252,7 @@ impl Run<'_> {
             }
         }
         (self.is_imported, self.is_unwritten, self.reported) = (true, true, None);
+        self.rearranged.clear();
     }
 
     async fn refused_create(&mut self, name: &str) {

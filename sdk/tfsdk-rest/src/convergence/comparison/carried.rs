@@ -67,7 +67,10 @@ impl Comparison<'_> {
         if parent.within.omitted || parent.within.list {
             return parent.within.omitted;
         }
-        let is_new_object = matches!(parent.kind, Kind::Object(_)) && parent.prior.is_null();
+        // A further key of a new map may be someone else's, unless the mapping says that the server adds some.
+        let is_completed = node.within.accepts_similar && !parent.config.is_null();
+        let is_new_object =
+            (matches!(parent.kind, Kind::Object(_)) || is_completed) && parent.prior.is_null();
         let is_left_to_derive = || {
             let mut stale = stale_members(parent.attribute, parent.expected, parent.prior);
             matches!(step, Step::Attribute) && stale.any(|one| one.name == node.attribute.name)

@@ -43,8 +43,10 @@ impl Comparison<'_> {
         let (pairing, exact) = self.pairing(node, origins.as_ref());
         let (partners, mut added) = (&pairing.partners, pairing.unpaired());
         let keeps_order = self.keeps_order(node, origins.as_ref(), partners);
+        let mut is_similar = false;
         if let Some(origins) = &origins {
-            self.drop_server_additions(node, origins, &mut added);
+            is_similar = self.drop_server_additions(node, origins, &mut added);
+            is_similar |= !keeps_order && self.has_new_order(node, origins, partners);
         }
         let is_complete = added.is_empty() && partners.iter().all(Option::is_some);
         let mut differs = !is_complete || keeps_order && !partners.iter().flatten().is_sorted();
@@ -85,6 +87,8 @@ impl Comparison<'_> {
             added.extend(partners.iter().flatten());
             added.sort_unstable();
             self.report(node, start, select(node, &added));
+        } else if is_similar {
+            self.report_similar(node);
         }
         collection(
             node.kind,
@@ -107,6 +111,30 @@ impl Comparison<'_> {
             return false;
         }
         !self.is_unordered(node)
+    }
+
+    /// Whether a write is the first to store the configured objects in another order, which the declaration does not
+    /// call meaningless.
+    fn has_new_order(
+        &mut self,
+        node: &Node<'_>,
+        origins: &Origins<'_>,
+        partners: &[Option<usize>],
+    ) -> bool {
+        let has_order = node.is_ordered()
+            || matches!(
+                (node.kind, node.equality),
+                (Kind::List(_), Equality::MatchedBy(_))
+            );
+        let is_written = self.is_learning() && !node.within.omitted;
+        if !has_order || !is_written || partners.iter().flatten().is_sorted() {
+            return false;
+        }
+        self.learn(node, Fact::Unordered);
+        let is_repeated = (0..origins.priors.len())
+            .map(Some)
+            .eq(origins.before.iter().copied());
+        !(is_repeated && self.is_unordered(node))
     }
 
     /// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
@@ -179,15 +207,15 @@ impl Comparison<'_> {
         })
     }
 
-    /// Empties `added` if the server added those elements by itself.
+    /// Empties `added` if the server added those elements by itself. Returns whether this write is the first to show them.
     fn drop_server_additions(
         &mut self,
         node: &Node<'_>,
         origins: &Origins<'_>,
         added: &mut Vec<usize>,
-    ) {
+    ) -> bool {
         let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
-            return;
+            return false;
         };
         let kept: BTreeSet<_> = origins.before.iter().flatten().collect();
         let priors = origins.priors.iter().enumerate();
@@ -201,10 +229,12 @@ impl Comparison<'_> {
             role: Role::ExtraElements,
             ..*node
         };
-        if let Verdict::Normalised(sent) = self.classify(&extra) {
-            self.learn_normalisation(&extra, &sent);
+        let verdict = self.classify(&extra);
+        if let Verdict::Normalised(sent) | Verdict::Similar(sent) = &verdict {
+            self.learn_normalisation(&extra, sent);
             added.clear();
         }
+        matches!(verdict, Verdict::Similar(_))
     }
 }
 

@@ -115,13 +115,27 @@ impl Comparison<'_> {
         }
         match self.judge_write(node, keys) {
             Resemblance::Different => None,
-            Resemblance::Similar if !node.within.accepts_similar => {
-                Some(Verdict::Similar(node.config.clone()))
-            }
-            Resemblance::Similar | Resemblance::Equal => {
+            Resemblance::Equal if !self.is_new_addition(node, keys) => {
                 Some(Verdict::Normalised(node.config.clone()))
             }
+            Resemblance::Similar | Resemblance::Equal => {
+                Some(Verdict::Similar(node.config.clone()))
+            }
         }
+    }
+
+    /// Whether a configured collection has a key or objects that the configuration lacks, and that no write has reported.
+    fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let was_configured = match (node.role, node.parent) {
+            (Role::ExtraElements, _) => true,
+            (_, Some((map, Step::Key(_)))) if node.config.is_null() && !map.config.is_null() => {
+                !map.prior.is_null()
+            }
+            _ => return false,
+        };
+        // A survivor has a warning of its own.
+        !(was_configured && self.is_as_before(node, keys))
+            && self.judge_survivor(node, keys) != Resemblance::Equal
     }
 
     /// Whether the value is judged as a whole, and not by its parts.
@@ -140,6 +154,11 @@ impl Comparison<'_> {
         if let Some(is_harmless) = self.is_harmless(node, keys) {
             return Resemblance::equal_if(is_harmless);
         }
+        let is_unordered = self.is_unordered(node);
+        if (is_unordered || self.memory.has_missed_write()) && has_same_elements(node, node.config)
+        {
+            return Resemblance::similar_if(!is_unordered || node.config != node.prior);
+        }
         // After an import, the state has the server's form of the value that is sent now.
         let is_expected =
             node.within.accepts_similar && self.memory.has_missed_write() && !node.config.is_null();
@@ -147,7 +166,11 @@ impl Comparison<'_> {
             true => Value::Null,
             false => self.stored_before(node, keys),
         };
+        let stated = self
+            .without_added_nulls(node)
+            .filter(|_| !node.config.is_null());
         let write = Write {
+            stored: stated.as_ref().unwrap_or(node.stored),
             may_merge: self.carried.is_partial() && !node.within.list,
             ..Write::of(node, &stored_before)
         };
@@ -197,8 +220,7 @@ impl Comparison<'_> {
         {
             return Some(node.prior.is_null() || recalled(node.prior).is_some());
         }
-        let may_reorder = self.memory.has_missed_write() || self.is_unordered(node);
-        (may_reorder && has_same_elements(node, sent)).then_some(true)
+        None
     }
 
     /// Whether an earlier write has shown that the server stores this for the configured value.

@@ -4,9 +4,10 @@ use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::format::unit::lowercase_outside_units;
-use crate::value::secrets::mask;
-use crate::value::{Resemblance, decode_quietly, elements, enum_members, is_zero, member};
-use std::collections::BTreeSet;
+use crate::value::{
+    Resemblance, decode_quietly, elements, enum_members, is_empty, is_zero, member,
+};
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::secret;
@@ -66,6 +67,10 @@ pub(super) struct Write<'a> {
     pub may_merge: bool,
     /// That of the scalars in the value.
     pub scalars: &'static Kind,
+    /// Inside a JSON document, only the same document is proven equal.
+    pub in_document: bool,
+    /// Whether the value is a list that is declared to have no order.
+    pub ignores_order: bool,
 }
 
 impl<'a> Write<'a> {
@@ -78,6 +83,8 @@ impl<'a> Write<'a> {
             is_secret: node.within.secret,
             may_merge: false,
             scalars: innermost(node.kind),
+            in_document: matches!(innermost(node.kind), Kind::Dynamic) && !node.config.is_null(),
+            ignores_order: matches!(node.kind, Kind::List(_)) && !node.is_ordered(),
         }
     }
 
@@ -88,6 +95,7 @@ impl<'a> Write<'a> {
             sent_before: member(self.sent_before, name),
             stored_before: member(self.stored_before, name),
             is_secret: self.is_secret || secret::mentions_credential(name),
+            ignores_order: false,
             ..self
         }
     }
@@ -121,24 +129,24 @@ impl<'a> Write<'a> {
             stored,
             sent_before,
             stored_before,
+            in_document: !sent.is_null(),
             ..self
         };
-        write.of_values(false)
+        match stored.is_null() && is_empty(sent) {
+            true => Resemblance::Equal,
+            false => write.of_values(false),
+        }
     }
 
     fn of_values(self, is_enum: bool) -> Resemblance {
-        match (self.sent.undynamic(), self.stored.undynamic()) {
-            (sent, stored)
-                if is_proven_equal(self.scalars, sent, stored)
-                    || is_zero(sent) && is_zero(stored) =>
+        let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
+        match (sent, stored) {
+            _ if sent == stored => Resemblance::Equal,
+            (Value::String(_), Value::String(_))
+                if matches!(self.scalars, Kind::Json) && !self.in_document =>
             {
-                Resemblance::Equal
+                self.of_documents()
             }
-            (Value::Null, _) => Resemblance::equal_if(
-                self.sent_before.is_null()
-                    || self.stored != self.stored_before && !self.keeps_all_elements(),
-            ),
-            (Value::String(sent), Value::String(stored)) => self.of_strings(sent, stored, is_enum),
             (
                 Value::Map(sent) | Value::Object(sent),
                 Value::Map(stored) | Value::Object(stored),
@@ -148,6 +156,19 @@ impl<'a> Write<'a> {
                     .chain(stored.keys().filter(|name| !sent.contains_key(*name)));
                 least(names.map(|name| self.of_member(name, is_enum)))
             }
+            (Value::Number(_), _) if is_proven_equal(self.scalars, sent, stored) => {
+                Resemblance::Equal
+            }
+            _ if is_proven_equal(self.scalars, sent, stored)
+                || is_zero(sent) && is_zero(stored) =>
+            {
+                Resemblance::similar_if(self.in_document && !self.is_secret)
+            }
+            (Value::Null, _) => Resemblance::equal_if(
+                self.sent_before.is_null()
+                    || self.stored != self.stored_before && !self.keeps_all_elements(),
+            ),
+            (Value::String(sent), Value::String(stored)) => self.of_strings(sent, stored, is_enum),
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
                 self.of_elements(is_enum)
             }
@@ -172,7 +193,7 @@ impl<'a> Write<'a> {
             }
             .of_documents()
         } else {
-            Resemblance::of(sent, stored).max(Resemblance::equal_if(mask::covers(stored, sent)))
+            Resemblance::of(sent, stored)
         }
     }
 
@@ -189,7 +210,11 @@ impl<'a> Write<'a> {
         } else if self.may_merge && has_appeared {
             Resemblance::Different
         } else {
+            // An object has a member that is not configured, but a map or a document gains one.
+            let is_open = self.in_document || matches!(self.sent, Value::Map(_));
+            let is_added = is_open && own.sent.is_null() && !own.stored.is_null();
             own.of_values(is_enum)
+                .min(Resemblance::similar_if(is_added))
         }
     }
 
@@ -210,7 +235,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// The server may add, reorder and respell elements. It must neither drop one nor keep a removed one.
+    /// A list with added, merged or reordered elements is similar. One that lacks an element, or keeps a removed one, is another.
     fn of_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
@@ -219,18 +244,40 @@ impl<'a> Write<'a> {
         if keeps_removed || is_only_reordered && self.stored == self.sent_before {
             return Resemblance::Different;
         }
-        let mut added = without(self.stored, self.sent);
+        let [all_sent, all_stored] = [self.sent, self.stored].map(elements);
+        let is_in_place =
+            |(sent, stored)| self.of_element(sent, stored, is_enum) == Resemblance::Equal;
+        if all_sent.len() == all_stored.len() && all_sent.iter().zip(all_stored).all(is_in_place) {
+            return Resemblance::Equal;
+        }
+        let is_ordered = matches!(self.sent.undynamic(), Value::List(_)) && !self.ignores_order;
+        let is_rearranged = is_ordered || all_sent.len() != all_stored.len();
+        self.of_partners(&stored, is_enum)
+            .min(Resemblance::similar_if(is_rearranged))
+    }
+
+    /// Gives each sent element a stored one of its own. `stored` has those in their folded form.
+    fn of_partners(self, stored: &BTreeSet<Value>, is_enum: bool) -> Resemblance {
+        let mut free = BTreeMap::<_, Vec<_>>::new();
+        for one in without(self.stored, self.sent) {
+            free.entry(folded(one)).or_default().push(one);
+        }
         least(without(self.sent, self.stored).into_iter().map(|missing| {
-            let verdicts = added
-                .iter()
-                .map(|stored| self.of_element(missing, stored, is_enum));
-            let found = verdicts
-                .enumerate()
-                .find(|(_, verdict)| *verdict != Resemblance::Different);
-            found.map_or(Resemblance::Different, |(at, verdict)| {
-                added.remove(at);
-                verdict
-            })
+            let own = folded(missing);
+            let take = |all: &mut Vec<&Value>| {
+                let verdicts = all.iter().map(|one| self.of_element(missing, one, is_enum));
+                let (at, verdict) = verdicts
+                    .enumerate()
+                    .find(|(_, verdict)| *verdict != Resemblance::Different)?;
+                all.remove(at);
+                Some(verdict)
+            };
+            let found = match free.get_mut(&own).and_then(take) {
+                None if stored.contains(&own) => Some(Resemblance::Similar),
+                None => free.values_mut().find_map(take),
+                found => found,
+            };
+            found.unwrap_or(Resemblance::Different)
         }))
     }
 
@@ -246,16 +293,24 @@ impl<'a> Write<'a> {
             stored,
             sent_before: &Value::Null,
             stored_before,
+            ignores_order: false,
             ..self
         };
         write.of_values(is_enum)
     }
 }
 
-/// The distinct elements of `list` that `other` lacks.
+/// The elements of `list` that are left when each of `other` has cancelled an identical one.
 fn without<'a>(list: &'a Value, other: &Value) -> Vec<&'a Value> {
-    let mut seen: BTreeSet<_> = elements(other).iter().map(plain).collect();
-    Vec::from_iter(elements(list).iter().filter(|one| seen.insert(plain(one))))
+    let mut counts = BTreeMap::<_, usize>::new();
+    for one in elements(other) {
+        *counts.entry(one).or_default() += 1;
+    }
+    let is_left = |one: &&Value| {
+        let count = counts.get_mut(*one).filter(|count| **count > 0);
+        count.map(|count| *count -= 1).is_none()
+    };
+    elements(list).iter().filter(is_left).collect()
 }
 
 fn innermost(kind: &'static Kind) -> &'static Kind {
@@ -264,14 +319,6 @@ fn innermost(kind: &'static Kind) -> &'static Kind {
 
 fn least(parts: impl Iterator<Item = Resemblance>) -> Resemblance {
     parts.min().unwrap_or(Resemblance::Equal)
-}
-
-/// What the spellings of a string that are surely equal have in common.
-fn plain(value: &Value) -> Value {
-    let text = value
-        .as_str()
-        .map(|text| lowercase_outside_units(text.trim()));
-    text.map_or_else(|| value.clone(), Value::String)
 }
 
 fn parsed(text: &Value) -> Value {

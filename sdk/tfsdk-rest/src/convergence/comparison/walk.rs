@@ -28,12 +28,7 @@ impl Comparison<'_> {
                 self.value(&node.storing(&sent))
             }
             Verdict::Similar(sent) => {
-                let is_shown = !node.holds_secret();
-                self.result.similar.push(Difference {
-                    path: node.path(),
-                    mismatch: Mismatch::Similar,
-                    values: is_shown.then(|| (sent.clone(), node.stored.clone())),
-                });
+                self.report_similar(node);
                 self.resolve(Verdict::Normalised(sent), node)
             }
             Verdict::Rekeyed(stored) => {
@@ -92,6 +87,18 @@ impl Comparison<'_> {
             values: is_shown.then(|| (node.expected.clone(), found)),
         };
         self.result.differences.insert(at, difference);
+    }
+
+    /// Notes that the stored value is accepted without proof, unless the mapping accepts that.
+    pub(super) fn report_similar(&mut self, node: &Node<'_>) {
+        if !node.within.accepts_similar {
+            let is_shown = !node.holds_secret();
+            self.result.similar.push(Difference {
+                path: node.path(),
+                mismatch: Mismatch::Similar,
+                values: is_shown.then(|| (node.config.clone(), node.stored.clone())),
+            });
+        }
     }
 
     pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {

@@ -41,7 +41,7 @@ impl NewObject {
 }
 
 impl RestResource {
-    /// Finds the id of the new object and records the object under it.
+    /// Finds the id of the new object.
     pub(super) async fn identify_created(
         &self,
         creation: &Creation<'_>,
@@ -85,15 +85,6 @@ impl RestResource {
                         .await?
                 }
             }
-        }
-        self.check_origin(creation, &object, response)?;
-        response.created(object.state.clone());
-        if let Some(returned) = object
-            .returned
-            .as_ref()
-            .filter(|_| !object.underway.has_operations())
-        {
-            fitting(exchange, returned)?;
         }
         Ok(object)
     }

@@ -12,13 +12,16 @@ mod send;
 mod store;
 
 use super::RestResource;
+use super::settle::Enforced;
 use crate::client::Client;
 use crate::declaration::{OnConflict, Operation};
+use crate::exchange::fitting;
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::wire::request::{Content, Phase};
 use conflict::{Before, Making};
+use identify::NewObject;
 use std::time::Instant;
 use tfsdk::resource::{CreateRequest, CreateResponse};
 use tfsdk::{Context, Value};
@@ -103,23 +106,52 @@ impl RestResource {
             sent,
             accepted,
         };
-        let mut object = self.identify_created(&creation, response).await?;
-        let Some(waited) = self.await_created(&creation, &object, response).await? else {
+        let object = self.identify_created(&creation, response).await?;
+        let doubt = self.check_origin(&creation, &object, response)?;
+        response.created(object.state.clone());
+        let completed = self.complete_created(&creation, object, response).await;
+        if let Some(doubt) = doubt {
+            doubt.report(
+                completed.as_deref().unwrap_or_default(),
+                &mut response.diagnostics,
+            );
+        }
+        completed.map(drop)
+    }
+
+    /// Returns the values that the server has kept against a repair.
+    async fn complete_created(
+        &self,
+        creation: &Creation<'_>,
+        mut object: NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<Vec<Enforced>, Failure> {
+        let (exchange, request, content) = (creation.exchange, creation.request, creation.content);
+        if let Some(returned) = &object.returned
+            && !object.underway.has_operations()
+        {
+            fitting(exchange, returned)?;
+        }
+        let Some(waited) = self.await_created(creation, &object, response).await? else {
             self.learn_unconfirmed(content, &object.state, object.last_seen());
-            return self.stopped_create(request.config, object.state, response);
+            return self
+                .stopped_create(request.config, object.state, response)
+                .map(|()| Vec::new());
         };
         object.read = waited.object.or(object.read);
-        let followed = self.follow_up(&exchange, &request, &object.state).await?
+        let followed = self.follow_up(exchange, request, &object.state).await?
             | self
-                .then_after_create(&exchange, content, &object.state)
+                .then_after_create(exchange, content, &object.state)
                 .await?
-            | self.add_members(&creation, &object.state, response).await?;
+            | self.add_members(creation, &object.state, response).await?;
+        let mut enforced = Vec::new();
         match self
-            .read_back(&creation, &mut object, followed, &mut response.diagnostics)
+            .read_back(creation, &mut object, followed, &mut response.diagnostics)
             .await
         {
             Ok(Some(last)) => {
-                self.store_created(&creation, &object.state, last, followed, response)
+                enforced = self
+                    .store_created(creation, &object.state, last, followed, response)
                     .await
             }
             Ok(None) => {}
@@ -129,9 +161,9 @@ impl RestResource {
             }
             Err(failure) => return Err(failure),
         }
-        self.warn_of_erased(&exchange, &object.state, content, &mut response.diagnostics)
+        self.warn_of_erased(exchange, &object.state, content, &mut response.diagnostics)
             .await;
-        Ok(())
+        Ok(enforced)
     }
 
     /// The response to the create; `None` if a conflict was resolved by adopting the other object.

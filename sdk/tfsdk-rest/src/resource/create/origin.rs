@@ -3,19 +3,39 @@
 use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
+use crate::convergence::{Carried, Leniency, Memory, compare_write};
 use crate::declaration::{Attribute, Form, Kind};
 use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
+use crate::resource::settle::Enforced;
 use crate::value::time::{creation_time, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
-use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
+use tfsdk::{Diagnostics, Value};
 
 /// For clocks that differ between the API's hosts.
 const MARGIN: Duration = Duration::from_secs(30);
+
+/// The warning that a create may have returned an existing object.
+pub(super) struct Doubt {
+    summary: String,
+    detail: String,
+    /// The stored values that it rests on; `None` if the object is also too old.
+    values: Option<Vec<Enforced>>,
+}
+
+impl Doubt {
+    /// A value that the server also stores in place of an update's is its own, and nobody's choice.
+    pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
+        let is_explained = |all: Vec<Enforced>| all.iter().all(|one| enforced.contains(one));
+        if !self.values.is_some_and(is_explained) {
+            diagnostics.warning(self.summary, self.detail);
+        }
+    }
+}
 
 impl Creation<'_> {
     /// Whether `object` was created before the request, by the server's clock if the response has a `Date`.
@@ -53,13 +73,13 @@ impl Creation<'_> {
 }
 
 impl RestResource {
-    /// Warns if the object is older than the request or has other values, and fails if it has surely existed.
+    /// A doubt if the object is older than the request or has other values, and a failure if it has surely existed.
     pub(super) fn check_origin(
         &self,
         creation: &Creation<'_>,
         object: &NewObject,
         response: &mut CreateResponse,
-    ) -> Result<(), Failure> {
+    ) -> Result<Option<Doubt>, Failure> {
         let may_exist = creation.before != Before::Vacant
             && self.needs_free_id()
             && !object.underway.has_operations();
@@ -70,7 +90,7 @@ impl RestResource {
             .last()
             .filter(|_| may_exist)
         else {
-            return Ok(());
+            return Ok(None);
         };
         let whole = creation_time(&found.value)
             .is_none()
@@ -87,11 +107,16 @@ impl RestResource {
             || dated.is_none() && Likeness::of(attributes, "", config, &found.value).same > 0;
         let other = attributes
             .iter()
-            .filter(|one| may_be_found && has_other_value(one, config, &found.value));
+            .filter(|one| may_be_found && has_other_value(one, config, &found.value))
+            .filter(|one| is_older || !is_accepted(one, config, &found.value));
+        let values = other
+            .clone()
+            .map(|one| (one.name, member(&found.value, one.name).clone()));
+        let values = (!is_older).then(|| values.collect());
         let has_other_text = other.clone().any(|one| matches!(one.kind, Kind::String));
         let other = Vec::from_iter(other.map(|one| one.name)).join("`, `");
         let sign = match (is_older, other.as_str()) {
-            (false, "") => return Ok(()),
+            (false, "") => return Ok(None),
             (true, "") => "is older than the request".to_owned(),
             (false, other) => format!("has other values in `{other}`"),
             (true, other) => format!("is older than the request and has other values in `{other}`"),
@@ -118,12 +143,24 @@ impl RestResource {
             "It may have existed before. Terraform now manages it: it gets the configured values, and destroying the resource \
              deletes it. If it belongs to someone else, run `terraform state rm`.",
         );
-        response.diagnostics.warning(
-            format!("{} may not be new", self.declaration.type_name),
-            failure.to_string(),
-        );
-        Ok(())
+        Ok(Some(Doubt {
+            summary: format!("{} may not be new", self.declaration.type_name),
+            detail: failure.to_string(),
+            values,
+        }))
     }
+}
+
+/// Whether the comparison takes the stored value for an equal or a similar one.
+fn is_accepted(attribute: &'static Attribute, config: &Value, found: &Value) -> bool {
+    let compared = compare_write(
+        std::slice::from_ref(attribute),
+        &Memory::default(),
+        [config, config, &Value::Null, found],
+        &Carried::Everything,
+        Leniency::Usual,
+    );
+    compared.differences.is_empty()
 }
 
 /// Whether `found` has a value that someone must have chosen. A create that ignores an argument leaves a zero value, a

@@ -2,7 +2,7 @@
 
 use super::Creation;
 use crate::resource::RestResource;
-use crate::resource::settle::Written;
+use crate::resource::settle::{Enforced, Written};
 use crate::wire::request::{Content, Phase, Sending};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
@@ -17,7 +17,7 @@ impl RestResource {
         last: Value,
         followed: bool,
         response: &mut CreateResponse,
-    ) {
+    ) -> Vec<Enforced> {
         let (binding, content) = (self.declaration.binding, creation.content);
         let plan = self.with_known_unreturned(content.plan, first);
         let attributes = self.declaration.attributes;
@@ -42,7 +42,8 @@ impl RestResource {
             known: first,
             requests: &sent,
         };
-        let state = self.settle(written, last, &mut response.diagnostics).await;
+        let (state, enforced) = self.settle(written, last, &mut response.diagnostics).await;
         response.created(state);
+        enforced
     }
 }

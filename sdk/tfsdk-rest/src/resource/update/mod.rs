@@ -181,7 +181,7 @@ impl RestResource {
             known: &known,
             requests: &self.update_requests(sending),
         };
-        response.state = self
+        (response.state, _) = self
             .settle(written, stored.value, &mut response.diagnostics)
             .await;
         self.warn_of_unsent(written, &mut response.diagnostics)

@@ -23,7 +23,7 @@ pub(in crate::resource) struct Repair {
     /// Attributes with removed values that the server kept.
     kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
-    lost: Vec<&'static str>,
+    pub lost: Vec<&'static str>,
     /// Whether the server blanked values because the update left them out.
     pub was_blanked: bool,
 }

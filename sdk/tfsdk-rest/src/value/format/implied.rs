@@ -4,6 +4,7 @@ use super::canonical;
 use crate::declaration::{Equality, Form};
 use crate::value::equality::json_text;
 use crate::value::time;
+use percent_encoding::percent_decode_str;
 use std::time::UNIX_EPOCH;
 use tfsdk::Value;
 
@@ -36,6 +37,31 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
         || is_same_pem(pair)
         || is_binary && agree(pair, quantity)
         || left.contains("://") && agree(pair, |text| in_form(Form::Url, text))
+}
+
+/// The parts in which the syntax gives letter case a meaning: a document, a key, a path, and a URL apart from its
+/// scheme and host.
+pub(crate) fn cased_parts(text: &str) -> Vec<String> {
+    if json_text::within(text).is_some() || text.starts_with("-----BEGIN ") {
+        return vec![text.to_owned()];
+    }
+    if let Some([_, key]) = public_key(text) {
+        return vec![key.to_owned()];
+    }
+    let cased = |word: &str| {
+        let rest = match word.starts_with('/') {
+            true => word,
+            false => word.split_once("://")?.1,
+        };
+        let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+        let user = authority.rsplit_once('@').map_or("", |(user, _)| user);
+        // The digits of an escape have no case.
+        Some(format!(
+            "{user}{}",
+            percent_decode_str(path).decode_utf8_lossy()
+        ))
+    };
+    text.split_whitespace().filter_map(cased).collect()
 }
 
 /// Whether they are one value if a missing unit is seconds, a missing zone UTC, or a suffix a decimal one.

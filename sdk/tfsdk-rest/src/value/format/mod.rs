@@ -11,6 +11,7 @@ use tfsdk::{Number, Value};
 mod duration;
 pub(super) mod implied;
 mod quantity;
+pub(super) mod slug;
 pub(crate) mod unit;
 
 /// The one value that stands for all that mean the same; `None` if the value has another format.

@@ -1,5 +1,6 @@
 //! Collects the secret values of a request, and masks them in messages.
 
+mod contrast;
 mod escapes;
 mod learned;
 pub(crate) mod mask;

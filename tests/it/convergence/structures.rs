@@ -1,0 +1,248 @@
+//! Documents, lists and maps that the server completes or rearranges are similar, and not proven equal.
+
+use super::api::{api, document};
+use super::mismatches::text;
+use super::verdicts::{Place, map_of, storing, with};
+use serde_json::{Value as Json, json};
+
+fn list_of(schema: Json) -> Json {
+    json!({"type": "array", "items": schema})
+}
+
+fn objects(key: &str) -> Json {
+    list_of(json!({"type": "object", "required": [key], "properties": {key: text()}}))
+}
+
+/// One warning with both values in the create, and in an update that sets the value, but none after that.
+async fn warns_once(schema: &Json, pair: [Json; 2], sent: &Json, shown: &str) {
+    for (update, is_created) in [("put", true), ("put", false), ("patch", false)] {
+        let mut api = storing(update, schema.clone(), "", pair.clone()).await;
+        if !is_created {
+            api.converges(&json!({"name": "a"})).await;
+        }
+        let mut config = with(sent);
+        let warning = api.apply(&config).await;
+        let is_right = warning.matches("cannot prove").count() == 1
+            && warning.matches("was planned as").count() == 1
+            && !warning.contains("may have existed")
+            && warning.contains(shown);
+        assert!(is_right, "{pair:?} by {update}: {warning}");
+        api.plan(&config).await.expect_empty();
+        config["name"] = json!("b");
+        api.converges(&config).await;
+    }
+}
+
+#[tokio::test]
+async fn only_the_same_document_is_proven_equal() {
+    let free = json!({"type": "object"});
+    for (sent, stored, shown) in [
+        (
+            json!({"do": ["deny", "allow"]}),
+            json!({"do": ["allow", "deny"]}),
+            "deny",
+        ),
+        (json!({"a": 1}), json!({"a": 1, "admin": true}), "admin"),
+        (
+            json!({"a": [{"b": 1}]}),
+            json!({"a": [{"b": 1, "open": false}]}),
+            "open",
+        ),
+        (json!({"a": 1, "open": false}), json!({"a": 1}), "open"),
+        (json!({"role": "Admin"}), json!({"role": "admin"}), "Admin"),
+        (
+            json!({"roles": ["Admin"]}),
+            json!({"roles": ["admin"]}),
+            "Admin",
+        ),
+        (json!({"glue": " and "}), json!({"glue": "and"}), " and "),
+        (json!({"do": ["a", "a"]}), json!({"do": ["a"]}), "do"),
+        (
+            json!({"do": ["read"]}),
+            json!({"do": ["read", "admin"]}),
+            "admin",
+        ),
+    ] {
+        let texts = [&sent, &stored].map(|one| json!(one.to_string()));
+        warns_once(&text(), texts.clone(), &texts[0], shown).await;
+        let lists = [&sent, &stored].map(|one| json!([one]));
+        warns_once(&list_of(free.clone()), lists, &json!([texts[0]]), shown).await;
+        warns_once(&free, [sent, stored], &texts[0], shown).await;
+    }
+    let sent = json!(r#"{ "b": 0.333333333333333333333333, "a": [1.0, 2] }"#);
+    let stored = json!({"a": [1, 2], "b": 1.0 / 3.0});
+    for (schema, stored) in [(text(), json!(stored.to_string())), (free, stored)] {
+        let document = document("put", json!({"it": schema}));
+        let mut api = api(&document, "", move |store, line, body| {
+            store.editing(line, body, |widget| widget["it"] = stored.clone())
+        })
+        .await;
+        api.converges(&with(&sent)).await;
+    }
+}
+
+#[tokio::test]
+async fn a_masked_completed_or_rearranged_value_warns_once() {
+    let (texts, numbers) = (list_of(text()), list_of(json!({"type": "integer"})));
+    let each = |key: &str, all: &[&str]| all.iter().map(|one| json!({key: one})).collect();
+    for (schema, sent, stored, shown) in [
+        (text(), json!("plain"), json!("****"), "****"),
+        (text(), json!("Café Noir!"), json!("cafe-noir"), "cafe-noir"),
+        (
+            texts.clone(),
+            json!(["https://a.example/X"]),
+            json!(["https://a.example/x"]),
+            "/X",
+        ),
+        (texts.clone(), json!(["a", "a"]), json!(["a"]), "\"a\""),
+        (texts.clone(), json!(["A", "a"]), json!(["a"]), "\"A\""),
+        (
+            texts.clone(),
+            json!(["deny", "allow"]),
+            json!(["allow", "deny"]),
+            "deny",
+        ),
+        (
+            texts.clone(),
+            json!(["read"]),
+            json!(["read", "admin"]),
+            "admin",
+        ),
+        (texts.clone(), json!([]), json!(["admin"]), "admin"),
+        (numbers, json!([2, 1]), json!([1, 2]), "2"),
+        (
+            map_of(texts),
+            json!({"a": ["y", "x"]}),
+            json!({"a": ["x", "y"]}),
+            "\"y\"",
+        ),
+        (
+            list_of(map_of(text())),
+            json!([{"a": "1"}]),
+            json!([{"a": "1", "admin": "yes"}]),
+            "admin",
+        ),
+        (
+            objects("mode"),
+            each("mode", &["deny", "allow"]),
+            each("mode", &["allow", "deny"]),
+            "deny",
+        ),
+        (
+            objects("name"),
+            each("name", &["deny", "allow"]),
+            each("name", &["allow", "deny"]),
+            "deny",
+        ),
+        (
+            objects("mode"),
+            each("mode", &["read"]),
+            each("mode", &["read", "admin"]),
+            "admin",
+        ),
+    ] {
+        warns_once(&schema, [sent.clone(), stored], &sent, shown).await;
+    }
+}
+
+#[tokio::test]
+async fn a_set_has_no_order_and_an_unconfigured_value_is_no_difference() {
+    let set = json!({"type": "array", "uniqueItems": true, "items": text()});
+    for (schema, sent, stored) in [
+        (set, json!(["b", "C", "90m"]), json!(["c", "1h30m", "b"])),
+        (list_of(text()), json!(["B", "90m"]), json!(["b", "1h30m"])),
+        (list_of(text()), Json::Null, json!(["admin"])),
+        (map_of(text()), Json::Null, json!({"admin": "yes"})),
+        (objects("mode"), Json::Null, json!([{"mode": "admin"}])),
+        (
+            json!({"type": "object"}),
+            Json::Null,
+            json!({"admin": true}),
+        ),
+    ] {
+        let document = document("put", json!({"it": schema}));
+        let mut api = api(&document, "", move |store, line, body| {
+            store.editing(line, body, |widget| widget["it"] = stored.clone())
+        })
+        .await;
+        api.converges(&with(&sent)).await;
+    }
+}
+
+#[tokio::test]
+async fn each_new_order_that_a_server_sorts_is_reported() {
+    let places: [Place; 2] = [
+        (text(), |one| json!(one)),
+        (objects("name")["items"].take(), |one| json!({"name": one})),
+    ];
+    for (schema, place) in places {
+        let document = document("put", json!({"it": list_of(schema)}));
+        let mut api = api(&document, "", |store, line, body| {
+            store.editing(line, body, |widget| {
+                widget["it"]
+                    .as_array_mut()
+                    .unwrap()
+                    .sort_by_key(Json::to_string)
+            })
+        })
+        .await;
+        for order in [["b", "a", "c"], ["c", "b", "a"]] {
+            let config = with(&json!(order.map(place)));
+            assert!(
+                api.apply(&config).await.contains("cannot prove"),
+                "{config}"
+            );
+            api.plan(&config).await.expect_empty();
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_warning_shows_no_secret_of_a_document() {
+    let sent = json!({"password": "hunter22", "a": 1});
+    let stored =
+        json!({"password": "hunter22", "a": 1, "api_token": "s3cr3t-t0ken", "admin": true});
+    let texts = [&sent, &stored].map(|one| json!(one.to_string()));
+    let config = with(&texts[0]);
+    for (schema, pair) in [(json!({"type": "object"}), [sent, stored]), (text(), texts)] {
+        let warning = storing("put", schema, "", pair).await.apply(&config).await;
+        assert!(
+            warning.contains("`it`") && !warning.contains("hunter22") && !warning.contains("t0ken"),
+            "{warning}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_key_that_is_added_to_a_configured_map_warns_until_the_mapping_accepts_it() {
+    let pair = [json!({"a": "1"}), json!({"a": "1", "admin": "yes"})];
+    let mut config = with(&pair[0]);
+    let mut created = storing("put", map_of(text()), "", pair.clone()).await;
+    let warning = created.apply(&config).await;
+    assert!(
+        warning.contains("admin") && warning.contains("cannot prove"),
+        "{warning}"
+    );
+    config["name"] = json!("b");
+    created.converges(&config).await;
+    for mapping in ["", "rules: [{match: '*:it', equal: similar}]"] {
+        let mut updated = storing("patch", map_of(text()), mapping, pair.clone()).await;
+        updated.converges(&json!({"name": "a"})).await;
+        match mapping {
+            "" => assert!(updated.apply(&config).await.contains("{equal: similar}")),
+            _ => updated.converges(&config).await,
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_warning_shows_where_long_values_differ() {
+    let [sent, stored] = [["deny", "allow"], ["allow", "deny"]]
+        .map(|order| json!({"about": "words ".repeat(100), "do": order}));
+    let config = with(&json!(sent.to_string()));
+    let mut api = storing("put", json!({"type": "object"}), "", [sent, stored]).await;
+    let warning = api.apply(&config).await;
+    for part in [r#"["deny","allow"]"#, r#"["allow","deny"]"#] {
+        assert!(warning.contains(part), "{warning}");
+    }
+}
