@@ -268,3 +268,39 @@ fn a_constant_suffix_gets_the_accepting_line() {
         json!({"equal": "similar"})
     );
 }
+
+#[test]
+fn additions_to_a_list_or_a_map_get_their_accepting_lines() {
+    let properties = "roles: {type: array, items: {type: string}}, \
+        labels: {type: object, additionalProperties: {type: string}}, \
+        rules: {type: array, items: {type: object, required: [mode], properties: {mode: {type: string}}}}, \
+        plain: {type: array, items: {type: string}}";
+    let shop = shop(properties, false, |call| {
+        for (name, own) in [
+            ("roles", json!("admin")),
+            ("rules", json!({"mode": "audit"})),
+        ] {
+            let all = call.body.get_mut(name).and_then(|one| one.as_array_mut());
+            if let Some(all) = all.filter(|all| !all.is_empty() && !all.contains(&own)) {
+                all.push(own);
+            }
+        }
+        let labels = call
+            .body
+            .get_mut("labels")
+            .and_then(|one| one.as_object_mut());
+        if let Some(all) = labels.filter(|all| !all.is_empty()) {
+            all.insert("managed".to_owned(), json!("yes"));
+        }
+        call.usual()
+    });
+    // An import cannot know which elements are the server's, so only that step fails.
+    let mut steps = shop.project.json("van --fix", 1)["resources"]["shop_van"]["steps"].take();
+    steps["import"].take();
+    assert!(!steps.to_string().contains("failed"), "{steps}");
+    let line = json!({"equal": "similar"});
+    assert_eq!(
+        entry(&shop, "van")["attributes"],
+        json!({"roles": line, "labels": line, "rules": line})
+    );
+}

@@ -33,7 +33,7 @@ use tfsdk_rest::observe::Reading;
 type Rule = fn(&Facts) -> Vec<Need>;
 
 /// Each group decides what the next one sees.
-const STAGES: [&[Rule]; 4] = [
+const STAGES: [&[Rule]; 5] = [
     &[
         address::envelopes,
         address::wraps,
@@ -62,10 +62,11 @@ const STAGES: [&[Rule]; 4] = [
         values::arguments,
         values::computed,
     ],
+    &[similar::accepting_lines],
 ];
 
 /// Stages are repeated, because an entry for one attribute may end a convention that has served the others.
-const ORDER: [usize; 11] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3];
+const ORDER: [usize; 12] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3, 4];
 
 /// Mapping entries of one resource that belong together.
 #[derive(Clone, Debug, PartialEq)]

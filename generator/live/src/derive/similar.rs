@@ -1,13 +1,13 @@
-//! Arguments that the server stores in a similar form by a rule, such as with a constant suffix.
+//! Arguments that the server stores in a similar form by a rule, such as with a constant suffix or a further element.
 
-use super::location::{Sighting, has_wire_form};
-use super::{Facts, Fix, is_stated};
+use super::location::has_wire_form;
+use super::{Facts, Fix, Need, is_stated};
 use crate::body;
-use crate::table::trace::select;
-use gen_model::model::Kind;
+use crate::draft::edit;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::findings::is_similar;
+use tfsdk_rest::observe::Similarity;
 
 /// What a server has made of one string.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,15 +38,48 @@ impl Rule {
     }
 }
 
-/// `equal: similar`, if the table shows a rule.
-pub fn accepting_line(facts: &Facts, one: &Sighting) -> Option<Fix> {
-    let is_open = one.attribute.is_readable()
-        && !one.attribute.sensitive
-        && !matches!(one.attribute.kind, Kind::Object(_))
-        && !is_stated(one.attribute, &["equal"])
-        && !has_wire_form(facts, &one.path);
-    let rule = is_open.then(|| rule(&pairs(facts, one), &facts.table.token))??;
-    Some(one.fix("equal", "similar", rule.evidence()))
+/// The lines that the provider's warnings would name.
+pub fn accepting_lines(facts: &Facts) -> Vec<Need> {
+    let mut by_attribute = BTreeMap::<_, Vec<_>>::new();
+    for one in similarities(facts) {
+        by_attribute
+            .entry(one.attribute.clone())
+            .or_default()
+            .push(one);
+    }
+    let lines = by_attribute
+        .iter()
+        .filter_map(|(path, all)| accepting_line(facts, path, all));
+    lines.map(Need::from).collect()
+}
+
+fn accepting_line(facts: &Facts, path: &str, all: &[Similarity]) -> Option<Fix> {
+    let is_decided = facts
+        .recipe
+        .attribute(path)
+        .is_some_and(|one| is_stated(one, &["equal"]));
+    if is_decided || has_wire_form(facts, path) {
+        return None;
+    }
+    let mut pairs = BTreeSet::new();
+    for one in all {
+        let [sent, stored] = one
+            .values
+            .each_ref()
+            .map(|text| serde_json::from_str(text).unwrap_or_default());
+        add_strings(&sent, &stored, &mut pairs);
+    }
+    let evidence = match pairs.iter().any(|(sent, stored)| is_similar(sent, stored)) {
+        true => rule(&pairs, &facts.table.token)?.evidence(),
+        false => "the server adds to the value, or rearranges it",
+    };
+    let mapping = &all.first()?.mapping;
+    if all.iter().any(|one| one.mapping != *mapping) {
+        return Some(Fix::attribute(path, "equal", "similar", evidence));
+    }
+    let entry = edit::parse(mapping)?;
+    let (key, value) = entry.as_object()?.iter().next()?;
+    Some(Fix::attribute(path, key, value.clone(), evidence))
 }
 
 /// The one rule that explains all similar pairs. A single word that became another, as `read` may become `read-write`,
@@ -68,36 +101,39 @@ fn rule(pairs: &BTreeSet<(String, String)>, token: &str) -> Option<Rule> {
         .filter(|_| rules.is_empty() && (is_made_up || values.len() > 1))
 }
 
-/// Each string that was sent for the argument, with the one that was read afterwards.
-fn pairs(facts: &Facts, sighting: &Sighting) -> BTreeSet<(String, String)> {
-    let Some(keys) = sighting.trace.keys() else {
-        return BTreeSet::new();
+/// What the provider would warn of after the first create, and after each write of a tracer.
+fn similarities(facts: &Facts) -> Vec<Similarity> {
+    let after = |prior: Option<&str>, config: &Json, read: &Json| {
+        let (codec, object) = (facts.recipe.codec(), facts.object(read));
+        codec.similarities(prior, &config.to_string(), &object.to_string())
     };
-    let traced = facts
-        .table
-        .arguments
-        .get(&sighting.path)
-        .into_iter()
-        .flat_map(|one| {
-            let reads = one
-                .update
-                .iter()
-                .chain(&one.create)
-                .filter_map(|write| write.reads());
-            reads.map(|(_, after)| (&one.value, after))
-        });
-    let first = Some(body::get(facts.config(), &sighting.path)).zip(facts.table.first_read());
-    let mut found = BTreeSet::new();
-    for (sent, read) in traced.chain(first) {
-        add_strings(sent, &select(read, keys), &mut found);
+    let first = facts.table.first_read();
+    let mut all = first.map_or_else(Vec::new, |read| after(None, facts.config(), read));
+    let initial = facts.config().to_string();
+    for (path, argument) in &facts.table.arguments {
+        let mut config = facts.config().clone();
+        body::set(&mut config, path, argument.value.clone());
+        let is_traced =
+            |one: &Similarity| format!("{}.", one.attribute).starts_with(&format!("{path}."));
+        for (prior, write) in [
+            (Some(&*initial), &argument.update),
+            (None, &argument.create),
+        ] {
+            if let Some((_, read)) = write.as_ref().and_then(|write| write.reads()) {
+                all.extend(after(prior, &config, read).into_iter().filter(is_traced));
+            }
+        }
     }
-    found
+    all
 }
 
 fn add_strings(sent: &Json, stored: &Json, found: &mut BTreeSet<(String, String)>) {
     match (sent, stored) {
         (Json::String(sent), Json::String(stored)) => {
-            found.insert((sent.clone(), stored.clone()));
+            match [sent, stored].map(|text| document(text)) {
+                [Some(sent), Some(stored)] => add_strings(&sent, &stored, found),
+                _ => drop(found.insert((sent.clone(), stored.clone()))),
+            }
         }
         (Json::Array(sent), Json::Array(stored)) => {
             for own in sent.iter().filter(|one| !stored.contains(one)) {
@@ -112,17 +148,16 @@ fn add_strings(sent: &Json, stored: &Json, found: &mut BTreeSet<(String, String)
                     .for_each(|one| add_strings(own, one, found));
             }
         }
-        (Json::String(sent), Json::Object(_) | Json::Array(_)) => {
-            let document = serde_json::from_str(sent)
-                .ok()
-                .filter(|one: &Json| !one.is_string());
-            add_strings(&document.unwrap_or_default(), stored, found);
-        }
         (Json::Object(sent), _) => sent
             .iter()
             .for_each(|(key, own)| add_strings(own, &stored[key], found)),
         _ => {}
     }
+}
+
+fn document(text: &str) -> Option<Json> {
+    let json: Json = serde_json::from_str(text).ok()?;
+    (json.is_object() || json.is_array() || json.is_string()).then_some(json)
 }
 
 #[cfg(test)]

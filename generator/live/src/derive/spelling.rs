@@ -1,7 +1,7 @@
 //! The types and spellings in which values come back.
 
 use super::location::{Sighting, has_wire_form, sightings};
-use super::{Facts, Fix, Need, is_stated, similar};
+use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, covers};
 use crate::plan::is_argument;
 use crate::table::trace::select;
@@ -164,7 +164,7 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
     };
     sightings(facts)
         .iter()
-        .filter_map(|one| fix(one).or_else(|| similar::accepting_line(facts, one)))
+        .filter_map(fix)
         .map(Need::from)
         .collect()
 }
