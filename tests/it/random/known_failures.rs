@@ -16,6 +16,8 @@ pub enum Known {
     UnseenPatchErasesFilled,
     /// After an import or a lost response, the first update tries to remove what the server filled in, and warns.
     WarnsOfFilled,
+    /// If the update that first configures a map loses its response, nothing warns of a key that the server had filled in before.
+    LostUpdateHidesFilledKey,
     /// An update fails if it needs a value that someone has set since the plan.
     NeedsUnseenValue,
     /// A 403 is not retried, so a lagging read of a new object fails.
@@ -30,7 +32,7 @@ impl Known {
             Self::PatchErasesUndocumented | Self::ResetTakesTwoApplies => replaces,
             Self::StaleReadHidesErasure => erases,
             Self::UnseenPatchErasesFilled => erases && server.fills,
-            Self::WarnsOfFilled => server.fills,
+            Self::WarnsOfFilled | Self::LostUpdateHidesFilledKey => server.fills,
             Self::NeedsUnseenValue => server.patch && server.needs_note,
             Self::LagIsForbidden => server.hides_missing,
         }

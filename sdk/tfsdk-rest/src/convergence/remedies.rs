@@ -94,7 +94,12 @@ impl Case<'_> {
                 .iter()
                 .all(|one| elements(returned).contains(one))
         });
+        let texts = values.and_then(|(planned, returned)| planned.as_str().zip(returned.as_str()));
+        let is_masked = texts.is_some_and(|(planned, shown)| mask::covers(shown, planned));
         let setting = match (difference.mismatch, attribute.kind) {
+            (Mismatch::Similar | Mismatch::Changed, _) if is_masked && attribute.is_argument() => {
+                Setting::Sensitive
+            }
             (Mismatch::Similar, _) => self.accepting(attribute, values),
             _ if attribute.presence == Presence::Computed => Setting::Volatile,
             (Mismatch::Kept, _) if is_in_new_map && !self.is_whole() => Setting::Similar("similar"),
@@ -142,12 +147,10 @@ impl Case<'_> {
         let is_document = is_plain && sent.as_str().and_then(json_text::within).is_some()
             || matches!(kind, Kind::Json | Kind::Dynamic);
         let stated = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
-        let texts = stored.as_str().zip(sent.as_str());
         let format = FORMATS
             .iter()
             .find(|(one, _)| is_plain && accepts(*one, stored));
         match format {
-            _ if texts.is_some_and(|(shown, sent)| mask::covers(shown, sent)) => Setting::Sensitive,
             _ if stated
                 .as_ref()
                 .is_some_and(|part| accepts(Equality::Json, part)) =>

@@ -210,6 +210,9 @@ impl Run<'_> {
             );
             self.is_unwritten = true;
             self.restore_filled();
+            if self.excuses(Known::LostUpdateHidesFilledKey) {
+                self.rearranged.push("labels");
+            }
         }
         self.server().loses_response = false;
     }

@@ -1,1 +1,3 @@
 version: 2
+resources:
+  index_settings: {attributes: {sortable_attributes: {order: ignore}}}

@@ -53,5 +53,6 @@ objects:
     drift: PATCH /indexes/three/settings/typo-tolerance {"disableOnWords":["x"]}
     reset: {/disableOnWords: []}
 not_clean:
-  inferred: {}
+  inferred:
+    index_settings: The server sorts `sortable_attributes`, which the document declares as a list, so the create warns once.
   mapped: {}
