@@ -304,3 +304,23 @@ fn additions_to_a_list_or_a_map_get_their_accepting_lines() {
         json!({"roles": line, "labels": line, "rules": line})
     );
 }
+
+#[test]
+fn a_sorted_list_is_found_although_its_example_has_one_element() {
+    let properties = "fields: {type: array, items: {type: string}, example: [title]}";
+    let shop = shop(properties, false, |call| {
+        if let Some(all) = call
+            .body
+            .get_mut("fields")
+            .and_then(|one| one.as_array_mut())
+        {
+            all.sort_by_key(ToString::to_string);
+        }
+        call.usual()
+    });
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["attributes"],
+        json!({"fields": {"order": "ignore"}})
+    );
+}

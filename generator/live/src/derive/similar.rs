@@ -123,6 +123,15 @@ fn similarities(facts: &Facts) -> Vec<Similarity> {
                 all.extend(after(prior, &config, read).into_iter().filter(is_traced));
             }
         }
+        if let Some((value, read)) = &argument.unsorted {
+            let prior = config.to_string();
+            body::set(&mut config, path, value.clone());
+            all.extend(
+                after(Some(&prior), &config, read)
+                    .into_iter()
+                    .filter(is_traced),
+            );
+        }
     }
     all
 }

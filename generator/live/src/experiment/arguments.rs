@@ -4,7 +4,7 @@ use super::Experiment;
 use super::requests::Variant;
 use crate::bench::asked_for;
 use crate::body;
-use crate::plan::{candidates, choices, renamed};
+use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Style, Write};
 use gen_model::model::{Kind, Operation};
@@ -149,6 +149,7 @@ impl Experiment<'_> {
                     ..self.variant()
                 };
                 self.replace_key(path, &argument).await;
+                argument.unsorted = self.try_unsorted(&variant, path, &argument.value).await;
                 self.compare_opposite(&variant, path, &argument.value).await;
                 self.measure_removals(path, &configured, &mut argument, &variant)
                     .await;
@@ -166,6 +167,35 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// For a list whose tracer is the document's example, which is often sorted or has one element.
+    async fn try_unsorted(
+        &mut self,
+        variant: &Variant,
+        path: &str,
+        tracer: &Json,
+    ) -> Option<(Json, Json)> {
+        let attribute = self.recipe.attribute(path)?;
+        let is_word = |text: &&str| {
+            text.chars()
+                .all(|one| one.is_alphanumeric() || "_-".contains(one))
+        };
+        let words = tracer
+            .as_array()?
+            .iter()
+            .map(|one| one.as_str().filter(is_word));
+        let applies = words.collect::<Option<Vec<_>>>()?.is_sorted()
+            && matches!(attribute.kind, Kind::List(_))
+            && attribute.example.is_some()
+            && attribute.validators.is_empty()
+            && is_harmless(path)
+            && !self.recipe.is_overridden(path)
+            && !self.recipe.references.contains_key(path);
+        let value = applies.then(|| unsorted(&self.subject.instance.marker))?;
+        let read = self.update(variant, path, &value).await.reads()?.1.clone();
+        self.update(variant, path, tracer).await;
+        Some((value, read))
     }
 
     /// Sets the tracer, or else the value that the server's error asks for.

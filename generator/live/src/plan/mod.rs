@@ -6,7 +6,7 @@ mod references;
 mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
-pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless};
+pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless, unsorted};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler, choices, fits};
 

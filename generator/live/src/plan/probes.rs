@@ -371,6 +371,11 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
         && path != recipe.resource.protected_by
 }
 
+/// A list of made-up words. A server that keeps a hash set returns two elements in their order half of the time.
+pub fn unsorted(marker: &str) -> Json {
+    json!(["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}")))
+}
+
 fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class) -> Vec<Json> {
     let sample = || sampler.sample(path.rsplit('.').next().unwrap_or(path), attribute);
     let (marker, options) = (sampler.marker, choices(attribute).unwrap_or_default());
@@ -437,9 +442,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_))
             if attribute.validators.is_empty() && attribute.example.is_none() =>
         {
-            // A server that keeps a hash set returns two elements in their order half of the time.
-            let unsorted = ["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}"));
-            vec![json!(unsorted), json!([format!("{marker}c")])]
+            vec![unsorted(marker), json!([format!("{marker}c")])]
         }
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]

@@ -141,6 +141,9 @@ pub struct Argument {
     pub removals: BTreeMap<Removal, Write>,
     /// Each of its few values with the read after it, if responses do not show the tracer as it was sent.
     pub series: Vec<(Json, Json)>,
+    /// A list in no order with the read after it, if the tracer could not show that the server sorts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unsorted: Option<(Json, Json)>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
