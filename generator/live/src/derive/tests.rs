@@ -140,12 +140,18 @@ fn a_tracer_under_another_name_is_read_from_there() {
 
 #[test]
 fn a_shuffled_list_ignores_its_order_also_beside_an_element_of_the_server() {
-    for stored in [json!(["xqza", "xqzb"]), json!(["own", "xqza", "xqzb"])] {
+    for (stored, entry) in [
+        (json!(["xqza", "xqzb"]), json!({"order": "ignore"})),
+        (
+            json!(["own", "xqza", "xqzb"]),
+            json!({"order": "ignore", "equal": "similar"}),
+        ),
+    ] {
         let update = write(json!({}), json!({"steps": stored}));
         let argument = json!({"value": ["xqzb", "xqza"], "update": update});
         assert_eq!(
             derived(json!({"arguments/steps": argument})),
-            json!({"attributes": {"steps": {"order": "ignore"}}})
+            json!({"attributes": {"steps": entry}})
         );
     }
 }
