@@ -210,6 +210,9 @@ impl Run<'_> {
             );
             self.is_unwritten = true;
             self.restore_filled();
+            if self.excuses(Known::LostUpdateHidesFilledKey) {
+                self.rearranged.push("labels");
+            }
         }
         self.server().loses_response = false;
     }
@@ -252,6 +255,7 @@ impl Run<'_> {
             }
         }
         (self.is_imported, self.is_unwritten, self.reported) = (true, true, None);
+        self.rearranged.clear();
     }
 
     async fn refused_create(&mut self, name: &str) {
