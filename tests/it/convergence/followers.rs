@@ -197,3 +197,28 @@ async fn a_repaired_reference_is_sent_without_the_link_of_an_earlier_target() {
         }
     }
 }
+
+#[tokio::test]
+async fn the_link_of_a_reference_that_someone_else_has_set_is_not_a_failed_removal() {
+    let (link, reference) = (
+        json!({"type": "string", "nullable": true}),
+        ["/shelf/id", "/shelf/url"],
+    );
+    let nested = json!({"shelf": {"type": "object", "nullable": true, "properties": {"id": text(), "url": link}}});
+    let mut api = api(
+        &document("put", nested),
+        "version: 1",
+        move |store, line, body| {
+            store.editing(line, body, |widget| {
+                if let Some(target) = body["shelf"]["id"].as_str() {
+                    point(widget, reference, target);
+                }
+            })
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    point(api.store().widgets.get_mut("w1").unwrap(), reference, "top");
+    api.converges(&json!({"name": "a", "shelf": {"id": "top"}}))
+        .await;
+}

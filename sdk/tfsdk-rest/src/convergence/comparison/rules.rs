@@ -8,8 +8,9 @@ use super::tolerance::{Write, includes};
 use super::{Against, Comparison, Leniency};
 use crate::convergence::memory::Fact;
 use crate::convergence::secrets::is_unread;
-use crate::declaration::{Clear, Equality, Kind};
+use crate::declaration::{Clear, Equality, Kind, Presence};
 use crate::value::equality::json_text;
+use crate::value::followers::is_link_of_reference;
 use crate::value::secrets::mask;
 use crate::value::{Resemblance, View, elements, enum_members, equal, is_empty, is_zero, member};
 use tfsdk::Value;
@@ -96,6 +97,9 @@ impl Comparison<'_> {
         }
         if let Some(stored) = self.rekeyed(node, keys) {
             return Some(Verdict::Rekeyed(stored));
+        }
+        if is_derived_link(node) {
+            return Some(Verdict::Normalised(Value::Null));
         }
         if !self.is_learning() {
             let state = Some(node.expected).filter(|state| !state.is_unknown());
@@ -353,6 +357,19 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
             && !members.contains(&stored)
             && expected.eq_ignore_ascii_case(stored)
     })
+}
+
+/// Whether it is an unconfigured URL that only repeats the id beside it. No earlier write needs to have shown that.
+fn is_derived_link(node: &Node<'_>) -> bool {
+    let is_unset = node.attribute.presence == Presence::Optional
+        && node.expected.is_null()
+        && node.config.is_null();
+    match node.parent {
+        Some((object, Step::Attribute)) if is_unset => {
+            matches!(object.kind, Kind::Object(members) if is_link_of_reference(members, node.attribute, object.stored))
+        }
+        _ => false,
+    }
 }
 
 fn has_parts(node: &Node<'_>) -> bool {
