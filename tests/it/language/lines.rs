@@ -233,3 +233,28 @@ fn merge(into: &mut Json, line: Json) {
         (into, line) => *into = line,
     }
 }
+
+#[test]
+fn a_very_large_entry_is_checked_without_its_attributes_and_says_so() {
+    use serde_json::json;
+    for (size, is_checked) in [(5, true), (150, false)] {
+        let each = |value: serde_json::Value| {
+            (0..size).map(move |index| (format!("p{index}"), value.clone()))
+        };
+        let document =
+            crate::convergence::api::document("put", each(json!({"type": "string"})).collect());
+        let project = crate::commands::Project::new(&document.to_string());
+        let attributes = serde_json::Value::from_iter(each(json!({"hide": false})));
+        let mapping =
+            json!({"resources": {"widget": {"protect": false, "attributes": attributes}}});
+        project.write("mapping.yaml", &mapping.to_string());
+        let output = project
+            .command("model --verbose")
+            .output()
+            .expect("gen runs");
+        let messages = String::from_utf8_lossy(&output.stderr);
+        assert!(messages.contains("`protect` has no effect"), "{messages}");
+        assert_eq!(messages.contains("`hide` has no effect"), is_checked);
+        assert_eq!(messages.contains("too large to check"), !is_checked);
+    }
+}

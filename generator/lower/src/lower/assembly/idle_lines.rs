@@ -43,6 +43,10 @@ const STEPS: [&str; 11] = [
     "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
 ];
 
+/// The most attributes that are lowered again for the attribute lines of one entry. An entry that is drafted from
+/// another provider can have a line for each of a thousand attributes, which would take minutes.
+const BUDGET: usize = 20_000;
+
 /// Warns of each line without effect. `proposals` are the selected ones.
 pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, sink: &mut Sink) {
     let Context { api, mapping, .. } = context;
@@ -87,6 +91,17 @@ pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, si
         let Some(whole) = trial.outcome(entry) else {
             continue;
         };
+        let resources = whole.0.resources.values();
+        let size: usize = resources.map(|one| count(&one.attributes)).sum();
+        if size * lines.len() > BUDGET {
+            lines.retain(|line| !line.as_str().starts_with("/attributes"));
+            let name = position.pointer.last();
+            let message = format!(
+                "`{name}` is too large to check each line of its `attributes` for an effect"
+            );
+            let note = Diagnostic::note(Code::MappingKey, message).at(position, "");
+            sink.push(note.help(format!("`gen explain {name}` shows the result")));
+        }
         for line in lines {
             let mut without = entry.clone();
             without.remove(&line);
@@ -108,6 +123,12 @@ pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, si
         // The schemas that the entry derives are kept by position, and later reports read them.
         trial.outcome(entry);
     }
+}
+
+/// At any depth.
+fn count(attributes: &AttributeMap) -> usize {
+    let nested = attributes.values().filter_map(|one| one.kind.object());
+    attributes.len() + nested.map(|members| count(members)).sum::<usize>()
 }
 
 /// The lines of an entry, or of an operation, attribute or set in it.
