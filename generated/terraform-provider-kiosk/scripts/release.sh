@@ -172,26 +172,26 @@ fetch_old_provider() {
 
 # add_old_provider OS_ARCH PACKAGE_FOLDER [unpublished]. Does nothing in a crate without provider.beside.
 add_old_provider() (
-  local scratch executable name file licences=()
+  local scratch executable packed file terms=()
   rm -rf "$2/beside"
   [[ -f $crate/scripts/beside.txt ]] || exit 0
-  name=$(old_provider executable)
-  [[ $name =~ ^[A-Za-z0-9][A-Za-z0-9._+-]*$ ]] || fail "scripts/beside.txt is damaged: regenerate the crate"
-  [[ $1 != windows_* ]] || name+=.exe
+  packed=$(old_provider executable)
+  [[ $packed =~ ^[A-Za-z0-9][A-Za-z0-9._+-]*$ ]] || fail "scripts/beside.txt is damaged: regenerate the crate"
+  [[ $1 != windows_* ]] || packed+=.exe
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   executable=$(fetch_old_provider "$1" "$scratch")
   file=$(old_provider licence)
-  [[ -z $file ]] || licences=("$crate/$file")
+  [[ -z $file ]] || terms=("$crate/$file")
   for file in "${executable%/*}"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
-    if [[ -f $file && -z $(old_provider licence) ]]; then licences+=("$file"); fi
+    if [[ -f $file && -z $(old_provider licence) ]]; then terms+=("$file"); fi
   done
-  [[ ${#licences[@]} -gt 0 || -n ${3:-} ]] ||
+  [[ ${#terms[@]} -gt 0 || -n ${3:-} ]] ||
     fail "the old provider for $1 has no licence file beside it: set provider.beside.licence in the mapping, and regenerate"
   mkdir -p "$2/beside"
-  [[ ${#licences[@]} == 0 ]] || cp "${licences[@]}" "$2/beside"
-  install "$executable" "$2/beside/$name"
-  (cd "$2/beside" && sha256 "$name" >SHA256SUMS)
+  [[ ${#terms[@]} == 0 ]] || cp "${terms[@]}" "$2/beside"
+  install "$executable" "$2/beside/$packed"
+  (cd "$2/beside" && sha256 "$packed" >SHA256SUMS)
 )
 
 # stage BINARY OS_ARCH
