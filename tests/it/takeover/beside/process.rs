@@ -91,7 +91,7 @@ async fn a_crash_and_a_missing_file_name_the_old_provider() -> Result<(), Failur
     );
 
     fs::remove_file(old_of(&new)).expect("removed");
-    let failure = Core::start(&new).await.err().expect("it is missing");
+    let failure = Core::start(&new).await.expect_err("it is missing");
     assert_has(&failure.to_string(), &[&format!("{OLD}` is missing")]);
     assert_eq!(project.install(), new);
     Core::start(&new).await.map(drop)
