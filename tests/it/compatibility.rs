@@ -1,6 +1,7 @@
 //! What users of each release wrote and stored, in `tests/compatibility`, with the current code.
 
 mod api;
+mod apiary;
 mod harbour;
 mod matrix;
 mod orchard;
@@ -91,6 +92,8 @@ fn workspace(name: &str, binary: &str) -> Workspace {
 #[test]
 fn mappings_and_models_load_and_give_no_breaking_change() {
     for (folder, model) in [
+        ("apiary", "crate/model.yaml"),
+        ("apiary", "package/model.yaml"),
         ("depot", "crate/model.yaml"),
         ("harbour", "crate/model.yaml"),
         ("kiosk", "model.yaml"),

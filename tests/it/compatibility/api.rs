@@ -37,9 +37,8 @@ impl Api {
     }
 
     fn serve(fixture: &str, listener: TcpListener) -> Self {
-        let objects = Arc::new(Mutex::new(read_json(&format!("{fixture}/api.json"))));
-        let etags = Some(format!("{fixture}/etags.json")).filter(|file| frozen(file).exists());
-        let etags = etags.map(|file| read_json(&file)).unwrap_or_default();
+        let objects = Arc::new(Mutex::new(by_path(fixture, "api.json")));
+        let etags = by_path(fixture, "etags.json");
         let requests = Arc::<Mutex<Vec<_>>>::default();
         let (log, stored) = (Arc::clone(&requests), Arc::clone(&objects));
         let is_writable = Arc::<AtomicBool>::default();
@@ -90,6 +89,17 @@ impl Api {
         let all = self.requests();
         assert!(all.iter().any(|one| one == request), "{request} in {all:?}");
     }
+}
+
+/// The entries of a fixture's file, and those that the fourth release added beside it.
+pub fn by_path(fixture: &str, file: &str) -> Json {
+    let files = [
+        format!("{fixture}/{file}"),
+        format!("{fixture}/fourth/{file}"),
+    ];
+    let files = files.iter().filter(|file| frozen(file).exists());
+    let entries = files.flat_map(|file| read_json(file).as_object().cloned().expect("an object"));
+    entries.collect()
 }
 
 /// Reads, updates or deletes an object, whose key may include the query.

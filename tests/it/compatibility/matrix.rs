@@ -2,12 +2,13 @@
 //!
 //! An object is named after its writer, so one workspace holds them all. CI runs this with every Terraform.
 
+use super::api::by_path;
 use super::{Api, frozen, gen_in, read, read_json};
 use serde_json::{Value as Json, json};
 use tests::preview::Preview;
 use tfsdk_testing::terraform::Workspace;
 
-const RELEASES: [&str; 3] = ["first", "second", "third"];
+const RELEASES: [&str; 4] = ["first", "second", "third", "fourth"];
 const BINARIES: [&str; 3] = ["terraform_1_11", "terraform_1_15", "opentofu_1_11"];
 /// The locker was stored with schema version 1, and the van with 0.
 const RESOURCES: [&str; 2] = ["locker", "van"];
@@ -81,7 +82,7 @@ impl Reader {
 
     /// Restores the frozen states and objects, and configures their names with a `suffix`.
     fn reset(&self, suffix: &str) {
-        self.api.edit(|all| *all = read_json("states/api.json"));
+        self.api.edit(|all| *all = by_path("states", "api.json"));
         let mut state = read_json("states/first_terraform_1_11.json");
         state["resources"] = writers()
             .flat_map(|writer| stored_resources(&writer))
@@ -180,12 +181,12 @@ async fn read_after(change: Change) {
 
     reader.api.allow_writes();
     reader.reset("-renamed");
-    reader.apply(&["-refresh=false"], "0 added, 18 changed, 0 destroyed");
+    reader.apply(&["-refresh=false"], "0 added, 24 changed, 0 destroyed");
     reader.assert_identities();
     reader.workspace.expect_empty_plan();
 
     reader.reset("");
-    reader.apply(&["-destroy", "-refresh=false"], "18 destroyed");
+    reader.apply(&["-destroy", "-refresh=false"], "24 destroyed");
     reader.api.edit(|all| assert_eq!(*all, json!({})));
 }
 

@@ -1,6 +1,6 @@
 //! The files of `gen test --live` in `tests/compatibility/shop`.
 
-use super::{copy, frozen, read, read_json};
+use super::{copy, frozen, read, read_json, succeed};
 use crate::live::shop::{Call, Objects, Response, Shop};
 use serde_json::json;
 
@@ -25,6 +25,11 @@ fn cleanup_deletes_the_objects_in_a_journal() {
         (
             "third/update",
             &["DELETE /shelves/102/boxes/103", "DELETE /shelves/102"],
+        ),
+        ("fourth/create", &["DELETE /shelves/101"]),
+        (
+            "fourth/update",
+            &["DELETE /shelves/101/boxes/102", "DELETE /shelves/101"],
         ),
     ] {
         let left = read_json(&format!("shop/{killed_during}.api.json"));
@@ -57,4 +62,24 @@ fn the_fixed_mapping_and_its_overlay_need_no_further_fix() {
     for file in ["mapping.yaml", "live.overlay.yaml"] {
         assert_eq!(shop.project.read(file), Some(read(&format!("shop/{file}"))));
     }
+}
+
+#[test]
+fn a_replay_of_the_log_writes_the_mapping_of_its_run() {
+    let folder = tempfile::tempdir().expect("a folder");
+    for (from, to) in [
+        ("openapi.yaml", "openapi.yaml"),
+        ("fourth/log.json", "log.json"),
+    ] {
+        std::fs::copy(frozen("shop").join(from), folder.path().join(to)).expect(from);
+    }
+    succeed(
+        folder.path(),
+        "test --spec openapi.yaml --fix --replay log.json",
+    );
+    let written = std::fs::read_to_string(folder.path().join("mapping.yaml"));
+    assert_eq!(
+        written.expect("a mapping"),
+        read("shop/fourth/mapping.yaml")
+    );
 }
