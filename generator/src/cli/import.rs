@@ -53,6 +53,15 @@ pub fn run(arguments: &Arguments) -> u8 {
     };
     let mut model = analysis.model_for_import();
     if let Some(old) = old {
+        if let Some(variable) = super::beside::unread_endpoint_variable(&old, &model) {
+            let problem = Problem {
+                sentence: format!(
+                    "{variable} is set, and `gen import` does not read the old provider's variables"
+                ),
+                help: format!("set {} to the API's URL", model.endpoint.environment),
+            };
+            return report::problem(&problem, input.format);
+        }
         old.types()
             .remove_from(&mut model, &mut analysis.mapping, &mut sink);
     }

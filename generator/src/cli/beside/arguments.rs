@@ -174,7 +174,7 @@ fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut
         .filter(|(_, sources)| !sources.is_empty());
     let mut stated = stated.map(|(name, _)| name);
     let is_stated = old.has_endpoint
-        || stated.any(|name| name == ENDPOINT || model.variables.contains_key(name));
+        || stated.any(|name| name == ENDPOINT || is_in_host(&model.endpoint.default, name));
     let may_be_elsewhere = old
         .schema
         .arguments
@@ -200,4 +200,28 @@ fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut
         "say where the old provider has the URL, as in `provider.beside.arguments.endpoint: [address, \"env:ACME_URL\"]`, \
          or set `provider.endpoint` if there is only one server",
     ));
+}
+
+/// Whether the server variable chooses the host of `url`, unlike one for the scheme, the port or the path.
+fn is_in_host(url: &str, variable: &str) -> bool {
+    let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
+    let host = rest.split(['/', ':']).next().unwrap_or_default();
+    host.contains(&format!("{{{variable}}}"))
+}
+
+/// An environment variable that gives the old provider a part of the endpoint, while ours has none.
+pub fn unread_endpoint_variable<'a>(old: &'a OldProvider, model: &Provider) -> Option<&'a str> {
+    let is_set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
+    let own = Vec::from_iter(model.settings().into_iter().map(|one| one.environment));
+    let sources = (old.mapping.arguments.iter())
+        .filter(|(name, _)| *name == ENDPOINT || is_in_host(&model.endpoint.default, name))
+        .flat_map(|(_, sources)| sources)
+        .filter_map(|one| Source::parse(&one.value));
+    let placeholders = sources.flat_map(|one| Vec::from_iter(one.placeholders()));
+    let mut names = placeholders.filter_map(|one| match one {
+        Placeholder::Variable(name) => Some(name),
+        _ => None,
+    });
+    let unread = names.find(|name| is_set(name) && own.iter().all(|one| one != name));
+    unread.filter(|_| !is_set(&model.endpoint.environment))
 }

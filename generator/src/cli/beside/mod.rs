@@ -15,6 +15,7 @@ use gen_lower::OldTypes;
 use std::path::{Path, PathBuf};
 use tfsdk_beside::Log;
 
+pub use arguments::unread_endpoint_variable;
 pub use pins::{relative_file, relative_to, without_paths};
 
 type Result<T> = std::result::Result<T, Box<Diagnostic>>;

@@ -163,8 +163,8 @@ impl Combined {
                 self.old.call(name, &request).await?
             }
             Route::Configure => {
-                let new = self.block.new_request(request, CONFIGURE_CONFIG)?;
-                self.new.configure_later(new, self.block.origins());
+                let (new, errors) = self.block.new_request(request, CONFIGURE_CONFIG)?;
+                self.new.configure_later(new, errors, self.block.origins());
                 let old = self.block.old_request(request, CONFIGURE_CONFIG)?;
                 self.old.call(name, &old).await?
             }

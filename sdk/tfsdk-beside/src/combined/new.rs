@@ -60,11 +60,17 @@ impl NewProvider {
             .unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn configure_later(&self, request: Vec<u8>, origins: String) {
+    /// With `errors`, the provider is never configured, and its types fail with them.
+    pub(super) fn configure_later(
+        &self,
+        request: Vec<u8>,
+        errors: Vec<Diagnostic>,
+        origins: String,
+    ) {
         *self.configuration() = Some(Arc::new(Configuration {
             request,
             origins,
-            diagnostics: OnceCell::new(),
+            diagnostics: OnceCell::new_with(Some(errors).filter(|all| !all.is_empty())),
             has_warned: AtomicBool::new(false),
         }));
     }

@@ -1,16 +1,21 @@
 //! The one provider block, and the configuration that each provider gets from it.
 
 mod source;
+#[cfg(test)]
+mod tests;
 
 pub use source::{Placeholder, Source};
 
 use crate::{Arguments, wire};
 use prost::Message as _;
 use rmpv::Value;
+use source::Environment;
 use tfplugin6::proto::{self, DynamicValue, schema};
 use tfsdk::Type;
 use tfsdk::schema::{AttributeKind, Block};
 use tonic::Status;
+
+const ENDPOINT: &str = "endpoint";
 
 type Members = Vec<(Value, Value)>;
 
@@ -24,14 +29,19 @@ pub(crate) struct ProviderBlock {
 struct Derived {
     name: String,
     ty: Type,
+    is_secret: bool,
     sources: Vec<Source<'static>>,
     /// Of a map of strings, by key.
     entries: Vec<(&'static str, Vec<Source<'static>>)>,
 }
 
+fn environment(name: &str) -> Option<String> {
+    std::env::var(name).ok()
+}
+
 impl Derived {
     /// `None` if `arguments` does not have it.
-    fn new(name: &str, ty: &Type, arguments: Arguments) -> Option<Self> {
+    fn new(name: &str, ty: &Type, is_secret: bool, arguments: Arguments) -> Option<Self> {
         let mut derived = None;
         for (address, sources) in arguments {
             let (argument, key) = address.split_once('.').unwrap_or((address, ""));
@@ -41,6 +51,7 @@ impl Derived {
             let own = derived.get_or_insert_with(|| Self {
                 name: name.to_owned(),
                 ty: ty.clone(),
+                is_secret,
                 sources: Vec::new(),
                 entries: Vec::new(),
             });
@@ -56,8 +67,20 @@ impl Derived {
         derived
     }
 
+    /// The sources before the first that has a value, and the placeholders of that one.
+    fn choice(
+        &self,
+        config: &Members,
+        environment: Environment<'_>,
+    ) -> (&[Source<'static>], Vec<Placeholder<'static>>) {
+        let has_value = |one: &Source<'_>| one.value(&self.ty, config, environment).is_some();
+        let first = self.sources.iter().position(has_value);
+        let (passed, rest) = self.sources.split_at(first.unwrap_or(self.sources.len()));
+        let used = rest.iter().take(1).flat_map(Source::placeholders);
+        (passed, used.collect())
+    }
+
     fn value(&self, config: &Members) -> Value {
-        let environment = |name: &str| std::env::var(name).ok();
         let first = |sources: &[Source<'_>], ty| {
             sources
                 .iter()
@@ -89,7 +112,7 @@ impl ProviderBlock {
             let AttributeKind::Type(ty) = &attribute.kind else {
                 continue;
             };
-            match Derived::new(name, ty, arguments) {
+            match Derived::new(name, ty, attribute.sensitive, arguments) {
                 Some(one) => derived.push(one),
                 None => added.push(schema::Attribute {
                     name: name.to_string(),
@@ -131,6 +154,37 @@ impl ProviderBlock {
         }
     }
 
+    /// An error for each argument that would ignore a configured part of a template. The old provider may have a
+    /// default for the missing part, and ours would send its credentials to another server. A credential may stay unset.
+    fn incomplete(&self, config: &Members, environment: Environment<'_>) -> Vec<proto::Diagnostic> {
+        // Once the endpoint is set, no other URL has a default host.
+        let endpoint = self.derived.iter().find(|one| one.name == ENDPOINT);
+        let in_endpoint = endpoint.map_or_else(Vec::new, |one| one.choice(config, environment).1);
+        let fault = |argument: &Derived| {
+            let (passed, used) = argument.choice(config, environment);
+            let faults = passed.iter().filter_map(|source| {
+                let (set, missing) = source.partition(config, environment);
+                let mut set = set.into_iter();
+                let ignored = set.find(|one| !used.contains(one) && !in_endpoint.contains(one))?;
+                Some((source, ignored, missing)).filter(|(.., missing)| !missing.is_empty())
+            });
+            let (source, ignored, missing) = faults.min_by_key(|(.., missing)| missing.len())?;
+            let missing = Vec::from_iter(missing.iter().map(|one| one.subject())).join(" and ");
+            Some(proto::Diagnostic {
+                severity: proto::diagnostic::Severity::Error.into(),
+                summary: "Incomplete provider configuration".to_owned(),
+                detail: format!(
+                    "The provider's `{}` is taken from `{source}`, of which {} is set. Set {missing} too.",
+                    argument.name,
+                    ignored.subject()
+                ),
+                attribute: None,
+            })
+        };
+        let checked = self.derived.iter().filter(|one| !one.is_secret);
+        checked.filter_map(fault).collect()
+    }
+
     fn is_added(&self, key: &Value) -> bool {
         self.added.iter().any(|one| key.as_str() == Some(&one.name))
     }
@@ -142,9 +196,15 @@ impl ProviderBlock {
         })
     }
 
-    /// The same for the new provider.
-    pub(crate) fn new_request(&self, request: &[u8], field: u32) -> Result<Vec<u8>, Status> {
-        rewritten(request, field, |members| {
+    /// The same for the new provider, and the errors that keep it from being configured.
+    pub(crate) fn new_request(
+        &self,
+        request: &[u8],
+        field: u32,
+    ) -> Result<(Vec<u8>, Vec<proto::Diagnostic>), Status> {
+        let mut errors = Vec::new();
+        let request = rewritten(request, field, |members| {
+            errors = self.incomplete(members, &environment);
             let derived = self
                 .derived
                 .iter()
@@ -152,7 +212,8 @@ impl ProviderBlock {
             let derived = Members::from_iter(derived);
             members.retain(|(key, _)| self.is_added(key));
             members.extend(derived);
-        })
+        })?;
+        Ok((request, errors))
     }
 }
 

@@ -29,7 +29,7 @@ pub enum Placeholder<'a> {
     Variable(&'a str),
 }
 
-type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
+pub(super) type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl<'a> Placeholder<'a> {
     fn parse(text: &'a str) -> Option<Self> {
@@ -40,6 +40,14 @@ impl<'a> Placeholder<'a> {
         match text.strip_prefix(ENVIRONMENT) {
             Some(name) => is_name(name).then_some(Self::Variable(name)),
             None => text.split('.').all(is_name).then_some(Self::Argument(text)),
+        }
+    }
+
+    /// As the subject of a sentence.
+    pub(super) fn subject(self) -> String {
+        match self {
+            Self::Argument(address) => format!("`{address}`"),
+            Self::Variable(name) => format!("the environment variable {name}"),
         }
     }
 
@@ -136,7 +144,17 @@ impl<'a> Source<'a> {
         self.parts.len() > 1
     }
 
-    /// `None` unless every placeholder has a value.
+    /// The placeholders that have a value, and those that have none.
+    pub(super) fn partition(
+        &self,
+        config: &[(Value, Value)],
+        environment: Environment<'_>,
+    ) -> (Vec<Placeholder<'a>>, Vec<Placeholder<'a>>) {
+        self.placeholders()
+            .partition(|one| one.value(config, environment).is_some())
+    }
+
+    /// Unknown if any placeholder is, and else `None` unless every placeholder has a value.
     pub(super) fn value(
         &self,
         ty: &Type,
@@ -146,6 +164,12 @@ impl<'a> Source<'a> {
         if let [Part::Placeholder(only)] = self.parts[..] {
             return converted(only.value(config, environment)?, ty);
         }
+        let mut values = self
+            .placeholders()
+            .filter_map(|one| one.value(config, environment));
+        if values.any(|value| is_unknown(&value)) {
+            return Some(unknown());
+        }
         let mut text = String::new();
         for part in &self.parts {
             match part {
@@ -154,10 +178,7 @@ impl<'a> Source<'a> {
                     text += path.strip_prefix('/').unwrap_or(path)
                 }
                 Part::Literal(literal) => text += literal,
-                Part::Placeholder(placeholder) => match placeholder.value(config, environment)? {
-                    value if is_unknown(&value) => return Some(unknown()),
-                    value => text += &string(&value)?,
-                },
+                Part::Placeholder(one) => text += &string(&one.value(config, environment)?)?,
             }
         }
         converted(text.into(), ty)
@@ -204,6 +225,7 @@ mod tests {
             ("port", Some("8200".into())),
             ("{later}/v1", Some(unknown())),
             ("later.user", Some(unknown())),
+            ("{null}://{later}", Some(unknown())),
             ("{empty}/v1", None),
             ("null", None),
             ("none.user", None),

@@ -303,3 +303,32 @@ fn another_old_executable_is_another_version() {
         &[OLD, "resource `kiosk_stand` was removed"],
     );
 }
+
+#[test]
+fn only_a_source_for_the_host_keeps_the_documents_server() {
+    let project = project("");
+    let mut document: Json = std::fs::read_to_string(project.path("openapi.yaml"))
+        .expect("a document")
+        .parse()
+        .expect("JSON");
+    let variables = json!({"host": {"default": "api.acme.example"}, "stage": {"default": "v1"}});
+    document["servers"] = json!([{"url": "https://{host}/{stage}", "variables": variables}]);
+    project.write("openapi.yaml", &document.to_string());
+    for (variable, default) in [("host", "https://{host}/{stage}"), ("stage", "/{stage}")] {
+        let arguments = format!("arguments: {{{variable}: relay_name}}");
+        project.write("mapping.yaml", &mapping(&arguments, ""));
+        assert_eq!(project.result("model", 0)["endpoint"]["default"], default);
+    }
+}
+
+#[test]
+fn an_import_does_not_ignore_the_old_providers_endpoint() {
+    let project = project(&mapping(
+        "arguments: {endpoint: env:PATH}",
+        "  endpoint: http://127.0.0.1:1\n",
+    ));
+    assert_has(
+        &project.text("import --out found", 1),
+        &["PATH is set", "KIOSK_ENDPOINT"],
+    );
+}

@@ -113,6 +113,25 @@ async fn a_block_that_only_the_old_provider_understands_fails_only_new_types() -
 }
 
 #[tokio::test]
+async fn a_template_that_is_set_in_part_fails_new_types_without_a_request() -> Result<(), Failure> {
+    let widgets = widget_server();
+    let project = project(&mapping(
+        "arguments: {endpoint: '{env:WIDGETS_SCHEME}://{relay_name}'}",
+        &format!("  endpoint: {}\n", widgets.url),
+    ));
+    let mut core = Core::start(&project.install()).await?;
+    core.configure(json!({"relay_name": "127.0.0.1:1", "endpoint": widgets.url}))
+        .await?;
+    let failure = core.apply("kiosk_widget.new", json!({"name": "a"})).await;
+    assert_has(
+        &failure.expect_err("no scheme").to_string(),
+        &["Set the environment variable WIDGETS_SCHEME too"],
+    );
+    assert_eq!(widgets.take(), []);
+    Ok(())
+}
+
+#[tokio::test]
 async fn an_old_argument_becomes_a_header_of_the_new_types() -> Result<(), Failure> {
     let project = project(&mapping(
         "arguments: {headers.X-Relay: relay_name}",

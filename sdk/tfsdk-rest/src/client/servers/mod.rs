@@ -1,5 +1,6 @@
 //! Resolves server URLs: the provider's `endpoint`, its variables, and the servers of single operations.
 
+mod origin;
 mod token_address;
 
 pub(crate) use token_address::TokenAddress;
@@ -49,7 +50,9 @@ impl Servers<'_> {
             ));
         }
         let text = self.filled(declared.default)?;
-        Endpoint::parse("endpoint", &text, "The provider's default endpoint")
+        let endpoint = Endpoint::parse("endpoint", &text, "The provider's default endpoint")?;
+        self.expect_host(declared.default, &endpoint)?;
+        Ok(endpoint)
     }
 
     /// The other servers, by the attributes that override them.
@@ -69,15 +72,13 @@ impl Servers<'_> {
         if text.starts_with('/') {
             return Ok(self.endpoint()?.at(&text));
         }
-        // Who runs the API elsewhere does not want some requests, and credentials, to go to the public one.
-        let environment = self.declaration.endpoint.environment;
-        if self.given("endpoint", environment)?.is_some() {
+        if let Some(argument) = self.overruling(server.default)? {
             return Err(Failure::of_attribute(
                 name,
                 format!(
-                    "The provider's `endpoint` is set, but this operation uses a separate \
+                    "The provider's `{argument}` is set, but this operation uses a separate \
                      server. Set `{name}` in the provider block, or the environment variable {}. \
-                     Its default, {text}, applies only when `endpoint` is not set.",
+                     Its default, {text}, applies only when `{argument}` is not set.",
                     server.environment
                 ),
             ));

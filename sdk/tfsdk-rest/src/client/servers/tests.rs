@@ -157,3 +157,82 @@ fn a_path_of_the_document_completes_a_host() {
     let failure = asked(&BELOW, &[], &[], "").unwrap_err();
     assert!(failure.contains("KIOSK_ENDPOINT"), "{failure}");
 }
+
+/// The URL for tokens, whose default is `other`, or else the endpoint.
+fn resolved(default: &'static str, other: &str, set: &[(&str, &str)]) -> Result<String, String> {
+    static VARIABLES: [Variable; 6] = [
+        variable("scheme", "SCHEME").otherwise("https"),
+        variable("host", "HOST").otherwise("api.kiosk.example"),
+        variable("local", "LOCAL").otherwise("localhost"),
+        variable("port", "PORT").otherwise("443"),
+        variable("tenant", "TENANT").otherwise("demo"),
+        variable("site", "SITE")
+            .otherwise("a.example")
+            .among(&["a.example", "b.example"]),
+    ];
+    let declared = Declared {
+        default,
+        environment: "ENDPOINT",
+    };
+    let provider = Provider::new("kiosk", "1.0.0", declared).variables(&VARIABLES);
+    let environment = |name: &str| {
+        let found = set.iter().find(|(known, _)| *known == name);
+        found.map(|(_, text)| (*text).to_owned())
+    };
+    let servers = Servers {
+        declaration: Box::leak(Box::new(provider)),
+        config: &Value::Null,
+        environment: &environment,
+    };
+    let url = match other {
+        "" => servers.endpoint().map(|one| one.join("/")),
+        _ => servers.url("token URL", ("token_url", "TOKEN_URL"), other),
+    };
+    url.map(String::from).map_err(|failure| failure.to_string())
+}
+
+#[test]
+fn a_variable_that_moves_the_api_leaves_no_default_host() {
+    const LOGIN: &str = "https://login.kiosk.example/";
+    let (host, port) = (("HOST", "own.example"), ("PORT", "8443"));
+    for (default, other, set, missing) in [
+        ("https://{host}/v1", LOGIN, &[host][..], "token_url"),
+        ("https://api.{host}", LOGIN, &[host], "token_url"),
+        ("{host}/v1", LOGIN, &[("HOST", "http://own")], "token_url"),
+        ("http://localhost:{port}", LOGIN, &[port], "token_url"),
+        (
+            "https://{host}:{port}",
+            "https://login.kiosk.example:{port}",
+            &[host, port],
+            "token_url",
+        ),
+        ("https://{host}:{port}", "", &[port], "host"),
+        ("{scheme}://{host}", "", &[("SCHEME", "http")], "host"),
+    ] {
+        let failure = resolved(default, other, set).unwrap_err();
+        assert!(failure.contains(&format!("Set `{missing}`")), "{failure}");
+    }
+    for (default, set) in [
+        ("https://{host}", ("HOST", "api.kiosk.example")),
+        ("https://{host}", ("HOST", "")),
+        ("https://{tenant}.kiosk.example", ("TENANT", "own")),
+        ("https://kiosk.example/{tenant}", ("TENANT", "own")),
+        ("https://kiosk.example{tenant}", ("TENANT", "/own")),
+        ("https://{site}", ("SITE", "b.example")),
+    ] {
+        let url = resolved(default, LOGIN, &[set]);
+        assert_eq!(url.as_deref(), Ok(LOGIN), "{default}");
+    }
+    for (default, other, set, url) in [
+        ("{scheme}://{host}", "", host, "https://own.example/"),
+        ("http://{local}:{port}", "", port, "http://localhost:8443/"),
+        (
+            "https://{host}",
+            "https://login.{host}",
+            host,
+            "https://login.own.example/",
+        ),
+    ] {
+        assert_eq!(resolved(default, other, &[set]).as_deref(), Ok(url));
+    }
+}

@@ -37,7 +37,7 @@ impl Servers<'_> {
         }))
     }
 
-    fn url(
+    pub(super) fn url(
         &self,
         what: &str,
         (attribute, variable): Source,
@@ -62,15 +62,13 @@ impl Servers<'_> {
         if text.starts_with('/') {
             return self.at_host(&text);
         }
-        // Who runs the API elsewhere does not want secrets to go to the public place.
-        let endpoint = self.declaration.endpoint.environment;
-        if self.given("endpoint", endpoint)?.is_some() {
+        if let Some(argument) = self.overruling(default)? {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "The provider's `endpoint` is set, so the {what} must be set too. Set \
+                    "The provider's `{argument}` is set, so the {what} must be set too. Set \
                      `{attribute}` in the provider block, or the environment variable {variable}. \
-                     Its default, {text}, applies only when `endpoint` is not set."
+                     Its default, {text}, applies only when `{argument}` is not set."
                 ),
             ));
         }

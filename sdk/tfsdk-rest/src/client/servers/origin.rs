@@ -1,0 +1,117 @@
+//! Whether the configuration has moved the API away from the document's host, so that no default host may be used.
+
+use super::Servers;
+use crate::client::endpoint::Endpoint;
+use crate::declaration::Variable;
+use crate::failure::Failure;
+use crate::wire::request::path::next_parameter;
+
+/// The part of a URL that a server variable is in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    Scheme,
+    /// Before a domain that the document fixes, as in `{tenant}.acme.example`.
+    Subdomain,
+    Host,
+    Port,
+    Path,
+}
+
+impl Part {
+    fn between(before: &str, after: &str) -> Self {
+        let authority = before.split_once("://").map_or(before, |(_, rest)| rest);
+        let domain = after.split(['/', ':']).next().unwrap_or_default();
+        let domain = domain.rsplit('}').next().unwrap_or_default();
+        match () {
+            () if after.starts_with("://") => Self::Scheme,
+            () if authority.contains('/') => Self::Path,
+            () if authority.ends_with(':') => Self::Port,
+            () if domain.matches('.').count() > 1 => Self::Subdomain,
+            // As in `https://acme.example{base_path}`.
+            () if authority.contains('.') && !authority.ends_with(['.', '-']) => Self::Path,
+            () => Self::Host,
+        }
+    }
+}
+
+/// A variable in one URL.
+struct Use {
+    variable: &'static Variable,
+    part: Part,
+    is_set: bool,
+    /// Whether it is set to another value than its default.
+    is_changed: bool,
+}
+
+impl Use {
+    /// The document lists only its own servers.
+    fn is_free(&self, part: Part) -> bool {
+        self.part == part && self.variable.values.is_empty()
+    }
+}
+
+impl Servers<'_> {
+    fn uses(&self, template: &str) -> Result<Vec<Use>, Failure> {
+        let (mut all, mut before, mut rest) = (Vec::new(), String::new(), template);
+        while let Some((literal, name, after)) = next_parameter(rest) {
+            before.push_str(literal);
+            let mut declared = self.declaration.variables.iter();
+            if let Some(variable) = declared.find(|one| one.attribute == name) {
+                let given = self.given(variable.attribute, variable.environment)?;
+                all.push(Use {
+                    variable,
+                    part: Part::between(&before, after),
+                    is_set: given.is_some(),
+                    is_changed: given.is_some_and(|(text, _)| Some(&*text) != variable.default),
+                });
+            }
+            before.push('x');
+            rest = after;
+        }
+        Ok(all)
+    }
+
+    /// The variable that leads `template` to a server that the document does not name.
+    fn moved(&self, template: &str) -> Result<Option<Use>, Failure> {
+        let moves =
+            |one: &Use| one.is_changed && (one.is_free(Part::Host) || one.is_free(Part::Port));
+        Ok(self.uses(template)?.into_iter().find(moves))
+    }
+
+    /// The argument by which the API is elsewhere, unless `default`, the URL of another server, follows it. Who runs
+    /// the API elsewhere does not want credentials to go to the public one.
+    pub(super) fn overruling(&self, default: &str) -> Result<Option<&'static str>, Failure> {
+        let declared = self.declaration.endpoint;
+        if self.given("endpoint", declared.environment)?.is_some() {
+            return Ok(Some("endpoint"));
+        }
+        let Some(moved) = self.moved(declared.default)? else {
+            return Ok(None);
+        };
+        let follows = |one: Use| one.part == Part::Host || one.part == moved.part;
+        let follows = self.moved(default)?.is_some_and(follows);
+        Ok(Some(moved.variable.attribute).filter(|_| !follows))
+    }
+
+    /// Another scheme or port is meant for a server of the user's, so the default of a variable host does not apply,
+    /// unless that is this machine. `endpoint` is `template` with its variables filled in.
+    pub(super) fn expect_host(&self, template: &str, endpoint: &Endpoint) -> Result<(), Failure> {
+        let all = self.uses(template)?;
+        let mut hosts = all.iter().filter(|one| one.is_free(Part::Host));
+        let changed = all
+            .iter()
+            .find(|one| one.is_changed && matches!(one.part, Part::Scheme | Part::Port));
+        let is_open = !endpoint.is_local() && !hosts.clone().any(|one| one.is_set);
+        match (changed, hosts.next()) {
+            (Some(changed), Some(Use { variable, .. })) if is_open => Err(Failure::of_attribute(
+                variable.attribute,
+                format!(
+                    "The provider's `{}` is set, so the default host does not apply. Set `{}` in \
+                     the provider block, or the environment variable {}.",
+                    changed.variable.attribute, variable.attribute, variable.environment
+                ),
+            )),
+            _ => Ok(()),
+        }
+    }
+}
