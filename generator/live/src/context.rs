@@ -2,7 +2,7 @@
 
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
-use crate::plan::{Adjustments, Recipe};
+use crate::plan::{Adjustments, Changes, Recipe};
 use crate::server::{Journal, Server, Store};
 use gen_declared as declared;
 use gen_lower::report::Analysis;
@@ -37,6 +37,7 @@ pub struct Context<'a> {
     confirmed: Rc<BTreeSet<String>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
     pub pending: Rc<RefCell<BTreeSet<String>>>,
+    pub changes: Rc<RefCell<Changes>>,
     /// Kept only if the log is to be saved.
     events: Rc<RefCell<Vec<Event>>>,
     markers: Rc<Cell<usize>>,
@@ -72,6 +73,7 @@ impl<'a> Context<'a> {
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            changes: Rc::default(),
             events: Rc::default(),
             markers: Rc::default(),
             abandoned: Rc::default(),
@@ -191,14 +193,23 @@ impl<'a> Context<'a> {
         self.abandoned.borrow_mut().insert(index);
     }
 
+    /// The type and the marker of each object that could not be deleted, and is still there.
+    fn stuck(&self) -> Vec<(String, String)> {
+        let abandoned = self.abandoned.borrow();
+        let objects = abandoned.iter().map(|index| self.server.object(*index));
+        let stuck = objects.filter(|one| one.is_alive());
+        stuck.map(|one| (one.type_name, one.marker)).collect()
+    }
+
     /// Whether few enough objects of the type are stuck on the server to risk another.
     pub fn may_create(&self, type_name: &str) -> bool {
-        let mut stuck = self.server.remaining();
-        stuck.retain(|index| {
-            self.abandoned.borrow().contains(index)
-                && self.server.object(*index).type_name == type_name
-        });
-        stuck.len() < MOST_ABANDONED
+        let stuck = self.stuck();
+        stuck.iter().filter(|(name, _)| name == type_name).count() < MOST_ABANDONED
+    }
+
+    /// The arguments of the type whose values may have made an object undeletable.
+    pub fn suspects(&self, type_name: &str) -> BTreeSet<String> {
+        self.changes.borrow().suspects(type_name, &self.stuck())
     }
 
     /// Credentials come from the environment. So do other hosts: the document's are replaced by the live one.

@@ -2,9 +2,12 @@
 
 mod journal;
 mod keys;
+mod names;
 mod ownership;
+mod references;
 mod secrets;
 mod singleton;
+mod undeletable;
 mod values;
 
 use super::printed;

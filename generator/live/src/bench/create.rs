@@ -43,6 +43,9 @@ impl Bench<'_> {
             .iter()
             .find(|one| one.type_name == reference.type_name);
         let recipe = recipe.ok_or_else(|| blame("it is not part of the plan"))?;
+        if recipe.can_delete() && !self.context.may_create(&recipe.type_name) {
+            return Err(blame("earlier ones could not be deleted"));
+        }
         let mut parent = self.instance(recipe);
         let result = Box::pin(self.create(recipe, &mut parent)).await;
         // A parent's warnings belong to its own test.
@@ -273,6 +276,7 @@ pub fn intent(recipe: &Recipe, instance: &Instance) -> Intent {
         key.note_given(&recipe.overrides["create"]);
     }
     object.name = recipe.name.clone().zip(unique);
+    object.name_attribute = recipe.name.clone().or(object.name_attribute);
     Intent {
         object,
         plain_name: name.filter(|_| !has_unique_name),

@@ -100,9 +100,31 @@ impl<'a> Bench<'a> {
             parents: &self.parents.iter().map(state).collect(),
             recipe,
             adjustments: &adjustments,
+            suspects: &self.context.suspects(&recipe.type_name),
             marker,
             sink: &self.context.sink,
         })
+    }
+
+    /// Notes a value that an instance of the resource under test is sent beyond its first configuration.
+    pub fn note_change(&self, instance: &Instance, path: &str, value: &Json) {
+        let mut changes = self.context.changes.borrow_mut();
+        changes.note(self.recipe, &instance.marker, path, value);
+    }
+
+    /// Whether the argument gets no value, because one may have made an object undeletable.
+    pub fn withholds(&self, path: &str) -> bool {
+        self.context.suspects(&self.recipe.type_name).contains(path)
+    }
+
+    /// Sends the object's delete, and does not wait for it.
+    pub async fn release(&self, index: usize) {
+        let server = &self.context.server;
+        // What remains is tried again, and reported, at the end of the run.
+        let remains = server.remove(index, Duration::ZERO).await.is_err();
+        if remains && server.object(index).history.deletion.is_none() {
+            self.context.abandon(index);
+        }
     }
 
     /// Destroys an instance through the provider, which knows the API's steps, and checks by raw requests.
@@ -166,8 +188,7 @@ impl<'a> Bench<'a> {
         let mut remaining = server.remaining_in_lane();
         remaining.retain(|index| *index >= self.first_object);
         for index in remaining {
-            // What remains is tried again, and reported, at the end of the run.
-            let _ = server.remove(index, Duration::ZERO).await;
+            self.release(index).await;
         }
         server.set_cleaning(false);
         server.take_traffic();

@@ -59,7 +59,7 @@ impl Bench<'_> {
             let is_made_up = instance.config[path.as_str()].is_string()
                 && one.kind == Kind::String
                 && Some(*path) != recipe.name.as_ref()
-                && !recipe.references.contains_key(*path)
+                && !recipe.is_reference(path)
                 && !path.ends_with("id")
                 && !adjustments.values.contains_key(*path);
             Some((*path, allowed_value(&rejected.body).filter(|_| is_made_up)?))

@@ -31,9 +31,10 @@ impl Experiment<'_> {
             }
         }
         let references = self.recipe.references.iter();
-        let references = references
-            .filter(|(path, one)| !one.is_parent && self.recipe.attribute(path).is_some());
-        for (path, reference) in references.take(MOST_REFERENCES) {
+        let references = references.filter(|(path, one)| {
+            !one.is_parent && self.recipe.attribute(path).is_some() && !self.bench.withholds(path)
+        });
+        for (path, reference) in Vec::from_iter(references.take(MOST_REFERENCES)) {
             if let Ok(target) = self.bench.create_referenced(reference).await {
                 let value = self.bench.referenced(self.recipe, path, reference, &target);
                 if self.measure_argument(path, value).await.is_none() {
@@ -64,7 +65,10 @@ impl Experiment<'_> {
 
     /// Makes the subject a child of another object of its own type, as in a tree of folders.
     async fn measure_parent(&mut self) -> Option<()> {
-        let (path, kind) = self.recipe.own_parent()?;
+        let (path, kind) = self
+            .recipe
+            .own_parent()
+            .filter(|(path, _)| !self.bench.withholds(path))?;
         let parent = self.create_another(&[]).await.ok()?;
         let id = self.own_id(parent.index)?;
         let value = match (kind, id.parse::<i64>()) {
@@ -191,7 +195,7 @@ impl Experiment<'_> {
             && attribute.validators.is_empty()
             && is_harmless(path)
             && !self.recipe.is_overridden(path)
-            && !self.recipe.references.contains_key(path);
+            && !self.recipe.is_reference(path);
         let value = applies.then(|| unsorted(&self.subject.instance.marker))?;
         let read = self.update(variant, path, &value).await.reads()?.1.clone();
         self.update(variant, path, tracer).await;

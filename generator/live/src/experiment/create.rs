@@ -280,6 +280,7 @@ impl Experiment<'_> {
         }
         for (path, value) in extra {
             body::set(&mut instance.config, path, value.clone());
+            self.bench.note_change(&instance, path, value);
         }
         match self.create(&instance).await {
             Ok(exchange) => self.identify(&instance, &exchange).await.ok_or(None),
@@ -302,8 +303,8 @@ impl Experiment<'_> {
         Some(self.delete(twin).await)
     }
 
-    /// Creates objects with the tracers that no update has stored. A rejected group is split.
-    pub(super) async fn create_with_tracers(&mut self) {
+    /// The tracers that no update has stored, and a create may.
+    pub(super) fn pending_tracers(&self) -> Vec<(String, Json)> {
         let pending = self.table.arguments.iter().filter(|(path, one)| {
             let in_create = self
                 .recipe
@@ -316,16 +317,25 @@ impl Experiment<'_> {
         let pending: Vec<_> = pending
             .map(|(path, one)| (path.clone(), one.value.clone()))
             .collect();
-        let pending = [self.members_of_unset_objects(&pending), pending].concat();
+        [self.members_of_unset_objects(&pending), pending].concat()
+    }
+
+    /// Creates objects with these tracers. A rejected group is split.
+    pub(super) async fn create_with_tracers(&mut self, pending: Vec<(String, Json)>) {
         let mut groups = std::collections::VecDeque::from([pending]);
         for _ in 0..MOST_TRACED_CREATES {
-            let Some(group) = groups.pop_front().filter(|group| !group.is_empty()) else {
+            for group in &mut groups {
+                group.retain(|(path, _)| !self.bench.withholds(path));
+            }
+            groups.retain(|group| !group.is_empty());
+            let Some(group) = groups.pop_front() else {
                 return;
             };
             let write = match self.create_another(&group).await {
                 Ok(other) => {
                     self.compare_with_list(&other, false).await;
                     self.bench.discard(&other.instance).await;
+                    self.bench.release(other.index).await;
                     Write::Accepted {
                         before: self.table.first_read().cloned().unwrap_or_default(),
                         after: other.read,

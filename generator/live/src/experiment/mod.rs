@@ -122,12 +122,18 @@ impl Experiment<'_> {
             return;
         }
         self.write_invalid().await;
-        if can_delete != Some(false) {
-            self.create_with_tracers().await;
-        }
+        let pending = self.pending_tracers();
         self.rename().await;
         if can_delete.is_none() {
             self.delete(self.subject.clone()).await;
+        }
+        if can_delete != Some(false) && !pending.is_empty() {
+            // A tracer that no read has shown may still have made the subject undeletable.
+            if can_delete.is_some() {
+                self.bench.discard(&self.subject.instance.clone()).await;
+                self.bench.release(self.subject.index).await;
+            }
+            self.create_with_tracers(pending).await;
         }
     }
 

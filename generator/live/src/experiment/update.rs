@@ -56,6 +56,9 @@ impl Experiment<'_> {
             Ok(request) => self.write(&request).await,
             Err(why) => Err(Response::unsent(why)),
         };
+        if !matches!(&sent, Err(rejected) if (400..500).contains(&rejected.status)) {
+            self.bench.note_change(&self.subject.instance, path, value);
+        }
         let exchange = match sent {
             Ok(exchange) => exchange,
             Err(rejected) => return Write::Rejected(rejected),

@@ -179,8 +179,13 @@ impl Lifecycle<'_> {
 
     /// Notes for each argument that was not verified why not.
     pub(super) fn account_for_arguments(&mut self) {
+        let untried = &self.recipe.untried;
         if !self.outcome.steps.contains_key(&Step::Plan) {
-            return;
+            // The create may have failed for want of one.
+            let notes = untried
+                .iter()
+                .map(|(path, why)| format!("`{path}` was {why}"));
+            return self.outcome.notes.extend(notes);
         }
         for (path, attribute) in arguments(&self.recipe.resource.attributes, 1) {
             let is_group =
@@ -199,6 +204,10 @@ impl Lifecycle<'_> {
                 _ if is_group || path.starts_with("timeouts") => continue,
                 _ if self.outcome.unreturned.contains(&path) => "no response shows it".to_owned(),
                 _ if is_tested(&path) || is_tested(root) => continue,
+                _ if untried.contains_key(&path) => untried[&path].clone(),
+                _ if self.bench.withholds(&path) => {
+                    "an object that was sent its value could not be deleted".to_owned()
+                }
                 Some(Standing::Unusable(reason)) => reason.clone(),
                 Some(Standing::Verified) => continue,
                 Some(Standing::Unseen) => "no response shows it as it was sent".to_owned(),

@@ -55,6 +55,7 @@ impl Lifecycle<'_> {
             .validate(&self.subject.address, &self.subject.config)
             .await?;
         let action = self.plan().await?.action;
+        self.bench.note_change(&self.subject, path, value);
         let warning = self.apply(action).await?;
         let after = self.look().await.found().unwrap_or_default();
         let (old, new) = (
@@ -191,7 +192,10 @@ impl Lifecycle<'_> {
         let mut changeable: Vec<_> = recipe.references.iter().collect();
         changeable.retain(|(path, one)| {
             let is_unusable = matches!(self.standings.get(*path), Some(Standing::Unusable(_)));
-            !one.is_parent && self.can_change(path) && (one.is_needed || !is_unusable)
+            !one.is_parent
+                && !self.bench.withholds(path)
+                && self.can_change(path)
+                && (one.is_needed || !is_unusable)
         });
         changeable.sort_by_key(|(path, _)| self.standings.get(*path) != Some(&Standing::Suspect));
         for (path, reference) in changeable.into_iter().take(MOST_REFERENCES) {
@@ -229,10 +233,11 @@ impl Lifecycle<'_> {
                 return false;
             }
         }
-        self.outcome.not_applicable(
-            Step::Reference,
-            "no argument refers to another resource, apart from its parents",
-        );
+        let reason = match recipe.untried.is_empty() {
+            true => "no argument refers to another resource, apart from its parents",
+            false => "its references are to resources that the command line does not name",
+        };
+        self.outcome.not_applicable(Step::Reference, reason);
         true
     }
 

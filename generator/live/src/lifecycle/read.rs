@@ -143,8 +143,8 @@ impl Lifecycle<'_> {
 
     /// Whether the argument names the object's parent. A list may need that, although the document calls it optional.
     fn is_scope(&self, name: &str) -> bool {
-        let is_reference = self.recipe.references.contains_key(name)
-            || self.recipe.overrides["create"][name].is_number();
+        let is_reference =
+            self.recipe.is_reference(name) || self.recipe.overrides["create"][name].is_number();
         is_reference && !self.subject.config[name].is_null()
     }
 

@@ -1,13 +1,16 @@
 //! What the test of each resource creates: its parents, its values and the changes that it tries.
 
+mod address;
 mod names;
 mod probes;
 mod references;
+mod suspects;
 mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
 pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless, unsorted};
 pub use references::Reference;
+pub use suspects::Changes;
 pub use values::{Adjustments, Sampler, choices, fits};
 
 use crate::body::{as_pointer, is_opaque};
@@ -27,6 +30,8 @@ pub struct Recipe {
     pub name: Option<String>,
     /// By attribute path.
     pub references: BTreeMap<String, Reference>,
+    /// The references for which this run creates nothing, each with the reason.
+    pub untried: BTreeMap<String, String>,
     /// The resource's entry in the overrides file.
     pub overrides: Json,
     /// Arguments that the provider's environment variables supply.
@@ -66,9 +71,16 @@ impl Planner<'_> {
         references
             .retain(|name, _| !provided.contains(name) && overrides["create"].get(name).is_none());
         references.extend(references::in_overrides(self.model, &overrides));
+        let name = names::attribute(resource, &references);
+        let untried = references
+            .iter()
+            .filter_map(|(path, one)| Some((path.clone(), self.why_untried(one)?)));
+        let untried = BTreeMap::from_iter(untried);
+        references.retain(|path, _| !untried.contains_key(path));
         Some(Recipe {
             type_name: type_name.to_owned(),
-            name: names::attribute(resource, &references),
+            name,
+            untried,
             resource: with_identity(resource),
             references,
             overrides,
@@ -76,6 +88,21 @@ impl Planner<'_> {
             is_named: self.named.contains(type_name),
             nouns: references::nouns(self.model),
             codec: Default::default(),
+        })
+    }
+
+    /// A run with named resources creates no other type unless the document requires one.
+    fn why_untried(&self, reference: &Reference) -> Option<String> {
+        let target = &reference.type_name;
+        let is_allowed = self.named.is_empty()
+            || self.named.contains(target)
+            || reference.is_needed && reference.is_certain;
+        let kind = match reference.is_needed {
+            true => "only its name suggests a reference",
+            false => "it is an optional reference",
+        };
+        (!is_allowed).then(|| {
+            format!("not tried: {kind} to `{target}`; name that resource too on the command line")
         })
     }
 
@@ -207,9 +234,14 @@ impl Recipe {
                 )
                 && self.is_updated(name)
                 && !self.is_overridden(name)
-                && !self.references.contains_key(*name)
+                && !self.is_reference(name)
         })?;
         Some((name, &attribute.kind))
+    }
+
+    /// Whether the argument refers to another resource, whether or not the run creates one.
+    pub fn is_reference(&self, path: &str) -> bool {
+        self.references.contains_key(path) || self.untried.contains_key(path)
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {
@@ -260,9 +292,11 @@ impl Recipe {
                 by_name("its delete may remove other objects")
             }
             None => self.missing_parent().map(|name| {
+                let untried = self.untried.get(name).map(|why| format!(" ({why})"));
                 format!(
-                    "no resource supplies `{name}`; give it under `resources.{}.create` in \
+                    "no resource supplies `{name}`{}; give it under `resources.{}.create` in \
                     the `--overrides` file",
+                    untried.unwrap_or_default(),
                     self.type_name
                 )
             }),

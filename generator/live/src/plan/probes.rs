@@ -234,11 +234,12 @@ pub fn candidates(recipe: &Recipe) -> Vec<String> {
         let is_excluded = ["create", "update"]
             .iter()
             .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
+        let is_given = recipe.overrides["update"].get(path).is_some();
         !is_excluded
             && is_near
             && recipe.own_parent().is_none_or(|(name, _)| name != path)
             && Some(path) != recipe.name.as_ref()
-            && !recipe.references.contains_key(path)
+            && (!recipe.is_reference(path) || is_given && recipe.untried.contains_key(path))
             && !resource.import.contains(path)
             && !resource
                 .operations
@@ -265,7 +266,8 @@ pub fn candidates(recipe: &Recipe) -> Vec<String> {
 impl Sampler<'_> {
     /// `None` if the overrides have no value for the argument, and none can safely be made up.
     pub fn probe(&self, path: &str) -> Option<Probe> {
-        let attribute = self.recipe.attribute(path)?;
+        let attribute = self.recipe.attribute(path);
+        let attribute = attribute.filter(|_| !self.suspects.contains(path))?;
         let class = match Class::of(path, attribute) {
             Class::Other
                 if attribute.kind == Kind::String
@@ -316,6 +318,11 @@ impl Sampler<'_> {
             !self.recipe.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
         })
     }
+}
+
+pub(super) fn is_text(recipe: &Recipe, path: &str) -> bool {
+    let attribute = recipe.attribute(path);
+    attribute.is_some_and(|one| Class::of(path, one) == Class::Text)
 }
 
 fn is_risky(path: &str) -> bool {

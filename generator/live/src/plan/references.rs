@@ -1,8 +1,8 @@
 //! Which arguments refer to other resources.
 
-use super::values::has_form;
+use super::address::{self, is_key, is_opaque, segments, target_attribute};
 use super::{arguments, own_parameter};
-use gen_model::model::{Attribute, Fact, Form, Kind, Operation, Presence, Provider, Resource};
+use gen_model::model::{Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -15,6 +15,8 @@ pub struct Reference {
     pub is_needed: bool,
     /// Whether it is a path parameter.
     pub is_parent: bool,
+    /// Whether the document's paths or the overrides show its type, and not only a similar name.
+    pub is_certain: bool,
 }
 
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
@@ -61,11 +63,17 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
             let is_whole = is_whole(other);
             !is_own_name && (is_parent || is_whole || last.trim_end_matches('s').ends_with("id"))
         });
-        let reference = named.map(|(type_name, attribute)| Reference {
+        let addressed = address::target(model, type_name, (last, attribute), is_parent)
+            .filter(|_| is_needed && !is_own_name);
+        let is_certain = addressed.is_some();
+        // A bare `id` or `key` says nothing of another type, whatever that is called.
+        let named = named.filter(|_| !is_key(last));
+        let reference = addressed.or(named).map(|(type_name, attribute)| Reference {
             type_name,
             attribute,
             is_needed,
             is_parent,
+            is_certain,
         });
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
         let alias = parent
@@ -104,13 +112,6 @@ pub fn nouns(model: &Provider) -> BTreeMap<String, bool> {
     nouns
 }
 
-/// Whether its values can only be ids, so that an optional `project` is as clear as `project_id`.
-fn is_opaque(attribute: &Attribute) -> bool {
-    let is_uuid =
-        attribute.formats().any(|format| format == "uuid") || has_form(attribute, Form::Uuid);
-    *attribute.kind.innermost() == Kind::Integer || is_uuid
-}
-
 /// Whether the last path parameter is the id of an object from another collection.
 fn is_association(resource: &Resource, own: &str) -> bool {
     let create = &resource.operations.create;
@@ -123,22 +124,6 @@ fn is_association(resource: &Resource, own: &str) -> bool {
         .trim_end_matches('_');
     let has_body = arguments(&resource.attributes, 0).len() > create.path_parameters.len() + 1;
     is_nested && !stem.is_empty() && !has_body
-}
-
-/// The segments of the path, each with its attribute if it is a parameter.
-fn segments(operation: &Operation) -> Vec<(&str, Option<&String>)> {
-    let path = operation.path.split('?').next().unwrap_or_default();
-    let segment = |text| {
-        let name = str::strip_prefix(text, '{').and_then(|rest| rest.strip_suffix('}'));
-        match name.and_then(|name| operation.path_parameters.get(name.trim_end_matches('+'))) {
-            Some(attribute) => ("{}", Some(attribute)),
-            None => (text, None),
-        }
-    };
-    path.split('/')
-        .filter(|text| !text.is_empty())
-        .map(segment)
-        .collect()
 }
 
 /// The parameters of the longest start of the path that is another resource's URL.
@@ -179,6 +164,7 @@ fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<St
         attribute: attribute.clone(),
         is_needed: true,
         is_parent: true,
+        is_certain: true,
     };
     pairs
         .map(|(own, theirs)| (own.clone(), reference(theirs)))
@@ -218,13 +204,7 @@ fn by_name(
         .iter()
         .filter(|(other, _)| *other != type_name && is_called(other));
     let (other, resource) = candidates.min_by_key(|(other, _)| other.len())?;
-    let known = [name, key]
-        .into_iter()
-        .find(|key| resource.attributes.get(*key).is_some());
-    let attribute = known
-        .or(own_parameter(resource))
-        .or(resource.import.last().map(String::as_str))?;
-    Some((other.clone(), attribute.to_owned()))
+    Some((other.clone(), target_attribute(resource, name, key)?))
 }
 
 /// Placeholders such as `{acme_project.id}`: by attribute if one is a whole value of `create`, else by their text.
@@ -236,6 +216,7 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
             attribute: attribute.to_owned(),
             is_needed: true,
             is_parent: true,
+            is_certain: true,
         })
     };
     let whole = overrides["create"]

@@ -4,6 +4,8 @@ mod meaning;
 mod overrides;
 mod samples;
 
+pub use meaning::is_id;
+
 use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};
@@ -11,7 +13,7 @@ use crate::body;
 use gen_emit::view;
 use gen_model::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Sent, Validator};
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
 
 /// In an override, stands for the object's unique name.
@@ -41,6 +43,8 @@ pub struct Adjustments {
 pub struct Sampler<'a> {
     pub recipe: &'a Recipe,
     pub adjustments: &'a Adjustments,
+    /// The arguments whose values may have made an object undeletable.
+    pub suspects: &'a BTreeSet<String>,
     pub marker: &'a str,
     /// Where sample URLs point.
     pub sink: &'a str,

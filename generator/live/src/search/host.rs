@@ -134,6 +134,29 @@ impl<'a> Host<'a> {
         )
     }
 
+    /// Notes the values of the latest object that are not those of its sample.
+    fn note_changes(&self, call: &Call) {
+        let Some(instance) = self.instances.last() else {
+            return;
+        };
+        for (steps, value) in tree::leaves(&call.request[BODY]) {
+            let names = steps
+                .iter()
+                .filter_map(|one| gen_model::naming::attribute(one).ok());
+            let names = Vec::from_iter(names);
+            // The steps may begin with an envelope, and end inside a collection.
+            let paths = (0..names.len())
+                .flat_map(|start| (start..names.len()).rev().map(move |end| start..=end));
+            let mut paths = paths.map(|range| names[range].join("."));
+            if let Some(path) = paths.find(|path| self.bench.recipe.attribute(path).is_some())
+                && !body::covers(body::get(&instance.config, &path), value)
+                && !body::get(&instance.config, &path).is_array()
+            {
+                self.bench.note_change(instance, &path, value);
+            }
+        }
+    }
+
     /// Tells the guard how to prove that the call's key is the object's, and sends it.
     async fn write(&self, call: &Call, proof: &Proof, deletes: bool) -> Response {
         let (route, id) = self.route(call);
@@ -187,7 +210,10 @@ impl gen_search::Server for Host<'_> {
             let is_excluded = ["create", "update"]
                 .iter()
                 .any(|step| overrides[step].get(&name) == Some(&Json::Null));
-            is_harmless(&name) && !is_excluded && !self.bench.recipe.references.contains_key(&name)
+            is_harmless(&name)
+                && !is_excluded
+                && !self.bench.recipe.is_reference(&name)
+                && !self.bench.withholds(&name)
         })
     }
 
@@ -197,6 +223,7 @@ impl gen_search::Server for Host<'_> {
             self.instances.last().cloned().unwrap_or_default(),
         );
         let mut intent = bench::intent(self.bench.recipe, &instance);
+        intent.object.is_read_guessed = self.is_assumed;
         let has_name = tree::leaves(&call.request).iter().any(|(steps, value)| {
             let name = gen_model::naming::attribute(tree::name(steps)).unwrap_or_default();
             tfsdk_conventions::id::marked().any(|one| one == name)
@@ -205,6 +232,7 @@ impl gen_search::Server for Host<'_> {
         if has_name && intent.plain_name.as_ref().is_none_or(Json::is_null) {
             (intent.has_unique_name, intent.plain_name) = (true, None);
         }
+        self.note_changes(call);
         server.learn_secrets(&call.request);
         server.expect_create(Some(intent));
         let mut request = self.route(call).0.request(&Parameters::new());
@@ -235,6 +263,7 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn update(&mut self, call: &Call, proof: &Proof) -> Response {
+        self.note_changes(call);
         self.write(call, proof, false).await
     }
 

@@ -11,7 +11,7 @@ use tfsdk_conventions::id;
 /// An argument by which a server may decide that an object exists already.
 #[derive(Clone, Debug)]
 pub struct PossibleKey {
-    attribute: String,
+    pub attribute: String,
     /// Normalised, in requests and in responses.
     properties: [String; 2],
     is_required: bool,
@@ -20,7 +20,7 @@ pub struct PossibleKey {
     /// Whether it has so few values that objects often share one.
     is_common: bool,
     /// Whether the overrides have chosen its value.
-    is_given: bool,
+    pub is_given: bool,
 }
 
 impl PossibleKey {
@@ -65,7 +65,7 @@ impl PossibleKey {
         names.any(|name| self.properties.contains(&normalised(name)))
     }
 
-    fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
+    pub fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
         let own = members(body)
             .into_iter()
             .find(|one| self.properties.contains(&one.key()));
@@ -83,6 +83,8 @@ pub struct Create<'a> {
     pub has_unique_name: bool,
     /// `None` without a list.
     pub existing: Option<&'a [Json]>,
+    /// Whether `existing` has all objects.
+    pub is_complete: bool,
 }
 
 impl Create<'_> {
@@ -133,11 +135,24 @@ impl Create<'_> {
             let may_decide = !is_distinct || self.may_be_unique(key, value);
             !is_own(value) && (key.is_identifier || decides && may_decide)
         });
+        // The rest of a partial list may have an identifier that the run has not made up.
+        let mut unproven = suspects
+            .clone()
+            .filter(|(key, _)| key.is_identifier && key.is_given);
+        let unproven = unproven
+            .next()
+            .filter(|_| !self.is_complete && !self.has_unique_name);
         let mut suspects = suspects.peekable();
         let problem = match self.existing {
             Some(_) => suspects
                 .find(is_taken)
-                .map(|(key, _)| (key, "an existing object has the same")),
+                .map(|(key, _)| (key, "an existing object has the same"))
+                .or(unproven.map(|(key, _)| {
+                    (
+                        key,
+                        "no complete list shows whether an existing object has the same",
+                    )
+                })),
             None if is_distinct => None,
             None => suspects
                 .next()

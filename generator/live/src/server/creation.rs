@@ -4,13 +4,15 @@ use super::census::Census;
 use super::collision::Create;
 use super::exchange::{self, Exchange};
 use super::guard::is_below;
-use super::locate::{has_content, is_absence};
+use super::locate::has_content;
 use super::restore::Original;
 use super::route::decoded;
+use super::vacancy::{expect_free, proves_absence};
 use super::{Intent, Object, Parameters, Server, Stage, form};
-use crate::body::{self, members, normalised};
-use crate::marks::{has_mark, is_marked};
+use crate::body;
+use crate::marks::{has_mark, is_mark, is_marked};
 use serde_json::Value as Json;
+use std::collections::BTreeMap;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -92,10 +94,24 @@ impl Server {
 
     /// For an object that is created at its own URL.
     async fn check_place(&self, object: &mut Object, may_exist: bool) -> Result<(), String> {
-        match self.read_raw(object, &object.parents).await {
-            Some(found) if has_content(&found) && may_exist => self.borrow(object, &found).await,
-            Some(found) if is_absence(&found) => Ok(()),
-            _ => Err("an object that this run did not create may exist there".to_owned()),
+        let doubt = || "an object that this run did not create may exist there".to_owned();
+        let read = self.read_raw(object, &object.parents).await;
+        let read = read.ok_or_else(doubt)?;
+        let is_absent = proves_absence(object, &read);
+        let key = object.read.as_ref().and_then(|one| one.attributes().pop());
+        let name = key.and_then(|key| Some((key, object.parents.get(key)?.as_str())));
+        match name.filter(|_| !object.is_singleton()) {
+            _ if may_exist && has_content(&read) && !is_absent => self.borrow(object, &read).await,
+            // It has no values to restore.
+            _ if may_exist && read.is_success() => Ok(()),
+            _ if has_content(&read) && !is_absent => Err(doubt()),
+            Some((_, name)) if is_mark(name, &object.marker) => Ok(()),
+            Some(name) => {
+                let (all, is_complete) = self.list(object).await.unwrap_or_default();
+                expect_free(object, name, Some(&read), (&all, is_complete))
+            }
+            None if is_absent => Ok(()),
+            None => Err(doubt()),
         }
     }
 
@@ -142,9 +158,9 @@ impl Server {
         }
         let existing = self.take_census(object, has_unique_name).await;
         let is_complete = object.census.as_ref().is_some_and(|one| one.is_complete);
-        if let Some(name) = &intent.plain_name {
-            let listed = existing.as_deref().unwrap_or_default();
-            self.check_name(object, name, listed, is_complete || is_inside)
+        let listing = (existing.as_deref().unwrap_or_default(), is_complete);
+        for (attribute, name) in plain_names(intent, object, sent) {
+            self.check_name(object, (&attribute, &name), listing, is_inside)
                 .await?;
         }
         // No earlier object can refer to one of the run's.
@@ -163,56 +179,12 @@ impl Server {
             sent,
             has_unique_name: has_unique_name || intent.plain_name.is_some(),
             existing: existing.as_deref(),
+            is_complete,
         };
         create.check()?;
         match is_marked || is_complete || object.free_name.is_some() {
             true => Ok(()),
             false => Err("it has no argument for the run's marker, and no complete list could show that it is new".to_owned()),
-        }
-    }
-
-    /// Makes sure that no object has a name that is not unique to the run.
-    async fn check_name(
-        &self,
-        object: &mut Object,
-        name: &Json,
-        listed: &[Json],
-        is_complete: bool,
-    ) -> Result<(), String> {
-        let Some(text) = body::text(name) else {
-            return Ok(());
-        };
-        let is_equal =
-            |value: &Json| body::text(value).is_some_and(|one| one.eq_ignore_ascii_case(&text));
-        let has_name = |other: &Json| {
-            let attribute = object.name_attribute.as_deref().unwrap_or_default();
-            let own = normalised(attribute.rsplit('.').next().unwrap_or_default());
-            let all = members(other);
-            match all.iter().find(|one| one.key() == own) {
-                Some(named) => is_equal(named.value),
-                None => is_equal(other) || all.iter().any(|one| is_equal(one.value)),
-            }
-        };
-        let by_name = match object
-            .own_key()
-            .filter(|key| Some(*key) == object.name_attribute.as_deref())
-        {
-            Some(key) => {
-                let mut id = object.parents.clone();
-                id.insert(key.to_owned(), text.clone());
-                self.read_raw(object, &id).await
-            }
-            None => None,
-        };
-        if listed.iter().any(has_name) || by_name.as_ref().is_some_and(has_content) {
-            return Err("an object of this name exists".to_owned());
-        }
-        if by_name.as_ref().is_some_and(is_absence) {
-            object.free_name = Some(text);
-        }
-        match is_complete || object.free_name.is_some() {
-            true => Ok(()),
-            false => Err("no read or complete list shows that its name is free; put `{unique}` into the name".to_owned()),
         }
     }
 
@@ -295,4 +267,21 @@ fn arguments(request: &HttpRequest) -> Json {
         }
     }
     sent
+}
+
+/// The attributes and values without the marker by which the create may address an existing object: its name, a key
+/// from the overrides, and the end of its URL if the delete has the same.
+fn plain_names(intent: &Intent, object: &Object, sent: &Json) -> BTreeMap<String, String> {
+    let name = intent.plain_name.as_ref().and_then(body::text);
+    let name = name.map(|name| (object.name_attribute.clone().unwrap_or_default(), name));
+    let mut keys = object.possible_keys.iter();
+    let given = keys.find(|key| key.is_given && object.own_key() == Some(&key.attribute));
+    let given = given.and_then(|key| Some((key.attribute.clone(), body::text(key.value(sent)?)?)));
+    let is_own_url = object.create.path.ends_with('}')
+        && (object.delete.as_ref()).is_some_and(|delete| delete.path == object.create.path);
+    let last = object.create.attributes().pop().filter(|_| is_own_url);
+    let last = last.and_then(|key| Some((key.to_owned(), object.parents.get(key)?.clone())));
+    let keys = [given, last].into_iter().flatten();
+    let keys = keys.filter(|(_, value)| !is_mark(value, &object.marker));
+    keys.chain(name).collect()
 }

@@ -33,7 +33,7 @@ pub(super) fn has_content(read: &Exchange) -> bool {
     read.is_success() && (read.status == 204 || !body::is_empty(&read.body))
 }
 
-/// Whether the response says that there is no such object, by its status or in words.
+/// Whether the response says that an object of the run is gone, by its status or in words. This frees no name.
 pub(super) fn is_absence(read: &Exchange) -> bool {
     let phrases = [
         "not found",
@@ -335,10 +335,12 @@ impl Server {
                 // A server that ignores `page` repeats its elements, which may be one page of a round size.
                 _ if count == 0 => {
                     let is_round = known.is_multiple_of(5) || known.is_power_of_two();
-                    return Some((
-                        all,
-                        found.is_empty() || is_short || !is_round && !has_more(&page, known),
-                    ));
+                    let is_complete = match found.is_empty() {
+                        true if known > 0 => is_short || is_empty_page(&page),
+                        true => is_empty_page(&page) && !has_more(&page, known),
+                        false => is_short || !is_round && !has_more(&page, known),
+                    };
+                    return Some((all, is_complete));
                 }
                 _ if is_short && !is_expected => return Some((all, true)),
                 _ => {
@@ -398,14 +400,35 @@ fn next_query(page: &Exchange) -> Option<Vec<(String, String)>> {
     )
 }
 
+/// Whether a response without elements is an empty list, and not an error or a body that the test cannot read.
+fn is_empty_page(page: &Exchange) -> bool {
+    let all = members(&page.body);
+    let has_error =
+        |one: &body::Member| one.key().starts_with("error") && !body::is_empty(one.value);
+    let has_list = |one: &body::Member| one.value.is_array() || one.value.is_null();
+    let has_text = |one: &body::Member| one.keys.len() == 1 && one.value.is_string();
+    !all.iter().any(has_error) && (all.iter().any(has_list) || !all.iter().any(has_text))
+}
+
 fn has_more(page: &Exchange, count: usize) -> bool {
-    members(&page.body).iter().any(|one| {
-        let key = one.key();
-        let is_total = key.starts_with("total") || key == "count";
-        is_total && one.value.as_u64().is_some_and(|total| total > count as u64)
-            || ["next", "cursor", "more", "continu"]
-                .iter()
-                .any(|word| key.contains(word))
-                && !body::is_empty(one.value)
-    })
+    let headers = page.headers.iter().filter_map(|(name, value)| {
+        let name = name.as_str().trim_start_matches("x-");
+        let value = value.to_str().ok()?;
+        let value = serde_json::from_str(value).unwrap_or_else(|_| Json::from(value));
+        Some((name.trim_start_matches("pagination-").to_owned(), value))
+    });
+    let headers: Json = headers.collect();
+    let has_link = page.header("link").is_some_and(|one| one.contains("next"));
+    let mut all = members(&page.body).into_iter().chain(members(&headers));
+    page.status == 206
+        || has_link
+        || all.any(|one| {
+            let key = one.key();
+            let is_total = key.starts_with("total") || key == "count";
+            is_total && one.value.as_u64().is_some_and(|total| total > count as u64)
+                || ["next", "cursor", "more", "continu", "truncated"]
+                    .iter()
+                    .any(|word| key.contains(word))
+                    && !body::is_empty(one.value)
+        })
 }

@@ -1,8 +1,8 @@
 //! The only way to the real server: bounds, guards, journals and records every request.
 //!
-//! `guard` sends a create to `creation`, and any other write to `ownership`, which decides by the evidence in `object`:
-//! its marks, the `census` before it and its `history`. `locate` finds objects by raw requests, `journal` persists
-//! them, and `cleanup` deletes them.
+//! `guard` sends a create to `creation`, which asks `vacancy` about its name, and any other write to `ownership`, which
+//! decides by the evidence in `object`: its marks, the `census` before it and its `history`. `locate` finds objects by
+//! raw requests, `journal` persists them, and `cleanup` deletes them.
 
 mod census;
 mod cleanup;
@@ -20,6 +20,7 @@ mod ownership;
 mod restore;
 mod route;
 mod secrets;
+mod vacancy;
 
 pub use cleanup::deletion_mark;
 pub use exchange::Exchange;

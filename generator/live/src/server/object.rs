@@ -82,9 +82,12 @@ pub struct Object {
     /// Whether this process has checked its create, which a journal cannot replace.
     #[serde(skip)]
     pub was_checked: bool,
-    /// A name without the marker, by which a read found nothing just before the create.
+    /// A name without the marker that addresses it, and was free just before the create.
     #[serde(skip)]
     pub free_name: Option<String>,
+    /// Whether nothing has shown yet that `read` is the read of such objects.
+    #[serde(skip)]
+    pub is_read_guessed: bool,
     #[serde(skip)]
     pub name_attribute: Option<String>,
     #[serde(skip)]
@@ -164,6 +167,7 @@ impl Object {
             references: Vec::new(),
             was_checked: false,
             free_name: None,
+            is_read_guessed: false,
             original: None,
             name_attribute: crate::plan::name_attribute(resource),
             possible_keys: PossibleKey::all_of(resource),

@@ -1,0 +1,58 @@
+//! The values that may have made an object undeletable, and are not sent to another.
+
+use super::Recipe;
+use super::probes::is_text;
+use crate::body;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The arguments that each object was sent beyond its first configuration, by marker and path.
+#[derive(Default)]
+pub struct Changes(BTreeMap<String, BTreeMap<String, Sample>>);
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Sample {
+    /// Free text, which is to blame only if nothing else is.
+    Text,
+    /// Another value with the marker.
+    Unique,
+    /// A value such as `true`, which other types would be sent too.
+    Common,
+}
+
+impl Changes {
+    pub fn note(&mut self, recipe: &Recipe, marker: &str, path: &str, value: &Json) {
+        let sample = match () {
+            () if value.is_null() || recipe.name.as_deref() == Some(path) => return,
+            () if !body::mentions(value, marker) => Sample::Common,
+            () if is_text(recipe, path) => Sample::Text,
+            () => Sample::Unique,
+        };
+        let own = self.0.entry(marker.to_owned()).or_default();
+        let known = own.entry(path.to_owned()).or_insert(sample);
+        *known = sample.max(*known);
+    }
+
+    /// The arguments of `type_name` that get no value. `stuck` has the type and the marker of each undeletable object.
+    ///
+    /// Nothing shows which change was the cause, and one that was taken back may have been.
+    pub fn suspects(&self, type_name: &str, stuck: &[(String, String)]) -> BTreeSet<String> {
+        // If an unchanged object cannot be deleted either, no change is to blame.
+        let is_general = |name: &String| {
+            let mut alike = stuck.iter().filter(|(other, _)| other == name);
+            alike.any(|(_, marker)| !self.0.contains_key(marker))
+        };
+        let mut paths = BTreeSet::new();
+        for (name, marker) in stuck.iter().filter(|(name, _)| !is_general(name)) {
+            let changes = &self.0[marker];
+            let least = match () {
+                () if name != type_name => Sample::Common,
+                () if changes.values().all(|one| *one == Sample::Text) => Sample::Text,
+                () => Sample::Unique,
+            };
+            let suspects = changes.iter().filter(|(_, one)| **one >= least);
+            paths.extend(suspects.map(|(path, _)| path.clone()));
+        }
+        paths
+    }
+}
