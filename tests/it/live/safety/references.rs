@@ -76,6 +76,7 @@ fn a_required_argument_adds_a_type_only_if_it_spells_its_address() {
         let shop = shop(property, schema, true, item);
         // The prompt lists all that the run may create.
         let prompt = crate::live::printed(&shop.project.output("van --fix", 1));
+        assert!(prompt.contains("\n  shop_van"), "{prompt}");
         assert_eq!(
             prompt.contains("shop_van, with"),
             is_added,
