@@ -1,7 +1,7 @@
 //! Whether an argument spells the address of another resource type, which a similar name does not.
 
 use super::own_parameter;
-use super::values::{choices, has_form, is_id};
+use super::values::{choices, has_form, is_amount, is_id};
 use gen_model::model::{Attribute, Form, Kind, Operation, Provider, Resource};
 use gen_model::naming;
 use tfsdk_conventions::id;
@@ -26,14 +26,15 @@ impl<'a> Name<'a> {
         Self { whole, noun, key }
     }
 
-    /// As `shelf_id` does `/shelves`.
+    /// As `shelf_id` does `/shelves`. A segment in the singular is often a kind, as in `/stages/source`.
     fn spells_collection(&self, resource: &Resource) -> bool {
         let mut path = segments(&resource.operations.create);
         path.retain(|(_, parameter)| parameter.is_none());
         let last = path
             .pop()
             .and_then(|(text, _)| naming::attribute(text).ok());
-        last.is_some_and(|last| singular(&last) == self.noun)
+        let is_plural = |last: &String| *last != self.noun || !self.key.is_empty();
+        last.is_some_and(|last| singular(&last) == self.noun && is_plural(&last))
     }
 
     /// As `shelf_id` does that of `/racks/{shelf_id}`.
@@ -65,14 +66,15 @@ pub fn target(
     is_parent: bool,
 ) -> Option<(String, String)> {
     let (own, name) = (&model.resources[type_name], Name::new(name));
-    // A bare `label` may be a text.
-    let holds_key =
-        !name.key.is_empty() || is_parent || is_opaque(attribute) || is_id(name.whole, attribute);
+    // A bare `label` may be a text, and a `rate_limit` an amount.
+    let is_bare_key =
+        is_opaque(attribute) && !is_amount(name.whole) || is_id(name.whole, attribute);
+    let holds_key = !name.key.is_empty() || is_parent || is_bare_key;
     let is_own_key = !is_parent && own.import.last().is_some_and(|one| one == name.whole);
     if !holds_key
         || is_key(name.whole)
         || choices(attribute).is_some()
-        || is_own_key && name.spells_collection(own)
+        || !is_parent && name.spells_collection(own)
     {
         return None;
     }

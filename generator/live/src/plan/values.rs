@@ -4,7 +4,7 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::is_id;
+pub use meaning::{is_amount, is_id};
 
 use super::names;
 use super::references::placeholders;

@@ -67,6 +67,8 @@ fn a_required_argument_adds_a_type_only_if_it_spells_its_address() {
         ("hook", &number, "/v1/hooks/{id}", true),
         ("hook_id", &number, "/callbacks/{hook_id}", true),
         ("hook_id", &number, "/web-hooks/{id}", false),
+        ("hook", &number, "/stages/hook/{id}", false),
+        ("rate_limit", &number, "/rate-limits/{id}", false),
         ("hook", &text, "/hooks/{id}", false),
         ("hook_name", &text, "/hooks/{id}", false),
         ("hook_id", &choice, "/hooks/{id}", false),
