@@ -4,7 +4,7 @@ use super::{Facts, Fix, Need, overlay};
 use crate::body::{self, as_pointer, is_opaque, members, normalised};
 use crate::table::Created;
 use crate::table::trace;
-use gen_model::model::{Kind, Operation, Presence, Told};
+use gen_model::model::{Kind, Operation, Presence, Sent, Told};
 use gen_search::tree;
 use serde_json::{Value as Json, json};
 
@@ -129,7 +129,14 @@ pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
             return false;
         };
         let mut members = members.iter();
-        !outer.inline
+        // An envelope would leave out what is required beside it.
+        let is_alone = facts.resource.attributes.iter().all(|(other, one)| {
+            other == *name
+                || one.presence != Presence::Required
+                || !matches!(one.sent, Sent::Always | Sent::OnCreate)
+        });
+        is_alone
+            && !outer.inline
             && object.get(&outer.wire).is_none()
             && members.any(|(member, inner)| {
                 let sent = &facts.config()[name.as_str()][member];

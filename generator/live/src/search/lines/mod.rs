@@ -249,6 +249,7 @@ impl<'a> Lines<'a> {
             let id = crate::body::get(&values, &self.key(&structure.key));
             resource.find.is_some()
                 || resource.operations.create.told.is_some()
+                    && structure.key.origin != Origin::Shown
                 || tree::is_same(id, &structure.key.value)
         };
         let (key, value) = self

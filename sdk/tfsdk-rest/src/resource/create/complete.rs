@@ -133,6 +133,7 @@ impl RestResource {
             .as_ref()
             .is_some_and(|one| one.lacks.is_empty())
             && !object.underway.has_operations()
+            && self.findable(creation.request.plan).is_none()
             && !self.reads_must_agree();
         let returned = object.returned.clone();
         let is_stale = followed || self.has_further_reads();

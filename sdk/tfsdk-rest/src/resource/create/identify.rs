@@ -75,6 +75,12 @@ impl RestResource {
                 put(&mut stored_as, name, id.clone());
             }
             self.refuse_namesake(creation, &stored_as)?;
+            if other.is_empty()
+                && !object.underway.has_operations()
+                && Box::pin(self.confirm_or_find(creation, &mut object)).await
+            {
+                return Ok(object);
+            }
             match evidence.filter(|_| other.is_empty()) {
                 Some(evidence) => {
                     self.confirm_id(creation, &evidence, &mut object, response)
@@ -121,6 +127,7 @@ impl RestResource {
             .as_ref()
             .map_or_else(|| nothing(attributes), |one| one.value.clone());
         self.add_told(exchange, operation, accepted, plan, &mut known);
+        self.add_shown_once(exchange, operation, accepted, plan, &mut known);
         let mut state = compare(attributes, plan, &known, Against::Plan).value;
         if operation.path.contains('{') || binding.element.is_some() {
             fill(&mut state, &self.identity(), plan);

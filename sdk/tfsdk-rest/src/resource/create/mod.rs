@@ -3,6 +3,7 @@
 mod complete;
 mod confirm;
 mod conflict;
+mod find;
 mod identify;
 mod origin;
 mod other_type;
@@ -139,6 +140,12 @@ impl RestResource {
                 .map(|()| Vec::new());
         };
         object.read = waited.object.or(object.read);
+        if object.underway.has_operations()
+            && object.read.is_none()
+            && Box::pin(self.confirm_or_find(creation, &mut object)).await
+        {
+            response.created(object.state.clone());
+        }
         let followed = self.follow_up(exchange, request, &object.state).await?
             | self
                 .then_after_create(exchange, content, &object.state)

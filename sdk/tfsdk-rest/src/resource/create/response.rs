@@ -7,7 +7,7 @@ use crate::resource::RestResource;
 use crate::value::plain_text::one_line;
 use crate::value::wire_form;
 use crate::value::{
-    View, declared, equal, from_text, look_up, nothing, planned_at, pointer, put, put_into,
+    View, declared, equal, from_text, look_up, member, nothing, planned_at, pointer, put, put_into,
 };
 use crate::wire::location::{self, last_segment};
 use crate::wire::request::parameter_attribute;
@@ -131,6 +131,49 @@ impl RestResource {
                         .and_then(|id| id.id_in(&told));
                     self.fill_last(object, &in_link.unwrap_or(told), plan);
                 }
+            }
+        }
+    }
+
+    /// Adds the values that no read will return, also if they are beside the object or the response is not the object.
+    pub(super) fn add_shown_once(
+        &self,
+        exchange: &Exchange<'_>,
+        create: &'static Operation,
+        accepted: &Accepted,
+        plan: &Value,
+        object: &mut Value,
+    ) {
+        let (attributes, identity) = (self.declaration.attributes, self.identity());
+        let missing = Vec::from_iter(attributes.iter().filter(|one| {
+            (!one.returned || one.sensitive)
+                && is_open(plan, one.name)
+                && !identity.contains(&one.name)
+                && member(object, one.name).is_null()
+        }));
+        let is_needed = !missing.is_empty() && self.declaration.binding.element.is_none();
+        let Some(Ok(Some(json))) = is_needed.then(|| exchange.json(create, accepted, attributes))
+        else {
+            return;
+        };
+        let inner = pointer::of(create.unwraps);
+        // Of several elements, the first may be another object.
+        let is_certain = |at: &&str| {
+            let mut lists = at
+                .match_indices("/0")
+                .map(|(end, _)| json.pointer(&at[..end]));
+            lists.all(|list| !matches!(list, Some(Json::Array(all)) if all.len() > 1))
+        };
+        let outer = inner.rmatch_indices('/').map(|(end, _)| &inner[..end]);
+        let levels = [inner.as_str()].into_iter().chain(outer).filter(is_certain);
+        let levels = Vec::from_iter(levels.filter_map(|at| json.pointer(at)));
+        for attribute in missing {
+            let mut values = levels.iter().map(|level| {
+                let decoded = response::decode(std::slice::from_ref(attribute), level, "");
+                member(&decoded.value, attribute.name).clone()
+            });
+            if let Some(value) = values.find(|value| !value.is_null()) {
+                put(object, attribute.name, value);
             }
         }
     }

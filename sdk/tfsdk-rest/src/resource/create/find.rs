@@ -1,0 +1,70 @@
+//! The returned id against `find`. A create may return the id of something else, which a delete would report as gone.
+
+use super::Creation;
+use super::confirm::expected;
+use super::identify::NewObject;
+use super::response::is_open;
+use crate::declaration::{Operation, Step};
+use crate::resource::RestResource;
+use crate::resource::evidence::Likeness;
+use crate::value::{look_up, put_into};
+use tfsdk::Value;
+
+impl RestResource {
+    /// The name of the id and the lookup, if the server assigns an id that both a read and `find` can show.
+    pub(super) fn findable(&self, plan: &Value) -> Option<(&'static str, &'static Operation)> {
+        let binding = self.declaration.binding;
+        let name = self.identity().pop().filter(|name| is_open(plan, name))?;
+        Some((name, binding.find.filter(|_| binding.read.is_some())?))
+    }
+
+    /// Keeps the returned id if a read confirms it, and else takes that of the object which `find` shows.
+    /// Returns whether either has proven an id.
+    pub(super) async fn confirm_or_find(
+        &self,
+        creation: &Creation<'_>,
+        object: &mut NewObject,
+    ) -> bool {
+        let (exchange, plan) = (creation.exchange, creation.request.plan);
+        let Some((name, list)) = self.findable(plan) else {
+            return false;
+        };
+        let (attributes, expected) = (self.declaration.attributes, expected(creation, object));
+        let mut waits = self.declaration.binding.waits.iter();
+        let is_awaited = waits.any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
+        let mut retries = self.read_retries(exchange);
+        loop {
+            let read = self.fetch_main(exchange, &object.state).await;
+            let is_absent = matches!(read, Ok(None));
+            let read = read.ok().flatten();
+            let is_confirmed = read.as_ref().is_some_and(|read| {
+                let likeness = Likeness::of(attributes, name, &expected, &read.value);
+                likeness.same > 0 && !likeness.is_another()
+            });
+            if is_confirmed {
+                object.read = read;
+                return true;
+            }
+            let except = creation.before.namesake();
+            let found = self
+                .search(&exchange.confirming(), list, plan, except)
+                .await;
+            let found = found.ok().and_then(|one| one.found());
+            let found = found.filter(|one| !creation.is_older(&one.value));
+            let id = found.as_ref().and_then(|one| look_up(&one.value, name));
+            match id.filter(|id| !id.is_null()) {
+                Some(id) if Some(id) == look_up(&object.state, name) => {
+                    object.read = read;
+                    return true;
+                }
+                Some(id) => {
+                    put_into(attributes, &mut object.state, name, id.clone());
+                    (object.returned, object.read) = (None, None);
+                    return true;
+                }
+                None if is_absent && !is_awaited && retries.pause().await => {}
+                None => return false,
+            }
+        }
+    }
+}
