@@ -10,6 +10,7 @@ mod conventions;
 mod endings;
 mod envelopes;
 mod evidence;
+mod harm;
 mod identity;
 mod in_place;
 mod lookups;

@@ -2,6 +2,7 @@
 
 use crate::draft::{Addition, Rebuild};
 use gen_input::mapping::Extent;
+use gen_lower::infer::changes_existing;
 use gen_lower::report::Analysis;
 use gen_model::model::{OnDestroy, Operation, Resource};
 use gen_search::Family;
@@ -30,7 +31,11 @@ impl Searches {
         let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
         let mut names = Vec::new();
         for family in families.iter().filter(|one| lacks_resource(&analysis, one)) {
+            let related = Vec::from_iter(family.operations().map(|one| one.index));
             match (family.is_complete(), family.deletes.is_empty()) {
+                (true, _) if changes_existing(&analysis.api, family.create.index, &related) => {
+                    searches.report(family, "it may change objects that exist")
+                }
                 (true, _) => names
                     .extend(name(&analysis, family, &creates, &names).map(|name| (name, family))),
                 (false, false) => {

@@ -1,7 +1,9 @@
 //! No guess may do harm, whichever rule has made it. What the mapping states is the user's to decide.
 
 use super::findings::Findings;
-use crate::model::{Fact, Resource, Topic, crosses_parents};
+use crate::model::{
+    Attribute, Fact, Kind, Method, Presence, Resource, Returned, Topic, crosses_parents,
+};
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     // A stored model opens as it was released.
@@ -10,6 +12,9 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     if let Some(doubt) = resource.doubts.iter().find(|one| one.is(Fact::Harmful)) {
         findings.add(name, "create", &doubt.because);
+    }
+    if let Some(harm) = changes_others(resource) {
+        findings.add(name, "create", &format!("its create {harm}"));
     }
     let operations = &resource.operations;
     let writes = [
@@ -31,5 +36,36 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
                 &format!("its {key} is below another parent than its create"),
             );
         }
+    }
+}
+
+/// Why the create is a write on a whole collection, as far as the finished resource shows that without the document.
+pub(crate) fn changes_others(resource: &Resource) -> Option<&'static str> {
+    let (create, name) = (&resource.operations.create, resource.import.last()?);
+    let in_query = create.arguments().filter_map(|one| one.attribute());
+    let mut addressed = create.path_parameters.values().chain(in_query);
+    if create.method == Method::Post
+        || resource.element.is_some()
+        || addressed.any(|own| own == name)
+    {
+        return None;
+    }
+    if create.method == Method::Put && create.wraps.split('/').any(|step| step == "0") {
+        return Some("puts a list of one in place of the collection");
+    }
+    let selects = |(own, one): (&String, &Attribute)| {
+        matches!(one.kind, Kind::List(_) | Kind::Set(_))
+            && one.presence != Presence::Computed
+            && one.returned == Returned::Never
+            && (*own == format!("{name}s") || one.wire == *name)
+    };
+    match resource.attributes.find(name)?.presence {
+        Presence::Computed if create.method == Method::Patch => {
+            Some("patches the collection, and names no object")
+        }
+        Presence::Computed if resource.attributes.iter().any(selects) => {
+            Some("takes the ids of objects that exist")
+        }
+        _ => None,
     }
 }

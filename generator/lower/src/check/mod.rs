@@ -5,7 +5,7 @@ mod action;
 mod attribute;
 mod change;
 mod findings;
-mod harm;
+pub(crate) mod harm;
 mod layout;
 mod located;
 mod operation;

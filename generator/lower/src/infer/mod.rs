@@ -53,6 +53,7 @@ pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
+pub use safety::changes_existing;
 pub(crate) use slashes::keep_slashes;
 
 pub use unions::flat;

@@ -3,7 +3,7 @@
 use super::evidence::fields::is_same_key;
 use super::request_fields::Taken;
 use super::score::{self, Scored};
-use super::{Form, Proposal, create, reason, wording};
+use super::{Form, Proposal, create, reason, safety, wording};
 use crate::model::Reason;
 use crate::openapi::{Api, Location, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
@@ -245,7 +245,15 @@ fn update(
             scored.with(upserts, 4, "described as an upsert"),
         ))
     });
-    let rows: Vec<_> = rows.collect();
+    let mut rows: Vec<_> = rows.collect();
+    // It stays a runner-up where it cannot win.
+    let only_creates = |one: &Scored| safety::only_creates(&api.operations[one.index], true);
+    let best = rows
+        .iter()
+        .max_by_key(|(covered, one)| (*covered, one.points));
+    if rows.len() > 1 && best.is_some_and(|(_, one)| only_creates(one)) {
+        rows.retain(|(_, one)| !only_creates(one));
+    }
     let covered = rows.iter().map(|(covered, _)| *covered).max()?;
     let rows = rows.into_iter();
     let mut ranked =

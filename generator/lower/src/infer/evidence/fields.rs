@@ -145,6 +145,27 @@ pub fn request(operation: &Operation) -> Option<&Position> {
     operation.body()?.schema.as_ref()
 }
 
+/// The properties that a client may send in the body, without an envelope.
+pub fn writable(api: &Api, operation: &Operation, noun: &str) -> Names {
+    let Some(body) = request(operation) else {
+        return Names::default();
+    };
+    let position = infer::wrap(api, body, &noun.into()).1;
+    let (object, all) = (infer::flat(api, &position), Names::of(api, &position));
+    let is_read_only = |name: &str| {
+        let property = object.property(name);
+        property.is_some_and(|one| api.schema(&one.schema).read_only)
+    };
+    all.iter().filter(|name| !is_read_only(name)).collect()
+}
+
+/// The one of `names` that is named like a path parameter: `code` for `{widget_code}`.
+pub fn key_for<'a>(names: &'a Names, parameter: &str, noun: &str) -> Option<&'a str> {
+    let is_noun = fold(parameter) == fold(noun);
+    let natural = || id::NATURAL.iter().find_map(|name| names.get(name));
+    (names.key(parameter, noun)).or_else(|| natural().filter(|_| is_noun))
+}
+
 pub fn in_query(operation: &Operation) -> Names {
     let parameters = operation.parameters.iter();
     let parameters = parameters.filter(|one| one.location == Location::Query);

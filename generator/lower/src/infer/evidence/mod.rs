@@ -10,7 +10,7 @@ mod family;
 pub mod fields;
 mod fill;
 pub mod lists;
-mod meaning;
+pub mod meaning;
 pub mod miss;
 mod steps;
 mod update;

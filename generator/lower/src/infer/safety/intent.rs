@@ -75,6 +75,12 @@ pub fn links_existing(operation: &Operation) -> bool {
     is_add && words.windows(2).any(is_existing)
 }
 
+/// Whether it is said to link objects. "Add" alone may as well create one.
+pub fn links(operation: &Operation) -> bool {
+    leading_verbs(operation).any(|(word, verb)| verb == Verb::Add && word != "add")
+        || links_existing(operation)
+}
+
 /// The word that calls it an action. What can be updated or deleted may well be started.
 pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
     let is_action = |verb| match verb {

@@ -1,11 +1,15 @@
 //! Takes from the proposals what would do harm, whichever rule has chosen it. It applies to every mapping version.
 
+mod collection;
 mod intent;
 mod undo;
+mod upsert;
 
-pub(crate) use intent::is_search;
+pub use collection::changes_existing;
+pub(crate) use intent::{is_search, links};
+pub(crate) use upsert::only_creates;
 
-use super::{Proposal, line};
+use super::{Form, Proposal, line};
 use crate::model::{Confidence, Doubt, Fact, Topic};
 use crate::openapi::Api;
 
@@ -36,8 +40,11 @@ pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
             None if undo::outlasts_link(api, create, proposal) => {
                 Some("links an object that exists already, which a destroy would delete".to_owned())
             }
-            None => None,
+            None => changes_others(api, proposal),
         };
+        if found.is_none() {
+            upsert::settle(api, proposal);
+        }
         if let Some(because) = found {
             proposal
                 .doubts
@@ -48,4 +55,15 @@ pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
             proposal.doubts.push(doubt("create.weak_delete", because));
         }
     }
+}
+
+/// Why its create is a write on objects that exist.
+fn changes_others(api: &Api, proposal: &Proposal) -> Option<String> {
+    let create = proposal.create?;
+    if proposal.form == Form::Item {
+        return collection::objection(api, create, &Vec::from_iter(proposal.operations()));
+    }
+    let read = proposal.read.filter(|_| !proposal.is(Fact::WholeSet))?;
+    collection::edits_elements(api, &api.operations[create], &api.operations[read])
+        .then(|| "changes the objects that its path lists".to_owned())
 }

@@ -13,7 +13,7 @@ mod contradiction;
 pub mod equality;
 pub mod examples;
 pub mod extensions;
-mod from_field;
+pub mod from_field;
 pub mod kind;
 pub mod likely_secrets;
 pub mod max_depth;

@@ -21,6 +21,7 @@ pub struct Finding<'a> {
     pub own: Option<&'a ResourceMapping>,
     pub list: Option<&'a openapi::Operation>,
     pub named: &'a openapi::Operation,
+    pub noun: &'a str,
     pub bound: &'a BTreeMap<String, String>,
     pub attributes: &'a AttributeMap,
 }
@@ -43,18 +44,23 @@ impl Finding<'_> {
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let element = infer::flat(self.api, &element);
-        let name = id::UNIQUE.iter().copied().find(|name| {
+        // A request may have the object beside its parts.
+        let nested = id::UNIQUE
+            .iter()
+            .map(|name| format!("{}.{name}", self.noun));
+        let mut names = id::UNIQUE.iter().map(ToString::to_string).chain(nested);
+        let name = names.find(|name| {
             let required = |attribute: &Attribute| {
                 attribute.presence == Presence::Required
                     && matches!(attribute.kind, Kind::String)
                     && element.property(&attribute.wire).is_some()
             };
-            self.attributes.get(*name).is_some_and(required)
+            self.attributes.find(name).is_some_and(required)
         })?;
         let mut call = self.call(list, None)?;
         call.unwraps = pointer;
-        let wire = self.attributes.get(name)?.wire.clone();
-        call.among = BTreeMap::from([(wire, name.to_owned())]);
+        let wire = self.attributes.find(&name)?.wire.clone();
+        call.among = BTreeMap::from([(wire, name.clone())]);
         reasons.push(infer::reason(
             "identity.find",
             format!(

@@ -35,6 +35,7 @@ pub fn decide(
         own,
         list: context.operation(proposal.list),
         named: item,
+        noun: &proposal.noun,
         bound: &identity.bound,
         attributes: &resource.attributes,
     };
@@ -43,6 +44,9 @@ pub fn decide(
     let need = match (is_unknown, may_upsert) {
         (true, _) => Some("the create response may lack the id"),
         (_, true) => Some("the create may return an existing object"),
+        _ if id.is_some() && returns_part(api, shapes) => {
+            Some("the create returns a part of the object, with an id of its own")
+        }
         _ => None,
     };
     resource.find = finding.decide(need, &mut resource.reasons, sink);
@@ -80,6 +84,22 @@ fn returns_existing(create: &openapi::Operation) -> bool {
     let has = |status| create.responses.iter().any(|one| one.status == status);
     let text = format!("{} {}", create.summary, create.description).to_ascii_lowercase();
     has("200") && has("201") || PHRASES.iter().any(|phrase| text.contains(phrase))
+}
+
+/// Whether the create's response is rather one of the objects in its request than the object that reads return.
+fn returns_part(api: &Api, shapes: &Shapes) -> bool {
+    let (Some(request), Some(response), Some(read)) =
+        (&shapes.create, &shapes.created, &shapes.read)
+    else {
+        return false;
+    };
+    let shared = |other: &Schema| {
+        let own = response.properties().iter();
+        own.filter(|one| other.property(&one.name).is_some())
+            .count()
+    };
+    let mut parts = request.properties().iter();
+    parts.any(|part| shared(&api.schema(&part.schema)) > shared(read))
 }
 
 /// The id, if the API may choose it.

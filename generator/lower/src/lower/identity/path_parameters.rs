@@ -369,7 +369,7 @@ fn parent_of_create(
     Some(name)
 }
 
-fn leave_to_server(attribute: &mut Attribute) {
+pub fn leave_to_server(attribute: &mut Attribute) {
     (attribute.presence, attribute.plan) = (Presence::Computed, PlanRule::KeepsPriorValue);
     (attribute.sent, attribute.replaces, attribute.example) = (Sent::Never, false, None);
     attribute.clear = Clear::ByBody;

@@ -5,16 +5,19 @@ mod association;
 mod binding;
 mod delete_arguments;
 mod element;
+mod link;
 pub mod list_resource;
 pub mod missing_create;
 pub mod refresh;
 mod root;
 mod secrets;
+mod shown_once;
 mod unread;
 mod whole_set;
 
 use self::binding::Binder;
 use self::root::Root;
+use crate::check::harm;
 use crate::diagnostic::Sink;
 use crate::infer::roles;
 use crate::lower::attribute::extensions;
@@ -32,7 +35,9 @@ use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
 use crate::mapping::version::Rule;
-use crate::model::{AttributeMap, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting};
+use crate::model::{
+    AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting,
+};
 use std::collections::BTreeMap;
 
 /// The resource, or why the proposal cannot be one. `variant` selects one variant of a union.
@@ -55,6 +60,12 @@ pub fn lower(
         }
         None => from_crud(subject, &Crud::of(subject, create)?, variant, sink)?,
     };
+    link::check(subject, create, &resource)?;
+    if let Some(harm) = harm::changes_others(&resource).filter(|_| subject.stated().is_none())
+        && !proposal.doubts.iter().any(|one| one.is(Fact::Harmful))
+    {
+        return Err(format!("`{}` {harm}", create.call()));
+    }
     lint::review(subject, &mut resource);
     Ok(resource)
 }
@@ -69,7 +80,8 @@ fn from_crud<'a>(
     let create = crud.create;
     let item = keys::item(subject, create);
     let crud = &crud.addressed_by(item.as_ref());
-    let bodies = Bodies::of(subject, crud, sink)?;
+    let mut bodies = Bodies::of(subject, crud, sink)?;
+    let unlocked = link::unlock_id(subject, create, &mut bodies.shapes);
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
     let envelopes = [bodies.create.wrap.as_str(), &bodies.read_pointer];
@@ -79,6 +91,12 @@ fn from_crud<'a>(
         ..subject
     };
     let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
+    link::separate_id(
+        subject,
+        (shapes, unlocked.as_deref()),
+        &identity,
+        &mut root.attributes,
+    );
     root.reasons.extend(identity.candidates.clone());
     let binder = Binder::new(subject, crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
@@ -95,6 +113,7 @@ fn from_crud<'a>(
     {
         update::keep_create_only(&resource.operations, &mut resource.attributes);
     }
+    shown_once::add(subject, crud, shapes, &mut resource);
     secrets::mark_in_context(subject, create, &mut resource);
     let completed = root.settings.completed(&resource.attributes);
     let subject = Subject {

@@ -1,0 +1,175 @@
+//! Whether a create may be sent again for an object that exists. Without an update, every change deletes the object.
+
+use crate::infer::evidence::fields::{self, Object};
+use crate::infer::evidence::meaning::Meaning;
+use crate::infer::{self, Form, Proposal, wording};
+use crate::model::Topic;
+use crate::naming::{self, Verb};
+use crate::openapi::{Api, Method, Operation};
+use tfsdk_conventions::id;
+
+/// Makes an upsert the update, and takes away an update that only creates.
+pub(super) fn settle(api: &Api, proposal: &mut Proposal) {
+    let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
+    let item = at(proposal.read).or(at(proposal.delete));
+    let Some((create, item)) = at(proposal.create).zip(item) else {
+        return;
+    };
+    let is_at_object = |write: &Operation| {
+        infer::key(&write.path).starts_with(&infer::key(&item.path))
+            || Meaning::of(write).route.has_item()
+    };
+    // Without a delete, a replacement sends the same request and deletes nothing.
+    if proposal.delete.is_some()
+        && at(proposal.update).is_some_and(|one| only_creates(one, is_at_object(one)))
+    {
+        proposal.update = None;
+        Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
+    }
+    let count = |write: &Operation| fields::writable(api, write, &proposal.noun).len();
+    let sets_part = |update: &Operation| {
+        count(update) == 1
+            && count(create) > 2
+            && update.path.starts_with(&format!("{}/", item.path))
+    };
+    if at(proposal.update).is_none_or(sets_part)
+        && proposal.form == Form::Item
+        && upserts(create)
+        && reaches(api, create, item, &proposal.noun)
+    {
+        proposal.update = proposal.create;
+        Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
+        let because = format!(
+            "`{}` creates or updates the object with its key",
+            create.call()
+        );
+        proposal
+            .reasons
+            .push(Topic::UPDATE.because("upsert", because));
+    }
+}
+
+fn upserts(create: &Operation) -> bool {
+    let meaning = Meaning::of(create);
+    is_described(create) || meaning.verb == Verb::Upsert && !only_creates(create, false)
+}
+
+/// Whether the body has the key of the object and something to change. Without the key, each request adds an object.
+fn reaches(api: &Api, create: &Operation, item: &Operation, noun: &str) -> bool {
+    let taken = fields::writable(api, create, noun);
+    let known = infer::parameters(&create.path).len();
+    let keys = Vec::from_iter(infer::parameters(&item.path).into_iter().skip(known));
+    // A response that is nothing but an id may have another one after each write.
+    let may_move = |key: &str| {
+        let returned = Object::returned(api, create, noun).own;
+        let is_required = fields::inputs(api, create)
+            .iter()
+            .any(|one| one.is_required && one.name == key);
+        returned.len() == 1 && returned.key(key, noun).is_some() && !is_required
+    };
+    // An `{id}` that the object lacks stands for its name.
+    let key_in_body = |parameter: &str| {
+        let shown = Object::returned(api, item, noun).own;
+        let is_natural = !shown.is_empty()
+            && id::OPAQUE
+                .iter()
+                .chain([&parameter])
+                .all(|id| shown.key(id, noun).is_none());
+        fields::key_for(&taken, parameter, noun)
+            .or_else(|| fields::key_for(&taken, noun, noun).filter(|_| is_natural))
+    };
+    // An import would lack a parent that only the create has.
+    infer::shared_parameters(&create.path, &item.path) == known
+        && (1..taken.len()).contains(&keys.len())
+        && (keys.iter()).all(|key| key_in_body(key).is_some_and(|key| !may_move(key)))
+}
+
+/// Whether the document says that it both creates and updates.
+pub(super) fn is_described(operation: &Operation) -> bool {
+    let mut sentences = operation.description.split_terminator(['.', '\n']);
+    let first = sentences.clone().next().unwrap_or_default();
+    let last_segment = infer::fixed_segments(&operation.path).pop();
+    let names = [operation.id.as_deref(), last_segment];
+    let mut titles = [&operation.summary, first]
+        .into_iter()
+        .chain(names.into_iter().flatten());
+    titles.any(|text| offers_both(&words(text)))
+        || sentences.any(|text| updates_existing(&words(text)))
+}
+
+/// "Upsert", "create or replace", "adds a new widget or updates one", "add/edit".
+fn offers_both(words: &[String]) -> bool {
+    let creates = |word: &String| matches!(Verb::of(word), Some(Verb::Create | Verb::Add));
+    let updates = |word: &String| {
+        Verb::certain(word) == Some(Verb::Update)
+            || ["replace", "overwrite"].contains(&word.as_str())
+    };
+    let follows = |first: &dyn Fn(&String) -> bool, second: &dyn Fn(&String) -> bool| {
+        let rest = words
+            .iter()
+            .position(first)
+            .map_or(&[][..], |at| &words[at..]);
+        (rest.windows(2)).any(|pair| pair[0] == "or" && second(&pair[1]))
+    };
+    words.iter().any(|word| word == "upsert")
+        || follows(&creates, &updates)
+        || follows(&updates, &creates)
+}
+
+/// "If it exists already, it is updated", "updates it, and creates it if it does not exist".
+fn updates_existing(words: &[String]) -> bool {
+    let has = |stems: &[&str]| {
+        let mut all = words.iter();
+        all.any(|word| stems.iter().any(|stem| word.starts_with(stem)))
+    };
+    let has_word = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
+    has_word(&["if", "when"])
+        && has_word(&["exist"])
+        && has(&["updat", "replac", "overwrit"])
+        && !has(&[
+            "fail", "error", "reject", "conflict", "instead", "never", "cannot",
+        ])
+        && !has_word(&["use"])
+        && (has(&["creat"]) || !has_word(&["not", "no", "t"]))
+}
+
+fn words(text: &str) -> Vec<String> {
+    let all = naming::words(&text.replace('/', " or ")).unwrap_or_default();
+    all.iter().map(|word| naming::singular(word)).collect()
+}
+
+/// Whether a second request for the same object would be refused, or add another. Many documents name only the first
+/// use of a write at the object's own path, so there it takes more than the name.
+pub(crate) fn only_creates(operation: &Operation, is_at_object: bool) -> bool {
+    let meaning = Meaning::of(operation);
+    let is_named = meaning.states(Verb::Create);
+    if operation.method == Method::Patch || meaning.is_stated && !is_named {
+        return false;
+    }
+    let title = wording::title(operation);
+    let text = format!("{title}. {}", operation.description);
+    let sentences = Vec::from_iter(text.split(['.', '\n']).map(words));
+    let mut successes = operation
+        .responses
+        .iter()
+        .filter(|one| one.status.starts_with('2'));
+    let is_always_new =
+        wording::has_status(operation, "201") && successes.all(|one| one.status == "201");
+    let refuses =
+        wording::has_status(operation, "409") || sentences.iter().any(|one| refuses_existing(one));
+    let is_shown = match is_named {
+        true => !is_at_object || refuses || is_always_new,
+        false => refuses && is_always_new,
+    };
+    is_shown
+        && !sentences
+            .iter()
+            .any(|one| offers_both(one) || updates_existing(one))
+        && !wording::mentions(&title, &["update", "edit", "modify"])
+}
+
+/// "Fails if it already exists."
+fn refuses_existing(words: &[String]) -> bool {
+    let has = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
+    has(&["exist"]) && has(&["fail", "error", "conflict", "rejected"]) && !has(&["not", "no", "t"])
+}
