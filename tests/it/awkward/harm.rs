@@ -246,11 +246,15 @@ fn an_upsert_is_the_update_and_a_mere_create_is_not() {
         (
             "post",
             false,
-            write(
-                "Create or update a widget",
-                json!({"code": "string", "name": "string"}),
-                "200",
-                json!({"code": "string"}),
+            with(
+                write(
+                    "",
+                    json!({"code": "string", "name": "string"}),
+                    "200",
+                    json!({"code": "string"}),
+                ),
+                "description",
+                json!("Posts a new widget, or updates one if it exists."),
             ),
             false,
         ),

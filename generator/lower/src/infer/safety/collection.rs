@@ -51,7 +51,7 @@ pub(super) fn objection(api: &Api, write: usize, related: &[usize]) -> Option<St
     write.objection()
 }
 
-/// Whether a supposed singleton is a collection, whose write takes the fields of its elements.
+/// Whether a supposed singleton is a collection, whose write takes the fields of its elements and returns none of them.
 pub(super) fn edits_elements(api: &Api, write: &Operation, read: &Operation) -> bool {
     let noun = Route::of(read.method, &read.path).noun();
     let last = infer::fixed_segments(&read.path).pop().unwrap_or_default();
@@ -62,6 +62,10 @@ pub(super) fn edits_elements(api: &Api, write: &Operation, read: &Operation) -> 
         && Object::listed(api, read).is_some_and(|element| {
             element.own.key("id", &noun).is_some() && element.own.shared(&taken) > 0
         })
+        && Object::returned(api, write, &noun)
+            .own
+            .key("id", &noun)
+            .is_none()
         && Object::returned(api, read, &noun).own.shared(&taken) == 0
 }
 

@@ -59,13 +59,16 @@ fn reaches(api: &Api, create: &Operation, item: &Operation, noun: &str) -> bool 
     let taken = fields::writable(api, create, noun);
     let known = infer::parameters(&create.path).len();
     let keys = Vec::from_iter(infer::parameters(&item.path).into_iter().skip(known));
-    // A response that is nothing but an id may have another one after each write.
+    // A response that is nothing but an id may have another one after each write, unless its name promises an update.
     let may_move = |key: &str| {
         let returned = Object::returned(api, create, noun).own;
         let is_required = fields::inputs(api, create)
             .iter()
             .any(|one| one.is_required && one.name == key);
-        returned.len() == 1 && returned.key(key, noun).is_some() && !is_required
+        returned.len() == 1
+            && returned.key(key, noun).is_some()
+            && !is_required
+            && !Meaning::of(create).states(Verb::Upsert)
     };
     // An `{id}` that the object lacks stands for its name.
     let key_in_body = |parameter: &str| {

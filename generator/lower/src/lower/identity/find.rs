@@ -21,7 +21,8 @@ pub struct Finding<'a> {
     pub own: Option<&'a ResourceMapping>,
     pub list: Option<&'a openapi::Operation>,
     pub named: &'a openapi::Operation,
-    pub noun: &'a str,
+    /// The argument that may hold the object, where the request has it beside its parts.
+    pub holder: Option<&'a str>,
     pub bound: &'a BTreeMap<String, String>,
     pub attributes: &'a AttributeMap,
 }
@@ -44,10 +45,9 @@ impl Finding<'_> {
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let element = infer::flat(self.api, &element);
-        // A request may have the object beside its parts.
         let nested = id::UNIQUE
             .iter()
-            .map(|name| format!("{}.{name}", self.noun));
+            .filter_map(|name| Some(format!("{}.{name}", self.holder?)));
         let mut names = id::UNIQUE.iter().map(ToString::to_string).chain(nested);
         let name = names.find(|name| {
             let required = |attribute: &Attribute| {

@@ -29,13 +29,14 @@ pub fn decide(
     resource.operations.create.told = in_response(api, own, create, id.is_some());
     let is_unknown = resource.operations.create.told.is_none()
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
+    let is_part = id.is_some() && returns_part(api, shapes);
     let finding = Finding {
         api,
         servers: context.servers,
         own,
         list: context.operation(proposal.list),
         named: item,
-        noun: &proposal.noun,
+        holder: is_part.then_some(&proposal.noun),
         bound: &identity.bound,
         attributes: &resource.attributes,
     };
@@ -44,9 +45,7 @@ pub fn decide(
     let need = match (is_unknown, may_upsert) {
         (true, _) => Some("the create response may lack the id"),
         (_, true) => Some("the create may return an existing object"),
-        _ if id.is_some() && returns_part(api, shapes) => {
-            Some("the create returns a part of the object, with an id of its own")
-        }
+        _ if is_part => Some("the create returns a part of the object, with an id of its own"),
         _ => None,
     };
     resource.find = finding.decide(need, &mut resource.reasons, sink);

@@ -15,7 +15,7 @@ use crate::lower::operation::crud::Crud;
 use crate::mapping::OperationMapping;
 use crate::model::{Attribute, Fact, Kind, PlanRule, Presence, Resource, Returned, Topic};
 use crate::naming;
-use crate::openapi::{Api, Operation, Property, Schema, Shape};
+use crate::openapi::{Api, Operation, Schema, Shape};
 use crate::source::{Pointer, Position};
 use std::rc::Rc;
 use tfsdk_conventions::envelope::{is_metadata, is_report, is_short_report};
@@ -69,30 +69,24 @@ fn find(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &Resou
     let (api, noun) = (subject.context.api, &subject.proposal.noun);
     let (operations, own) = (&resource.operations, subject.step(|own| &own.create));
     let created = levels(api, crud.create, &operations.create.unwraps, own);
-    let mut all = Vec::new();
-    if let Some((object, outer)) = created.split_first() {
-        let read = crud.reading.call.success().map(|one| infer::flat(api, one));
-        search(api, (object, shapes.read.as_deref()), &[], &mut all);
+    let (mut all, response) = (Vec::new(), infer::flat(api, &crud.response));
+    for (depth, level) in created.iter().enumerate() {
+        let read = shapes
+            .read
+            .as_deref()
+            .filter(|_| depth == 0)
+            .unwrap_or(&response);
+        let mut properties = level.properties().iter();
+        let is_object = depth == 0 && properties.any(|one| read.property(&one.name).is_some());
+        let mut found = Vec::new();
+        search(api, (level, Some(read)), &[], &mut found);
         // A number outside of the object counts something, or is a version.
-        let is_read = |one: &Property| {
-            shapes
-                .read
-                .iter()
-                .any(|read| read.property(&one.name).is_some())
-        };
-        let inside = if object.properties().iter().any(is_read) {
-            all.len()
-        } else {
-            0
-        };
-        outer
-            .iter()
-            .for_each(|level| search(api, (level, read.as_deref()), &[], &mut all));
-        let beside = all.split_off(inside).into_iter();
-        all.extend(
-            beside.filter(|one| one.is_secret || api.schema(&one.schema).shape == Shape::String),
-        );
+        found.retain(|one| {
+            is_object || one.is_secret || api.schema(&one.schema).shape == Shape::String
+        });
+        all.extend(found);
     }
+    all.retain(|one| !contains(api, &crud.response, &one.schema, DEEPEST + 1));
     let updated = crud.update.zip(operations.update.as_ref());
     let updated = updated
         .map(|(update, call)| levels(api, update, &call.unwraps, subject.step(|own| &own.update)));
@@ -119,6 +113,16 @@ fn find(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &Resou
         !is_in_path && (found.is_secret || is_value)
     });
     all
+}
+
+/// Whether `schema` has the property at `wanted`, at any place.
+fn contains(api: &Api, schema: &Position, wanted: &Position, depth: usize) -> bool {
+    let schema = api.schema(schema);
+    let below = |inner| depth > 0 && contains(api, inner, wanted, depth - 1);
+    match &schema.shape {
+        Shape::Array(Some(element)) => below(element),
+        _ => (schema.properties().iter()).any(|one| one.schema == *wanted || below(&one.schema)),
+    }
 }
 
 /// The object of a response, then each envelope around it, without what it wraps.
