@@ -125,7 +125,7 @@ impl Write<'_> {
         let is_described = updates || infer::bulk::is_bulk(self.api, operation) && self.edits();
         let is_harmful = match (is_post, yields_id) {
             (true, true) => updates && self.taken.key("id", &self.noun).is_some(),
-            (true, false) => is_described || overwrites || self.repeats_update(),
+            (true, false) => is_described || overwrites || self.repeats_update(&shown),
             (false, true) => is_described,
             (false, false) => true,
         };
@@ -213,12 +213,13 @@ impl Write<'_> {
         fields.is_some_and(|own| self.updates().any(|update| update.shared(&own) > 0))
     }
 
-    /// Whether it has the body of an update, and the document rules out that its response has an id.
-    fn repeats_update(&self) -> bool {
+    /// Whether it has the body of an update, and the document rules out that its response has the id which reads show.
+    fn repeats_update(&self, shown: &Names) -> bool {
         let response = self.operation.success().map(|one| self.api.schema(one));
         let is_documented = response.is_some_and(|one| !self.api.takes_any_object(&one))
             || wording::has_status(self.operation, "204");
         is_documented
+            && shown.key("id", &self.noun).is_some()
             && !self.taken.is_empty()
             && !self.taken.iter().any(is_label)
             && self.updates().any(|update| update == self.taken)
