@@ -83,6 +83,8 @@ struct Object {
     suggested: Option<String>,
     /// The first place.
     place: Place,
+    /// How many were found before it. A resource and its data source have places of the same name.
+    order: usize,
     places: usize,
 }
 
@@ -230,6 +232,7 @@ fn find(found: &mut BTreeMap<usize, Object>, owner: &str, path: &str, attributes
             attributes: object.here(),
             suggested,
             place: (owner.to_owned(), path.clone()),
+            order: found.len(),
             places: 1,
         };
         found.insert(object.identity(), new);
@@ -240,7 +243,7 @@ fn find(found: &mut BTreeMap<usize, Object>, owner: &str, path: &str, attributes
 /// The names of the objects with several places. The document's names where it has one; objects
 /// that only answers have are told from those that requests take; the rest by where they stand.
 fn named(objects: &BTreeMap<usize, Object>) -> HashMap<usize, String> {
-    let mut groups: BTreeMap<String, Vec<(&Place, usize)>> = BTreeMap::new();
+    let mut groups: BTreeMap<String, Vec<(&Place, usize, usize)>> = BTreeMap::new();
     for (identity, object) in objects.iter().filter(|(_, object)| object.places > 1) {
         let place = format!("{}_{}", object.place.0, object.place.1);
         let suggested = object.suggested.as_deref().map(naming::attribute);
@@ -253,17 +256,17 @@ fn named(objects: &BTreeMap<usize, Object>) -> HashMap<usize, String> {
             name += "_answer";
         }
         let group = groups.entry(name).or_default();
-        group.push((&object.place, *identity));
+        group.push((&object.place, object.order, *identity));
     }
     let mut taken: BTreeSet<String> = groups.keys().cloned().collect();
     let mut names = HashMap::new();
     for (name, mut group) in groups {
-        if let [(_, identity)] = group[..] {
+        if let [(.., identity)] = group[..] {
             names.insert(identity, name);
             continue;
         }
         group.sort();
-        for ((owner, path), identity) in group {
+        for ((owner, path), _, identity) in group {
             let mut own = format!("{name}_in_{owner}_{path}");
             while !taken.insert(own.clone()) {
                 own += "_2";
