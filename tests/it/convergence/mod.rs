@@ -3,6 +3,7 @@
 mod absence;
 mod addressing;
 pub(crate) mod api;
+mod coincidences;
 mod controls;
 mod default_values;
 mod denials;
@@ -17,10 +18,12 @@ mod origins;
 mod refreshing;
 mod refusals;
 mod replacing;
+mod respellings;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
 mod siblings;
 mod structures;
+mod unreadable;
 mod verdicts;
 
 use generator::source::Sources;

@@ -1,27 +1,42 @@
 //! Every wrong result that the sequence and live tests accept, with the servers on which they do. They excuse nothing else.
+//!
+//! Each has a seed on which it must occur, so the test fails once the fault is fixed. A random run with `--nocapture`
+//! prints the seeds on which they do.
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
 use crate::live::hazards::world::{Hazards, Ids, Key};
 
-/// Of the provider, in `convergence::sequences`.
-#[derive(Clone, Copy, Debug)]
-pub enum Known {
-    /// Nothing shows beforehand that a PATCH replaces the object.
-    PatchErasesUndocumented,
-    /// A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
-    ResetTakesTwoApplies,
-    /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
-    StaleReadHidesErasure,
-    /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
-    UnseenPatchErasesFilled,
-    /// After an import or a lost response, the first update tries to remove what the server filled in, and warns.
-    WarnsOfFilled,
-    /// If the update that first configures a map loses its response, nothing warns of a key that the server had filled in before.
-    LostUpdateHidesFilledKey,
-    /// An update fails if it needs a value that someone has set since the plan.
-    NeedsUnseenValue,
-    /// A 403 is not retried, so a lagging read of a new object fails.
-    LagIsForbidden,
+/// Declares the entries with their seeds, so that none can lack one.
+macro_rules! entries {
+    ($(#[$doc:meta])* $name:ident { $($(#[$entry_doc:meta])* $entry:ident = $seed:literal,)* }) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum $name {
+            $($(#[$entry_doc])* $entry,)*
+        }
+
+        impl $name {
+            pub const SEEDS: &[(Self, u64)] = &[$((Self::$entry, $seed),)*];
+        }
+    };
+}
+
+entries! {
+    /// Of the provider, in `convergence::sequences`.
+    Known {
+        /// Nothing shows beforehand that a PATCH replaces the object.
+        PatchErasesUndocumented = 0,
+        /// A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
+        ResetTakesTwoApplies = 0,
+        /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
+        StaleReadHidesErasure = 0,
+        /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
+        UnseenPatchErasesFilled = 0,
+        /// After an import or a lost response, the first update tries to remove what the server filled in, and warns.
+        WarnsOfFilled = 0,
+        /// A 403 is not retried, so a lagging read of a new object fails.
+        LagIsForbidden = 0,
+    }
 }
 
 impl Known {
@@ -32,8 +47,7 @@ impl Known {
             Self::PatchErasesUndocumented | Self::ResetTakesTwoApplies => replaces,
             Self::StaleReadHidesErasure => erases,
             Self::UnseenPatchErasesFilled => erases && server.fills,
-            Self::WarnsOfFilled | Self::LostUpdateHidesFilledKey => server.fills,
-            Self::NeedsUnseenValue => server.patch && server.needs_note,
+            Self::WarnsOfFilled => server.fills,
             Self::LagIsForbidden => server.hides_missing,
         }
     }

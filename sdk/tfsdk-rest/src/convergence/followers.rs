@@ -1,7 +1,7 @@
 //! What an update does with the unconfigured values that follow an argument which it changes.
 //!
-//! The plan has them as unknown. A request leaves out links and slugs, for the server to derive them again, and sends
-//! back what may only resemble the old value.
+//! The plan has links and slugs as unknown, and a request leaves them out, for the server to derive them again. What may
+//! only resemble the old value is planned and sent as usual.
 
 use super::memory::{Fact, Memory};
 use super::plan::stale_members;
@@ -51,9 +51,9 @@ impl<'a> Followers<'a> {
         following.map(|one| one.name)
     }
 
-    /// Gives the unknown ones in `plan` their old values, unless they are tied more closely than `closest`.
-    pub(crate) fn send_back(&self, closest: Tie, plan: &mut Value) {
-        self.restore(plan, |value, tie| value.is_unknown() && tie <= closest);
+    /// Gives the unknown slugs in `plan` their old values.
+    pub(crate) fn send_back(&self, plan: &mut Value) {
+        self.restore(plan, |value, tie| value.is_unknown() && tie < Tie::Link);
     }
 
     /// Does that for those that the server has blanked, and so does not derive.

@@ -20,8 +20,8 @@ pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, is_proven_equal,
-    is_respelled,
+    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, has_same_letters,
+    is_proven_equal, is_respelled,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;

@@ -4,7 +4,7 @@ use super::is_respelled;
 use super::memory::{Fact, Memory};
 use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
-use crate::value::followers::Changes;
+use crate::value::followers::{Changes, Tie};
 use crate::value::{at, changed, declared, is_zero, look_up, member, put};
 use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
@@ -148,19 +148,7 @@ pub(crate) fn predict_computed(
     }
     let identity = identity(resource);
     let changes = Changes::of(resource.attributes, config, prior);
-    for name in identity
-        .iter()
-        .filter(|_| resource.binding.update.is_some())
-    {
-        let id = at(prior, name);
-        if declared(resource.attributes, name).is_some_and(|one| {
-            one.presence == Presence::Computed
-                && one.may_follow_name()
-                && changes.tie_of(one, id).is_some()
-        }) {
-            put(plan, name, Value::unknown());
-        }
-    }
+    predict_identity(resource, &changes, prior, plan);
     let stays = identity
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
@@ -174,7 +162,7 @@ pub(crate) fn predict_computed(
         plan,
         &Beside::root(prior, config),
         &mut |attribute, value, beside| {
-            if beside.guessed {
+            if beside.guessed || is_servers_reference(attribute, beside) {
                 return false;
             }
             let is_own_link = || {
@@ -218,6 +206,31 @@ pub(crate) fn predict_computed(
     );
 }
 
+/// An unknown id replaces the objects that refer to this one, so a resemblance is not enough: the id must be the old name,
+/// or a parent must be the one that the update replaces.
+fn predict_identity(resource: &Resource, changes: &Changes, prior: &Value, plan: &mut Value) {
+    let identity = identity(resource);
+    for name in (identity.iter()).filter(|_| resource.binding.update.is_some()) {
+        let follows = |one: &Attribute| match Some(name) == identity.last() {
+            true => changes.renames(resource.type_name, one, at(prior, name)),
+            false => changes.retargets(one.name),
+        };
+        if declared(resource.attributes, name).is_some_and(|one| {
+            one.presence == Presence::Computed && one.may_follow_name() && follows(one)
+        }) {
+            put(plan, name, Value::unknown());
+        }
+    }
+}
+
+/// Whether it is an unconfigured object with an id of its own, whose names are not derived from this object's.
+fn is_servers_reference(attribute: &Attribute, beside: &Beside<'_>) -> bool {
+    let is_id = |one: &Attribute| id::PLAIN.contains(&one.name);
+    attribute.is_argument()
+        && beside.other.is_null()
+        && matches!(attribute.kind, Kind::Object(members) if members.iter().any(is_id))
+}
+
 /// Whether the server chooses the value, and may choose another for the changed arguments.
 fn follows(attribute: &Attribute, beside: &Beside<'_>, changes: &Changes) -> bool {
     let is_open = match attribute.presence {
@@ -228,7 +241,7 @@ fn follows(attribute: &Attribute, beside: &Beside<'_>, changes: &Changes) -> boo
     };
     is_open
         && attribute.returned
-        && changes.tie_of(attribute, beside.prior).is_some()
+        && changes.tie_of(attribute, beside.prior) >= Some(Tie::Slug)
         && (attribute.may_follow_name() && !beside.secret
             || attribute.presence == Presence::Computed
                 && beside.prior.as_str().is_some_and(|text| text.contains('/')))

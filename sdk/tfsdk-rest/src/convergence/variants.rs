@@ -1,6 +1,7 @@
 //! Removes from a plan the attributes of the variants that the object does not have.
 
 use crate::declaration::{Attribute, Kind, Validator};
+use crate::schema::is_valid;
 use crate::value::member;
 use crate::wire::request::argument;
 use tfsdk::Value;
@@ -10,7 +11,9 @@ use tfsdk::Value;
 pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan: &mut Value) {
     let others: Vec<&str> = attributes
         .iter()
-        .filter(|attribute| is_of_another_variant(attribute, plan))
+        .filter(|attribute| {
+            is_of_another_variant(attribute, plan) && has_known_variant(attributes, attribute, plan)
+        })
         .map(|attribute| attribute.name)
         .collect();
     let Some(members) = plan.as_object_mut() else {
@@ -46,6 +49,18 @@ fn inside(kind: &Kind, config: &Value, plan: &mut Value) {
         }
         _ => {}
     }
+}
+
+/// A variant that the document lacks may have any attribute.
+fn has_known_variant(siblings: &[Attribute], attribute: &Attribute, plan: &Value) -> bool {
+    attribute
+        .validators
+        .iter()
+        .all(|validator| match validator {
+            Validator::OnlyWith(name, _) => (siblings.iter().filter(|one| one.name == *name))
+                .all(|discriminator| is_valid(discriminator, member(plan, name))),
+            _ => true,
+        })
 }
 
 /// Whether what the object is planned to be excludes `attribute`.

@@ -316,7 +316,7 @@ impl Resource for RestResource {
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         if self.memory().is_imported() {
-            self.private.get().imported = replacement::may_hide_secrets(self.declaration);
+            self.private.get().imported = true;
         }
         let writing = self.begin_write();
         match self.update_object(request, response).await {

@@ -1,11 +1,11 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
 use crate::convergence::{
-    Against, Memory, compare, is_proven_equal, is_respelled, is_unread, substitutes,
+    Against, Carried, Leniency, Memory, compare, compare_write, has_same_letters, is_proven_equal,
+    is_respelled, is_unread, substitutes,
 };
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
-use crate::value::secrets::may_be_secret;
 use crate::value::{at, declared};
 use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -55,12 +55,6 @@ impl Origin {
     }
 }
 
-/// Whether the private state must record an import beyond the first update.
-pub(super) fn may_hide_secrets(resource: &Resource) -> bool {
-    let all = Kind::Object(resource.attributes);
-    all.has(|one| one.replaces && (may_be_secret(one) || one.kind.has(may_be_secret)))
-}
-
 /// Whether the object already has the create-only value that is planned at `address`, although the state differs.
 pub(super) fn is_already_stored(
     resource: &Resource,
@@ -107,10 +101,25 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
             );
             let is_same = !attribute.is_strict()
                 && !attribute.sensitive
-                && (is_respelled(plan, prior) || is_proven_equal(&attribute.kind, plan, prior));
+                && (is_respelled(plan, prior)
+                    || is_proven_equal(&attribute.kind, plan, prior)
+                    || has_same_letters(plan, prior)
+                        && may_be_created(attribute, &planned, &stored));
             attribute.returned && (is_same || compared.differences.is_empty())
         }
     }
+}
+
+/// Whether a create of `planned` would settle if the server had `stored` afterwards.
+fn may_be_created(attribute: &'static Attribute, planned: &Value, stored: &Value) -> bool {
+    let compared = compare_write(
+        std::slice::from_ref(attribute),
+        &Memory::default(),
+        [planned, planned, &Value::Null, stored],
+        &Carried::Everything,
+        Leniency::Usual,
+    );
+    compared.differences.is_empty()
 }
 
 /// Collections are compared as a whole, because their elements may have moved.

@@ -7,7 +7,7 @@ use crate::convergence::{
     keep_secrets, substitutes,
 };
 use crate::exchange::Exchange;
-use crate::failure::paragraph;
+use crate::failure::{Remedy, Setting, paragraph};
 use crate::value::{fill, is_zero, member, put};
 use crate::wire::request::{Content, Phase, Sending};
 use std::sync::Arc;
@@ -178,10 +178,15 @@ impl RestResource {
         };
         let [shown, accepted] =
             [&strict, &lenient].map(|one| self.recalled(written.content.plan, one));
-        let attributes = self.declaration.attributes.iter();
-        for attribute in
-            attributes.filter(|one| member(&shown, one.name) != member(&accepted, one.name))
-        {
+        let [before, after] = [&strict, &lenient].map(|one| &one.compared.similar);
+        let has_own_warning =
+            |name| (after.iter()).any(|one| one.is_in(name) && !before.contains(one));
+        let attributes = self.declaration.attributes.iter().filter(|one| {
+            member(&shown, one.name) != member(&accepted, one.name)
+                && !one.may_be_similar()
+                && !has_own_warning(one.name)
+        });
+        for attribute in attributes {
             diagnostics.warning(
                 "The API keeps values that are not configured",
                 format!(
@@ -266,12 +271,16 @@ impl RestResource {
             config.get(&map).is_some_and(|one| one.as_map().is_some())
                 && prior.get(&map).is_none_or(Value::is_null)
         });
-        let (address, remedies) = exchange.case(self.declaration, path, objects, |case| {
+        let (address, mut remedies) = exchange.case(self.declaration, path, objects, |case| {
             (
                 case.address(),
                 case.of_difference(difference, is_in_new_map),
             )
         });
+        // No create has shown that a new object would store any value that is configured for an imported one.
+        if self.private.get().imported {
+            remedies.retain(|one| !matches!(one, Remedy::Attribute(_, Setting::Replace)));
+        }
         if let Some(misfit) = exchange.unreadable(path) {
             // The API has a value, and only the provider reads it as null.
             exchange.warn_of(&misfit, plan, diagnostics);
@@ -291,9 +300,15 @@ impl RestResource {
         });
         let is_similar = difference.mismatch == Mismatch::Similar;
         let is_removed = prior.is_some() && plan.is_none();
+        let is_as_before = (difference.values.as_ref()).is_some_and(|(_, now)| Some(now) == prior);
         let (summary, cause) = match is_removed
             || written.requests.iter().any(|request| request.has(path))
         {
+            _ if is_similar && is_as_before => (
+                "The API stored a similar value",
+                " It had that value before, so it may have ignored the change. The provider cannot prove that both \
+                 mean the same.",
+            ),
             _ if is_similar => (
                 "The API stored a similar value",
                 " The provider cannot prove that both mean the same.",

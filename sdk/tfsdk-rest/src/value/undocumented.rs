@@ -15,7 +15,10 @@ pub(crate) enum Claim {
 }
 
 /// The claim on the member at `path` of an object.
-pub(crate) fn claim(attributes: &'static [Attribute], path: &[&str]) -> Claim {
+pub(crate) fn claim(
+    attributes: impl IntoIterator<Item = &'static Attribute>,
+    path: &[&str],
+) -> Claim {
     let mut best = Claim::Undocumented;
     for attribute in attributes {
         let own = match (attribute.kind, attribute.wire) {

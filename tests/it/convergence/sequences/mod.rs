@@ -8,6 +8,7 @@ pub(crate) mod server;
 mod steps;
 
 use super::{Declared, WIDGET, declare, start};
+use crate::random::known_failures::Known;
 use crate::random::{check_seeds, runner};
 use generator::mapping::Refresh;
 use meanings::{REWRITES, SHELF};
@@ -16,6 +17,8 @@ use proptest::sample::select;
 use run::{Run, foreign};
 use serde_json::{Value as Json, json};
 use server::{Behaviour, Null, Omitted, Server, document};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use steps::{Arguments, Outside, Step};
@@ -144,7 +147,7 @@ fn the_server_ends_up_as_configured() {
 
 #[test]
 fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
-    let saved = run_sequence(
+    let (saved, _) = run_sequence(
         Refresh::List,
         (Behaviour::default(), Vec::new(), Vec::new()),
     );
@@ -154,17 +157,46 @@ fn the_server_ends_up_as_configured_with_refreshes_from_the_list() {
 
 fn run_random_sequences(refresh: Refresh) {
     check_seeds(("SEQUENCES", 20), 40, |seed| {
-        let sequences = (
-            behaviour(),
-            arguments(),
-            proptest::collection::vec(step(), 1..6),
-        );
-        let result = runner(seed).run(&sequences, |sequence| {
-            run_sequence(refresh, sequence);
-            Ok(())
-        });
-        result.map_err(|failure| format!("{failure:?}"))
+        let excused = run_seed(refresh, seed)?;
+        if !excused.is_empty() {
+            println!("SEED={seed} {refresh:?}: {excused:?}");
+        }
+        Ok(())
     });
+}
+
+/// Returns the known failures that have occurred.
+fn run_seed(refresh: Refresh, seed: u64) -> Result<BTreeSet<Known>, String> {
+    let sequences = (
+        behaviour(),
+        arguments(),
+        proptest::collection::vec(step(), 1..6),
+    );
+    let excused = RefCell::default();
+    let result = runner(seed).run(&sequences, |sequence| {
+        excused.replace(run_sequence(refresh, sequence).1);
+        Ok(())
+    });
+    result.map_err(|failure| format!("{failure:?}"))?;
+    Ok(excused.take())
+}
+
+#[test]
+fn each_known_failure_still_occurs_on_its_seed() {
+    for (failure, seed) in Known::SEEDS {
+        let excused = run_seed(Refresh::Read, *seed).unwrap();
+        assert!(
+            excused.contains(failure),
+            "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
+        );
+    }
+}
+
+#[test]
+fn seeds_that_have_shown_a_fault_pass() {
+    for seed in [574, 5260] {
+        run_seed(Refresh::Read, seed).unwrap();
+    }
 }
 
 #[test]
@@ -271,12 +303,12 @@ fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static D
     })
 }
 
-/// Returns the number of plans without a read.
+/// Returns the number of plans without a read, and the known failures that have occurred.
 #[tokio::main(flavor = "current_thread")]
 async fn run_sequence(
     refresh: Refresh,
     (behaviour, arguments, steps): (Behaviour, Arguments, Vec<Step>),
-) -> usize {
+) -> (usize, BTreeSet<Known>) {
     let server = Arc::new(Mutex::new(Server {
         behaviour,
         widgets: [("foreign".to_owned(), foreign())].into(),
@@ -302,6 +334,7 @@ async fn run_sequence(
         is_unwritten: false,
         reported: None,
         rearranged: Vec::new(),
+        excused: RefCell::default(),
     };
     run.create_siblings().await;
     run.converge().await;
@@ -310,5 +343,5 @@ async fn run_sequence(
     }
     run.core.destroy(WIDGET).await.unwrap();
     assert!(run.own_ids().is_empty(), "an orphan is left");
-    run.saved
+    (run.saved, run.excused.take())
 }

@@ -6,6 +6,8 @@ use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
 use generator::mapping::Refresh;
 use serde_json::{Value as Json, json};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
@@ -49,6 +51,8 @@ pub struct Run<'a> {
     pub reported: Option<&'static str>,
     /// The collections of the object about which there has been a warning.
     pub rearranged: Vec<&'static str>,
+    /// The known failures that have occurred.
+    pub excused: RefCell<BTreeSet<Known>>,
 }
 
 impl Run<'_> {
@@ -200,8 +204,6 @@ impl Run<'_> {
             let is_removed =
                 CHOSEN.contains(&name.as_str()) && plan.planned.member(name).is_unknown();
             let behaviour = self.server().behaviour;
-            let is_unforeseeable =
-                name == UNDOCUMENTED && self.excuses(Known::PatchErasesUndocumented);
             let is_shown = name != UNDOCUMENTED && is == meant;
             let is_unstorable = is_named && !self.config[name].is_null();
             let is_refused = is_named && name == UNDOCUMENTED && behaviour.rejects_undocumented;
@@ -223,7 +225,7 @@ impl Run<'_> {
                     || is_unstorable
                     || is_refused
                     || is_merged
-                    || is_unforeseeable,
+                    || name == UNDOCUMENTED && self.excuses(Known::PatchErasesUndocumented),
                 "`{name}` went from {was} to {is}, and the plan had {}",
                 plan.planned
             );
@@ -245,18 +247,19 @@ impl Run<'_> {
                 .filter(|name| self.config[name].is_null());
             !unset.any(|name| subjects(one).any(|own| own == name))
         });
-        if self.excuses(Known::ResetTakesTwoApplies)
-            && !warnings.is_empty()
+        if !warnings.is_empty()
             && warnings
                 .iter()
                 .all(|one| CHOSEN.contains(&one.path.as_str()))
+            && self.excuses(Known::ResetTakesTwoApplies)
         {
             let again = self.plan().await;
             warnings = self.apply(again.expect(Action::Update)).await.unwrap();
         }
-        if self.is_unwritten && self.excuses(Known::WarnsOfFilled) {
-            warnings.retain(|one| !subjects(one).any(|name| ["labels", "rules"].contains(&name)));
-        }
+        warnings.retain(|one| {
+            let is_of_filled = subjects(one).any(|name| ["labels", "rules"].contains(&name));
+            !(is_of_filled && self.is_unwritten && self.excuses(Known::WarnsOfFilled))
+        });
         assert_eq!(warnings, []);
         self.is_unwritten &= plan.action == Action::NoOp;
         self.is_imported &= matches!(plan.action, Action::NoOp | Action::Update);
@@ -278,8 +281,11 @@ impl Run<'_> {
         plan.action
     }
 
+    /// Records a wrong result that has occurred, if it is known on this server.
     pub fn excuses(&self, failure: Known) -> bool {
-        failure.applies(self.server().behaviour)
+        let applies = failure.applies(self.server().behaviour);
+        self.excused.borrow_mut().extend(applies.then_some(failure));
+        applies
     }
 
     /// The object that the configuration means.

@@ -126,16 +126,8 @@ impl Run<'_> {
     async fn race(&mut self, arguments: Arguments, outside: Outside) {
         self.configure(arguments);
         let plan = self.plan().await;
-        let name = self.change_outside(outside);
-        if let Err(failure) = self.apply(&plan).await {
-            let is_unknown = name == "note" && self.config[name].is_null();
-            assert!(
-                is_unknown
-                    && self.excuses(Known::NeedsUnseenValue)
-                    && failure.to_string().contains("note is required"),
-                "{failure}"
-            );
-        }
+        self.change_outside(outside);
+        self.apply(&plan).await.unwrap();
     }
 
     /// For `ignore_changes`, Terraform puts the value of the state into the configuration.
@@ -164,8 +156,7 @@ impl Run<'_> {
         let plan = self.plan().await;
         let is_unseen = plan.action == Action::Update
             && self.is_as_configured()
-            && self.excuses(Known::StaleReadHidesErasure);
-        let is_forbidden = plan.action == Action::Create && self.excuses(Known::LagIsForbidden);
+            && Known::StaleReadHidesErasure.applies(self.server().behaviour);
         self.server().lag = 2;
         let applied = match is_unseen {
             true => self.core.apply_plan(&plan, self.config.clone()).await,
@@ -174,7 +165,9 @@ impl Run<'_> {
         let refreshed = self.core.refresh(WIDGET).await;
         for failure in [applied.err(), refreshed.err()].into_iter().flatten() {
             assert!(
-                is_forbidden && failure.to_string().contains("403 Forbidden"),
+                plan.action == Action::Create
+                    && failure.to_string().contains("403 Forbidden")
+                    && self.excuses(Known::LagIsForbidden),
                 "{failure}"
             );
         }
@@ -185,7 +178,7 @@ impl Run<'_> {
             .tainted;
         self.server().lag = 0;
         self.server().replica = None;
-        if is_unseen {
+        if is_unseen && !self.is_as_configured() && self.excuses(Known::StaleReadHidesErasure) {
             self.restore_filled();
         }
         if is_tainted {
@@ -194,7 +187,8 @@ impl Run<'_> {
     }
 
     fn restore_filled(&mut self) {
-        if self.excuses(Known::UnseenPatchErasesFilled) && self.config["comment"].is_null() {
+        let is_erased = self.config["comment"].is_null() && self.stored()["comment"] != "welcome";
+        if is_erased && self.excuses(Known::UnseenPatchErasesFilled) {
             self.change_outside(Outside::Sets(("comment", json!("welcome"))));
         }
     }
@@ -210,9 +204,6 @@ impl Run<'_> {
             );
             self.is_unwritten = true;
             self.restore_filled();
-            if self.excuses(Known::LostUpdateHidesFilledKey) {
-                self.rearranged.push("labels");
-            }
         }
         self.server().loses_response = false;
     }

@@ -103,10 +103,10 @@ impl Comparison<'_> {
         origins: Option<&Origins<'_>>,
         partners: &[Option<usize>],
     ) -> bool {
-        let Some(origins) = origins.filter(|_| node.is_ordered()) else {
+        if origins.is_none() || !node.is_ordered() {
             return node.is_ordered();
-        };
-        if self.is_learning() && self.reorders(node, partners, &origins.before) {
+        }
+        if self.is_learning() && self.reorders(node, partners) {
             self.learn(node, Fact::Unordered);
             return false;
         }

@@ -16,7 +16,7 @@ mod tolerance;
 mod walk;
 
 pub(crate) use carried::Carried;
-pub(crate) use tolerance::{is_proven_equal, is_respelled};
+pub(crate) use tolerance::{has_same_letters, is_proven_equal, is_respelled};
 
 use super::Memory;
 use super::findings::Difference;

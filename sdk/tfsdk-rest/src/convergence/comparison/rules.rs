@@ -119,6 +119,7 @@ impl Comparison<'_> {
         }
         match self.judge_write(node, keys) {
             Resemblance::Different => None,
+            Resemblance::Similar if is_mask_of_expected(node) => None,
             Resemblance::Equal if !self.is_new_addition(node, keys) => {
                 Some(Verdict::Normalised(node.config.clone()))
             }
@@ -137,9 +138,13 @@ impl Comparison<'_> {
             }
             _ => return false,
         };
-        // A survivor has a warning of its own.
-        !(was_configured && self.is_as_before(node, keys))
-            && self.judge_survivor(node, keys) != Resemblance::Equal
+        // A key that the state shows has come from a refresh.
+        let is_shown = node.role != Role::ExtraElements && !node.prior.is_null();
+        match self.is_as_before(node, keys) {
+            true => !was_configured || is_shown,
+            // A survivor has a warning of its own.
+            false => self.judge_survivor(node, keys) != Resemblance::Equal,
+        }
     }
 
     /// Whether the value is judged as a whole, and not by its parts.
@@ -163,13 +168,7 @@ impl Comparison<'_> {
         {
             return Resemblance::similar_if(!is_unordered || node.config != node.prior);
         }
-        // After an import, the state has the server's form of the value that is sent now.
-        let is_expected =
-            node.within.accepts_similar && self.memory.has_missed_write() && !node.config.is_null();
-        let stored_before = match is_expected {
-            true => Value::Null,
-            false => self.stored_before(node, keys),
-        };
+        let stored_before = self.stored_before(node, keys);
         let stated = self
             .without_added_nulls(node)
             .filter(|_| !node.config.is_null());
@@ -202,7 +201,10 @@ impl Comparison<'_> {
                     .iter()
                     .any(|prior| includes(one, prior))
             };
-            return Some(!elements(stored).iter().any(is_removed));
+            // After an import, nothing shows that Terraform has set them.
+            let may_be_added =
+                self.leniency == Some(Leniency::Survivors) && self.memory.has_missed_write();
+            return Some(may_be_added || !elements(stored).iter().any(is_removed));
         }
         if self.is_back_at_default(node, keys)
             || self.is_as_before(node, keys)
@@ -261,6 +263,15 @@ impl Comparison<'_> {
                 ..Write::of(node, &Value::Null)
             };
             first.verdict(node.attribute, node.kind)
+        } else if self.memory.has_missed_write() && !node.config.is_null() {
+            // The state has the server's form, and not what was sent. So the write is judged like a create.
+            let first = Write {
+                sent_before: &Value::Null,
+                ..Write::of(node, &Value::Null)
+            };
+            first
+                .verdict(node.attribute, node.kind)
+                .min(Resemblance::Similar)
         } else {
             Resemblance::Different
         }
@@ -304,17 +315,9 @@ impl Comparison<'_> {
         !node.within.strict && keys.is_some_and(|keys| self.memory.has(&keys.old, Fact::Unordered))
     }
 
-    /// Whether a write has shown that the server reorders a list of objects. The order from before the write only
-    /// shows that it ignored the write. `partners` and `before` are the positions in the response and the prior state.
-    pub(super) fn reorders(
-        &self,
-        node: &Node<'_>,
-        partners: &[Option<usize>],
-        before: &[Option<usize>],
-    ) -> bool {
-        let kept_its_order = partners == before && !self.memory.has_missed_write();
-        let may_learn = !node.within.omitted && !node.within.strict;
-        may_learn && !partners.iter().flatten().is_sorted() && !kept_its_order
+    /// Whether a write has shown that the server reorders a list of objects. `partners` are the positions in the response.
+    pub(super) fn reorders(&self, node: &Node<'_>, partners: &[Option<usize>]) -> bool {
+        !node.within.omitted && !node.within.strict && !partners.iter().flatten().is_sorted()
     }
 }
 

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::secret;
+use unicode_normalization::UnicodeNormalization as _;
 
 /// Whether two strings differ only in letter case outside a unit, spaces, or a final dot or slash.
 pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
@@ -31,6 +32,28 @@ pub(crate) fn is_proven_equal(kind: &Kind, left: &Value, right: &Value) -> bool 
         }
         _ => left == right,
     }
+}
+
+/// Whether two values have the same letters and digits, apart from case, accents and the order of elements.
+pub(crate) fn has_same_letters(left: &Value, right: &Value) -> bool {
+    fn letters(value: &Value) -> Value {
+        match value.undynamic() {
+            Value::String(text) => {
+                let signs = text.nfd().filter(|sign| sign.is_alphanumeric());
+                Value::string(String::from_iter(signs).to_lowercase())
+            }
+            Value::List(all) | Value::Set(all) => {
+                let mut all = Vec::from_iter(all.iter().map(letters));
+                all.sort();
+                Value::List(all)
+            }
+            Value::Map(all) | Value::Object(all) => {
+                Value::map(all.iter().map(|(key, one)| (key.clone(), letters(one))))
+            }
+            other => other.clone(),
+        }
+    }
+    letters(left) == letters(right)
 }
 
 /// Whether `whole` has every value that is set in `part`.
@@ -176,15 +199,16 @@ impl<'a> Write<'a> {
         }
     }
 
+    /// A new string for which the server keeps the old one may be another spelling of that, so only the two decide.
     fn of_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
         let is_document = |text| json_text::within(text).is_some();
-        if is_enum || stored.is_empty() || !self.follows_request() {
-            // The value from before the write counts only if it differs in nothing but punctuation.
+        let is_new = self.sent != self.sent_before;
+        if is_enum || stored.is_empty() || !self.follows_request() && !is_new {
             match is_respelled(self.sent.undynamic(), self.stored.undynamic()) {
                 true => Resemblance::Similar,
                 false => Resemblance::Different,
             }
-        } else if self.is_secret {
+        } else if self.is_secret && self.follows_request() {
             Resemblance::Equal
         } else if is_document(sent) && is_document(stored) {
             Self {
@@ -239,9 +263,15 @@ impl<'a> Write<'a> {
     fn of_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
-        let keeps_removed = stored.difference(&sent).any(|one| before.contains(one));
-        let is_only_reordered = sent == before && self.sent != self.sent_before;
-        if keeps_removed || is_only_reordered && self.stored == self.sent_before {
+        // An element is not kept if it is the server's form of a new one.
+        let missing = without(self.sent, self.stored);
+        let is_kept = |one: &&Value| {
+            let own = folded(one);
+            let stands_for =
+                |new: &&Value| self.of_element(new, one, is_enum) != Resemblance::Different;
+            before.contains(&own) && !sent.contains(&own) && !missing.iter().any(stands_for)
+        };
+        if elements(self.stored).iter().any(|one| is_kept(&one)) {
             return Resemblance::Different;
         }
         let [all_sent, all_stored] = [self.sent, self.stored].map(elements);
@@ -282,16 +312,16 @@ impl<'a> Write<'a> {
     }
 
     fn of_element(self, sent: &Value, stored: &Value, is_enum: bool) -> Resemblance {
-        // A list that is as it was shows of each element that the write has not changed it.
-        let stored_before = if self.follows_request() {
-            &Value::Null
-        } else {
-            stored
+        // Each element follows the request if the list does.
+        let [sent_before, stored_before] = match self.follows_request() {
+            true => [&Value::Null; 2],
+            false if self.sent == self.sent_before => [sent; 2],
+            false => [&Value::Null, stored],
         };
         let write = Write {
             sent,
             stored,
-            sent_before: &Value::Null,
+            sent_before,
             stored_before,
             ignores_order: false,
             ..self

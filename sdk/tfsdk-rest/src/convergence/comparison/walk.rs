@@ -153,7 +153,24 @@ impl Comparison<'_> {
         }
     }
 
+    /// A map that first enters the state by a read has all its keys there. If it hid those that the server has filled in,
+    /// a configuration could match it without any write having reported them.
     fn map(&mut self, stored: &BTreeMap<String, Value>, node: &Node<'_>) -> Value {
+        let found = self.entries(stored, node);
+        if self.against != Against::State || node.keys.is_none() || is_empty(&found) {
+            return found;
+        }
+        let is_hidden = |key: &String| member(&found, key).is_null() && !stored[key].is_null();
+        let has_shown = |shown: &BTreeMap<String, Value>| {
+            (stored.keys()).any(|key| shown.contains_key(key) && is_hidden(key))
+        };
+        match node.expected.as_map().is_none_or(has_shown) {
+            true => self.entries(stored, &node.storing(node.stored)),
+            false => found,
+        }
+    }
+
+    fn entries(&mut self, stored: &BTreeMap<String, Value>, node: &Node<'_>) -> Value {
         let expected = node.expected.as_map();
         let names: BTreeSet<_> = expected
             .into_iter()

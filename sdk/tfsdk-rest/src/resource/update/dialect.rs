@@ -2,12 +2,13 @@
 //! unchanged arguments that a partial body lacks.
 
 use crate::convergence::drop_masks;
-use crate::declaration::{Attribute, Body, Operation};
+use crate::declaration::{Attribute, Body, Operation, Wire};
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::etag::Write;
 use crate::value::{is_zero, member, pointer, put};
+use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::request::{Content, Phase, Sending, carries, kind};
 use tfsdk::Value;
 
@@ -59,6 +60,11 @@ impl RestResource {
                 {
                     continue;
                 }
+                Reply::Refused(failure, Refusal::Other) if failure.is_invalid_request() => {
+                    if Box::pin(self.keep_demanded(exchange, update, arguments, content)).await {
+                        continue;
+                    }
+                }
                 Reply::Refused(_, Refusal::Conflict) if exchange.writes().withhold_named() => {
                     continue;
                 }
@@ -84,6 +90,58 @@ impl RestResource {
             || is_named
                 && failure.is_invalid_request()
                 && !std::mem::replace(&mut writes.sends_all, true)
+    }
+
+    /// Sends back what the server has for the arguments that a rejection names, and that the state has no value for: an
+    /// empty one, or one that someone has set since the plan. Returns whether there is any.
+    async fn keep_demanded(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> bool {
+        let attributes = self.declaration.attributes;
+        let sending = Sending {
+            operation: Some(update),
+            attributes,
+            content,
+        };
+        let sent = sending.names();
+        let is_tried = |pointer: &String| {
+            let writes = exchange.writes();
+            let mut all = writes.kept.iter().chain(&writes.withheld);
+            all.any(|one| one.pointer == *pointer && one.reason == Reason::Demanded)
+        };
+        let named = attributes.iter().filter(|one| {
+            let is_plain = one.returned && matches!(one.wire, Wire::Same(_)) && !one.inline;
+            is_plain
+                && carries(update, one, Phase::Update)
+                && !sent.contains(&one.name)
+                && is_named(exchange, one)
+        });
+        let pointers = Vec::from_iter(named.map(pointer::in_request).filter(|one| !is_tried(one)));
+        if pointers.is_empty() || kind(update) != Body::Changed {
+            return false;
+        }
+        let Ok(Some((_, current))) = self.read_whole(exchange, arguments).await else {
+            return false;
+        };
+        let found = pointers.into_iter().filter_map(|pointer| {
+            let value = current
+                .pointer(&pointer)
+                .filter(|one| !one.is_null())?
+                .clone();
+            Some(Kept {
+                pointer,
+                value,
+                is_doubtful: false,
+                reason: Reason::Demanded,
+            })
+        });
+        let found = Vec::from_iter(found.filter(|one| !one.is_masked()));
+        exchange.writes().kept.extend_from_slice(&found);
+        !found.is_empty()
     }
 
     /// After a rejection that names no such property, switches to the plainest body: the whole object, and nothing sent

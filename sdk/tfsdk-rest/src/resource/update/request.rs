@@ -7,7 +7,6 @@ use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::value::followers::Tie;
 use crate::value::{member, put};
 use crate::wire::request::{Content, kind};
 use std::sync::Arc;
@@ -83,7 +82,6 @@ impl RestResource {
         });
         echo_versions(attributes, content.prior, &mut plan);
         let followers = self.followers(&memory, content);
-        followers.send_back(Tie::Mention, &mut plan);
         if memory.blanks_omitted() {
             for name in self.resent(content.config, &plan, true) {
                 if member(&plan, name) == member(&prior, name) {
@@ -105,7 +103,7 @@ impl RestResource {
         if followers.names().next().is_some() {
             // The server may require the slug.
             let mut with_slugs = first.clone();
-            followers.send_back(Tie::Slug, &mut with_slugs[0]);
+            followers.send_back(&mut with_slugs[0]);
             others.extend(Some(with_slugs).filter(|attempt| *attempt != first));
         }
         others.insert(0, first);

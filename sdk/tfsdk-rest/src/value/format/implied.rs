@@ -48,11 +48,13 @@ pub(crate) fn cased_parts(text: &str) -> Vec<String> {
     if let Some([_, key]) = public_key(text) {
         return vec![key.to_owned()];
     }
+    // A path may be relative, and may have spaces.
+    let is_path = |word: &str| word.contains(['/', '\\']) && !word.contains("://");
+    if text.split_whitespace().any(is_path) {
+        return vec![percent_decode_str(text).decode_utf8_lossy().into_owned()];
+    }
     let cased = |word: &str| {
-        let rest = match word.starts_with('/') {
-            true => word,
-            false => word.split_once("://")?.1,
-        };
+        let rest = word.split_once("://")?.1;
         let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let user = authority.rsplit_once('@').map_or("", |(user, _)| user);
         // The digits of an escape have no case.

@@ -1,5 +1,5 @@
-//! The members of an object that a body would erase although Terraform never set them: undocumented ones, and arguments
-//! that have a value on the server alone.
+//! The members of an object that a body would erase although Terraform never set them: undocumented ones, those that
+//! the provider cannot read, and arguments that have a value on the server alone.
 
 use super::{Content, Phase, Request, encode};
 use crate::declaration::{Attribute, Kind, Operation, Presence, Validator};
@@ -7,11 +7,12 @@ use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
 use crate::value::{
-    changed, decode_quietly, elements, enum_members, is_empty, is_zero, member, pair, pointer,
-    projection, put,
+    Weight, changed, decode_exactly, decode_quietly, decode_value, elements, enum_members,
+    is_empty, is_zero, member, pair, pointer, projection, put, variant, wire_form,
 };
-use tfsdk::Value;
+use std::borrow::Cow;
 use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::{id, secret};
 
 /// A member of the object, as a request has it.
@@ -21,6 +22,17 @@ pub(crate) struct Kept {
     pub value: Json,
     /// Whether it is in an element that the plan may have replaced with another.
     pub is_doubtful: bool,
+    pub reason: Reason,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    /// The body lacks it.
+    Unset,
+    /// The provider cannot read it, so what the body has in its place is at best a part of it.
+    Unreadable,
+    /// The server has rejected a partial body without it.
+    Demanded,
 }
 
 impl Kept {
@@ -38,6 +50,9 @@ impl Kept {
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
+        if self.reason != Reason::Unset {
+            return false;
+        }
         let tie =
             |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
         if self.value.as_str().and_then(tie) >= Some(Tie::Slug) {
@@ -145,12 +160,18 @@ impl Finder {
         at: &str,
         values: [&Value; 2],
     ) {
+        let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
         for (name, json) in json.as_object().into_iter().flatten() {
             let (path, at) = (
                 [path, &[name]].concat(),
                 format!("{at}/{}", pointer::escape(name)),
             );
-            match claim(attributes, &path) {
+            // A member of an unknown variant may be named like one of a known variant.
+            let others = attributes
+                .iter()
+                .filter(|one| !has_unknown_variant || !one.is_form());
+            match claim(others, &path) {
+                Claim::Undocumented if has_unknown_variant => self.add_unreadable(at, json),
                 Claim::Undocumented if !json.is_null() && !changes_variant(attributes, values) => {
                     self.add(at, json.clone())
                 }
@@ -158,12 +179,11 @@ impl Finder {
                 Claim::Attribute(own)
                     if own.is_argument() && encode::is_sendable(own, self.phase) =>
                 {
-                    self.inside(
-                        &own.kind,
-                        json,
-                        &at,
-                        values.map(|object| member(object, own.name)),
-                    );
+                    let values = values.map(|object| member(object, own.name));
+                    match is_unreadable(own, json, values) {
+                        true => self.add_unreadable(at, json),
+                        false => self.inside(&own.kind, json, &at, values),
+                    }
                 }
                 _ => {}
             }
@@ -194,14 +214,15 @@ impl Finder {
                 }
             }
             (Kind::Map(element), Json::Object(all)) => {
-                for (key, json) in all.iter().filter(|(key, _)| !member(plan, key).is_null()) {
+                for (key, json) in all {
                     let at = format!("{at}/{}", pointer::escape(key));
-                    self.inside(
-                        element,
-                        json,
-                        &at,
-                        [plan, prior].map(|map| member(map, key)),
-                    );
+                    match [plan, prior].map(|map| member(map, key)) {
+                        [Value::Null, Value::Null] if decode_exactly(element, json).is_none() => {
+                            self.add_unreadable(at, json)
+                        }
+                        [Value::Null, _] => {}
+                        values => self.inside(element, json, &at, values),
+                    }
                 }
             }
             _ => {}
@@ -213,8 +234,43 @@ impl Finder {
             pointer,
             value,
             is_doubtful: false,
+            reason: Reason::Unset,
         });
     }
+
+    fn add_unreadable(&mut self, pointer: String, value: &Json) {
+        self.found.retain(|one| one.pointer != pointer);
+        self.found.push(Kept {
+            pointer,
+            value: value.clone(),
+            is_doubtful: false,
+            reason: Reason::Unreadable,
+        });
+    }
+}
+
+/// Whether the plan leaves alone a value that has an unknown variant, or that is unset because it has another type.
+/// The members of a plain object are judged one by one.
+fn is_unreadable(attribute: &Attribute, json: &Json, [plan, prior]: [&Value; 2]) -> bool {
+    let is_plain_object = json.as_object().is_some()
+        && matches!(attribute.kind, Kind::Object(members) if !members.iter().any(Attribute::is_form));
+    let is_read = attribute.returned && !attribute.may_be_withheld() && !attribute.write_only;
+    if is_plain_object || !is_read || changed(attribute, plan, prior) {
+        return false;
+    }
+    let (root, mut misfits) = (AttributePath::root(), Vec::new());
+    if let Some(json) = wire_form::decode(attribute, Some(Cow::Borrowed(json))) {
+        decode_value(&attribute.kind, &json, &root, "", &mut misfits);
+    }
+    (misfits.iter()).any(|one| one.weight == Weight::OtherVariant || prior.is_null())
+}
+
+/// Whether `json` is none of the variants among `attributes`, and the plan chooses none either.
+fn has_unknown_variant(attributes: &[Attribute], json: &Json, [plan, _]: [&Value; 2]) -> bool {
+    let mut variants = attributes.iter().filter(|one| one.is_form()).peekable();
+    variants.peek().is_some()
+        && variants.all(|one| member(plan, one.name).as_object().is_none())
+        && variant::matching(attributes, json).is_empty()
 }
 
 fn has_rivals(attribute: &Attribute) -> bool {
@@ -278,11 +334,22 @@ impl Request {
         let Some(object) = body.pointer_mut(&pointer::of(operation.wraps)) else {
             return;
         };
-        for Kept { pointer, value, .. } in members {
+        for Kept {
+            pointer,
+            value,
+            reason,
+            ..
+        } in members
+        {
             let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
-            let is_replaced = !is_partial
-                || !parent.is_empty() && object.pointer(parent).is_some_and(|one| !one.is_null());
-            if is_replaced && object.pointer(pointer).is_none_or(Json::is_null) {
+            let has = |pointer| object.pointer(pointer).is_some_and(|one| !one.is_null());
+            let is_replaced = !is_partial || !parent.is_empty() && has(parent);
+            let is_sent = match reason {
+                Reason::Unset => is_replaced && !has(pointer),
+                Reason::Unreadable => is_replaced || has(pointer),
+                Reason::Demanded => object.pointer(pointer).is_none(),
+            };
+            if is_sent {
                 object.insert(pointer, value.clone());
             }
         }

@@ -1,0 +1,246 @@
+//! Recognises a value that the server has derived from an argument, such as a slug or a link, once that argument changes.
+
+use super::{changed, enum_members, member};
+use crate::declaration::{Attribute, Kind, Presence};
+use tfsdk::Value;
+use tfsdk_conventions::id;
+
+/// How a value depends on an old one; the least certain first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tie {
+    /// It has the same words, perhaps by chance. That changes neither a plan nor a request.
+    Mention,
+    /// It is the old name in another spelling, or a path that ends in it.
+    Slug,
+    /// It points to the old target, and a request with it may move the object there.
+    Link,
+}
+
+/// The scalar arguments of a write, outside collections.
+#[derive(Debug, Default)]
+pub(crate) struct Changes {
+    /// The old values of those that it changes.
+    changed: Vec<Old>,
+    /// The letters of the keys that stay. A value that has them comes from these, whatever else it resembles.
+    unchanged: Vec<String>,
+}
+
+#[derive(Debug)]
+struct Old {
+    attribute: &'static Attribute,
+    /// Whether it names this object, and not another one.
+    is_own_name: bool,
+    /// In lower case.
+    text: String,
+    words: String,
+}
+
+impl Changes {
+    /// `wanted` is the configuration or the plan.
+    pub(crate) fn of(attributes: &'static [Attribute], wanted: &Value, prior: &Value) -> Self {
+        let mut changes = Self::default();
+        changes.collect(attributes, [wanted, prior], true);
+        changes
+    }
+
+    /// A nested object may have the name only if the objects around it have none.
+    fn collect(&mut self, attributes: &'static [Attribute], objects: [&Value; 2], may_name: bool) {
+        let arguments = || (attributes.iter()).filter(|one| one.is_argument() && !one.sensitive);
+        for attribute in arguments() {
+            let [wanted, prior] = objects.map(|object| member(object, attribute.name));
+            let text = match (attribute.kind, prior) {
+                _ if wanted.is_null() => continue,
+                (Kind::Object(members), Value::Object(_)) => {
+                    let has_name = arguments().any(|one| is_own_name(one.name));
+                    self.collect(members, [wanted, prior], may_name && !has_name);
+                    continue;
+                }
+                (Kind::String, Value::String(text)) => text.to_string(),
+                (_, Value::Number(id)) if id_stem(attribute.name).is_some() => id.to_string(),
+                _ => continue,
+            };
+            if !wanted.is_unknown() && !changed(attribute, wanted, prior) {
+                let is_key = identifies(attribute) || attribute.replaces;
+                self.unchanged.extend(is_key.then(|| letters(&text)));
+            } else if text.contains(char::is_alphanumeric) {
+                self.changed.push(Old {
+                    attribute,
+                    is_own_name: may_name && is_own_name(attribute.name),
+                    text: text.to_lowercase(),
+                    words: words(&text),
+                });
+            }
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.changed.is_empty()
+    }
+
+    /// The closest tie of `text`, the value of the property `name`.
+    pub(crate) fn tie(&self, name: &str, text: &str) -> Option<Tie> {
+        let ties = self.changed.iter();
+        ties.filter_map(|old| self.tie_to(old, name, text)).max()
+    }
+
+    /// The same for an attribute.
+    pub(crate) fn tie_of(&self, attribute: &Attribute, value: &Value) -> Option<Tie> {
+        self.tie(attribute.name, free_string(attribute, value)?)
+    }
+
+    /// Whether `id` is nothing but the old name of the object, which is of `type_name`.
+    pub(crate) fn renames(&self, type_name: &str, attribute: &Attribute, id: &Value) -> bool {
+        let names_type = |old: &Old| {
+            let stem = old.attribute.name.strip_suffix("_name");
+            stem.is_some_and(|stem| type_name.ends_with(&format!("_{stem}")))
+        };
+        let mut names = (self.changed.iter()).filter(|old| old.is_own_name || names_type(old));
+        free_string(attribute, id).is_some_and(|id| names.any(|old| self.ends_in(old, id)))
+    }
+
+    /// Whether the property `name` describes the target of an id that changes, as `shelf_name` does beside `shelf_id`.
+    pub(crate) fn retargets(&self, name: &str) -> bool {
+        self.changed.iter().any(|old| old.has_target(name))
+    }
+
+    fn tie_to(&self, old: &Old, name: &str, text: &str) -> Option<Tie> {
+        if old.has_target(name) {
+            return Some(Tie::Link);
+        }
+        let is_joined = old.has_letters() && letters(text) == letters(&old.text);
+        let is_quoted = words(text).contains(&old.words);
+        if !is_joined && !(is_quoted && (old.has_letters() || text.contains('/'))) {
+            return None;
+        }
+        let is_word = !text.contains(char::is_whitespace);
+        let is_copy = text.to_lowercase() == old.text;
+        let may_be_slug = match is_copy {
+            true => old.is_own_name && (is_own_name(name) || name.ends_with("slug")),
+            false => is_word || is_name(name),
+        };
+        Some(match () {
+            () if !identifies(old.attribute) || id_stem(name).is_some() => Tie::Mention,
+            () if is_word && !old.is_own_name && self.has_segment(old, text) => Tie::Link,
+            () if may_be_slug && self.ends_in(old, text) => Tie::Slug,
+            () => Tie::Mention,
+        })
+    }
+
+    /// Whether `text`, or the last segment of its path, is the old value in any spelling.
+    fn ends_in(&self, old: &Old, text: &str) -> bool {
+        let own = letters(&old.text);
+        let is_last = segments(text)
+            .last()
+            .is_some_and(|last| letters(last) == own);
+        old.has_letters()
+            && (letters(text) == own && !self.unchanged.contains(&own)
+                || is_last && self.has_segment(old, text))
+    }
+
+    /// Whether the path in `text` has the old value as a segment, more often than the other arguments explain.
+    fn has_segment(&self, old: &Old, text: &str) -> bool {
+        let own = letters(&old.text);
+        let found = segments(text).filter(|one| letters(one) == own).count();
+        found > self.unchanged.iter().filter(|one| **one == own).count()
+    }
+}
+
+impl Old {
+    fn has_target(&self, name: &str) -> bool {
+        let stem = id_stem(self.attribute.name).filter(|stem| !stem.is_empty());
+        stem.and_then(|stem| name.strip_prefix(stem))
+            .is_some_and(describes_target)
+    }
+
+    fn has_letters(&self) -> bool {
+        self.words.contains(char::is_alphabetic)
+    }
+}
+
+/// The member of an enum is derived from nothing.
+fn free_string<'a>(attribute: &Attribute, value: &'a Value) -> Option<&'a str> {
+    let is_free = matches!(attribute.kind, Kind::String) && enum_members(attribute).is_empty();
+    value.as_str().filter(|_| is_free)
+}
+
+/// Whether it is the kind of argument that servers derive other values from.
+fn identifies(attribute: &Attribute) -> bool {
+    let name = attribute.name;
+    enum_members(attribute).is_empty()
+        && (attribute.presence == Presence::Required || is_name(name) || id_stem(name).is_some())
+}
+
+fn is_own_name(name: &str) -> bool {
+    is_name(name) && !name.contains('_') || id::DISPLAYED.contains(&name)
+}
+
+/// The segments and query values of a URL or a path; none of any other string.
+fn segments(text: &str) -> impl Iterator<Item = &str> {
+    let path = match text.split_once("://") {
+        Some((_, rest)) => rest.split_once('/').map(|(_, path)| path),
+        None => text.contains('/').then_some(text),
+    };
+    let all = path.unwrap_or_default().split(['/', '?', '&', '=', '#']);
+    all.filter(|one| !one.is_empty())
+}
+
+/// `My Shop` and `my-shop` become `myshop`.
+fn letters(text: &str) -> String {
+    words(text).replace(' ', "")
+}
+
+/// `shelf_` for `shelf_id`, and the empty string for `id`.
+fn id_stem(name: &str) -> Option<&str> {
+    let mut stems = id::PLAIN.iter().filter_map(|id| name.strip_suffix(id));
+    stems.find(|stem| stem.is_empty() || stem.ends_with('_'))
+}
+
+/// A `key` beside an id is often a secret of its own.
+fn describes_target(name: &str) -> bool {
+    id::names_target(name) && name != "key"
+}
+
+fn is_name(name: &str) -> bool {
+    let name = name.to_lowercase();
+    id::UNIQUE
+        .iter()
+        .chain(id::DISPLAYED)
+        .any(|word| name.ends_with(word))
+}
+
+/// Whether `link`, a member of `object`, is the URL of the target that a sibling names by its id.
+pub(crate) fn is_link_of_reference(
+    members: &[Attribute],
+    link: &Attribute,
+    object: &Value,
+) -> bool {
+    let Some((_, last)) = member(object, link.name)
+        .as_str()
+        .and_then(|url| url.trim_end_matches('/').rsplit_once('/'))
+    else {
+        return false;
+    };
+    members.iter().filter(|one| one.is_argument()).any(|one| {
+        let has_id = match member(object, one.name) {
+            Value::Number(id) => id.to_string() == last,
+            id => id.as_str() == Some(last),
+        };
+        has_id
+            && id_stem(one.name)
+                .and_then(|stem| link.name.strip_prefix(stem))
+                .is_some_and(id::is_self_link)
+    })
+}
+
+/// `My Shop` and `/view/my-shop` become ` my shop ` and ` view my shop `.
+fn words(text: &str) -> String {
+    let text = text.to_lowercase().replace("%20", " ");
+    let words = text.split(|one: char| !one.is_alphanumeric());
+    format!(
+        " {} ",
+        Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+    )
+}
+
+#[cfg(test)]
+mod tests;

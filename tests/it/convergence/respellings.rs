@@ -1,0 +1,187 @@
+//! What settles after a create settles after one apply, also after an import and when only the spelling changes.
+
+use super::api::{Api, api, document};
+use super::mismatches::text;
+use super::verdicts::{Place, map_of, with};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+const PAIRS: [[&str; 2]; 10] = [
+    ["North Field", "northfield"],
+    ["main", "refs/heads/main"],
+    ["My Café!", "my-cafe"],
+    ["3.10", "3.1"],
+    ["www", "www.example.com."],
+    ["b a", "a b"],
+    ["1d", "86400"],
+    ["Reports/Q1", "reports/q1"],
+    ["plain", "****"],
+    [r#"["deny","allow"]"#, r#"["allow","deny"]"#],
+];
+
+fn list_of(schema: Json) -> Json {
+    json!({"type": "array", "items": schema})
+}
+
+fn objects() -> Json {
+    list_of(json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}}))
+}
+
+/// Schemas, each with a sent and a stored value, and whether the stored one is only another form of the sent one.
+fn cases() -> Vec<(Json, [Json; 2], bool)> {
+    let mut set = list_of(text());
+    set["uniqueItems"] = json!(true);
+    let places: [Place; 5] = [
+        (list_of(text()), |one| json!(["x", one])),
+        (set.clone(), |one| json!([one, "x"])),
+        (map_of(text()), |one| json!({"k": one})),
+        (objects()["items"].clone(), |one| json!({"mode": one})),
+        (objects(), |one| json!([{"mode": one}])),
+    ];
+    let strings = PAIRS.map(|pair| (text(), pair.map(Json::from), true));
+    let nested = places.into_iter().flat_map(|(schema, place)| {
+        [PAIRS[0], PAIRS[1]].map(|pair| (schema.clone(), pair.map(place), true))
+    });
+    let [a, b] = ["a", "b"].map(|mode| json!({"mode": mode}));
+    let document = [r#"{"a":1}"#, r#"{"a":1,"b":true}"#].map(Json::from);
+    let collections = [
+        (
+            list_of(text()),
+            [json!(["b", "a"]), json!(["a", "b"])],
+            true,
+        ),
+        (objects(), [json!([b, a]), json!([a, b])], true),
+        (list_of(text()), [json!(["a", "a"]), json!(["a"])], true),
+        (list_of(text()), [json!(["a"]), json!(["a", "own"])], false),
+        (set, [json!(["a"]), json!(["a", "own"])], false),
+        (objects(), [json!([a]), json!([a, b])], false),
+        (
+            map_of(text()),
+            [json!({"a": "1"}), json!({"a": "1", "own": "2"})],
+            false,
+        ),
+        (text(), document, false),
+    ];
+    strings
+        .into_iter()
+        .chain(nested)
+        .chain(collections)
+        .collect()
+}
+
+/// A server that stores `stored` for `sent` in `it`, also if the request tries to remove a key by null.
+async fn storing(update: &str, schema: Json, [sent, stored]: [Json; 2]) -> Api {
+    let document = document(update, json!({"it": schema}));
+    api(&document, "", move |store, line, body| {
+        store.editing(line, body, |widget| {
+            if let Some(entries) = widget["it"].as_object_mut() {
+                entries.retain(|_, value| !value.is_null());
+            }
+            if widget["it"] == sent {
+                widget["it"] = stored.clone();
+            }
+        })
+    })
+    .await
+}
+
+async fn settles_with_a_warning(api: &mut Api, config: &Json) {
+    let warning = api.apply(config).await;
+    assert!(warning.contains("`it"), "{config}: {warning}");
+    assert!(!warning.contains("replace"), "{config}: {warning}");
+    assert_eq!(api.plan(config).await.action, Action::NoOp, "{config}");
+    let mut renamed = config.clone();
+    renamed["name"] = json!("b");
+    api.converges(&renamed).await;
+    assert_eq!(api.ids(), ["w1"]);
+}
+
+#[tokio::test]
+async fn a_similar_value_settles_after_an_import() {
+    for (index, (schema, pair, _)) in cases().into_iter().enumerate() {
+        let config = with(&pair[0]);
+        let mut api = storing(["put", "patch"][index % 2], schema, pair).await;
+        api.apply(&config).await;
+        api.plan(&config).await.expect_empty();
+        api.import("w1").await;
+        settles_with_a_warning(&mut api, &config).await;
+    }
+}
+
+#[tokio::test]
+async fn a_new_spelling_of_the_stored_value_settles() {
+    let respelled = cases().into_iter().filter(|(.., is_form)| *is_form);
+    for (index, (schema, pair, _)) in respelled.enumerate() {
+        let [sent, stored] = pair.each_ref().map(with);
+        let mut api = storing(["patch", "put"][index % 2], schema, pair).await;
+        api.converges(&stored).await;
+        settles_with_a_warning(&mut api, &sent).await;
+    }
+}
+
+#[tokio::test]
+async fn the_warning_says_that_the_change_may_have_been_ignored() {
+    let mut api = storing("put", text(), ["read", "read-write"].map(Json::from)).await;
+    api.converges(&with(&json!("read-write"))).await;
+    let warning = api.apply(&with(&json!("read"))).await;
+    assert!(warning.contains("may have ignored the change"), "{warning}");
+}
+
+#[tokio::test]
+async fn an_element_that_terraform_has_removed_stays_a_diff() {
+    let pair = [json!(["a"]), json!(["a", "b"])];
+    let [sent, stored] = pair.each_ref().map(with);
+    let mut api = storing("put", list_of(text()), pair).await;
+    api.converges(&stored).await;
+    assert_ne!(api.apply(&sent).await, "");
+    assert_eq!(api.plan(&sent).await.action, Action::Update);
+}
+
+#[tokio::test]
+async fn another_value_after_an_import_stays_a_diff_and_no_line_replaces_the_object() {
+    let mut api = storing("put", text(), ["moon", "north"].map(Json::from)).await;
+    api.converges(&with(&json!("north"))).await;
+    api.import("w1").await;
+    let config = with(&json!("moon"));
+    for _ in 0..2 {
+        let warning = api.apply(&config).await;
+        assert!(
+            warning.contains("\"north\"") && !warning.contains("replace"),
+            "{warning}"
+        );
+        assert_eq!(api.plan(&config).await.action, Action::Update);
+    }
+}
+
+#[tokio::test]
+async fn only_the_same_letters_spare_an_imported_object_its_replacement() {
+    for (schema, sent, stored, action) in [
+        (
+            text(),
+            json!("North Field"),
+            json!("northfield"),
+            Action::Update,
+        ),
+        (text(), json!("Café"), json!("cafe"), Action::Update),
+        (
+            list_of(text()),
+            json!(["b", "a"]),
+            json!(["a", "b"]),
+            Action::Update,
+        ),
+        (text(), json!("prod"), json!("prod-2"), Action::Replace),
+        (text(), json!("1.5"), json!("15"), Action::Replace),
+        (text(), json!("500m"), json!("500M"), Action::Replace),
+    ] {
+        let document = document("", json!({"it": schema}));
+        let mut api = api(&document, "", super::api::Store::respond).await;
+        api.converges(&with(&stored)).await;
+        api.import("w1").await;
+        let config = with(&sent);
+        assert_eq!(api.plan(&config).await.action, action, "{sent}");
+        if action == Action::Update {
+            assert!(api.apply(&config).await.contains("cannot prove"), "{sent}");
+            api.plan(&config).await.expect_empty();
+        }
+    }
+}
