@@ -25,17 +25,17 @@ entries! {
     /// Of the provider, in `convergence::sequences`.
     Known {
         /// Nothing shows beforehand that a PATCH replaces the object.
-        PatchErasesUndocumented = 0,
+        PatchErasesUndocumented = 238,
         /// A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
         ResetTakesTwoApplies = 0,
         /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
-        StaleReadHidesErasure = 0,
+        StaleReadHidesErasure = 1882,
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
-        UnseenPatchErasesFilled = 0,
+        UnseenPatchErasesFilled = 189,
         /// After an import or a lost response, the first update tries to remove what the server filled in, and warns.
-        WarnsOfFilled = 0,
+        WarnsOfFilled = 11,
         /// A 403 is not retried, so a lagging read of a new object fails.
-        LagIsForbidden = 0,
+        LagIsForbidden = 48,
     }
 }
 

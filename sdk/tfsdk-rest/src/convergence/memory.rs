@@ -24,8 +24,8 @@ pub(super) enum Fact {
     FoldsKeys,
     /// [`Fact::Stored`] is another value than [`Fact::Sent`], and no update can change it.
     Substituted,
-    /// A value appeared here that the last update did not send. It is drift, and may be the server's own. Of the
-    /// object: the response to the last update was lost.
+    /// A value appeared here that the last update did not send, or is from an import. It may be the server's own. Of
+    /// the object: the response to the last update was lost.
     Unexplained,
     /// Of the object: it has not been written since its import.
     Imported,

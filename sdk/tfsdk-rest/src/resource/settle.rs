@@ -174,7 +174,7 @@ impl RestResource {
         let lenient = self.observe(written, strict.stored.clone(), Leniency::Survivors);
         let origin = match self.memory().is_imported() {
             true => "from before the import",
-            false => "from an earlier update",
+            false => "from an earlier update or an import",
         };
         let [shown, accepted] =
             [&strict, &lenient].map(|one| self.recalled(written.content.plan, one));

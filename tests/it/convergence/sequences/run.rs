@@ -143,15 +143,19 @@ impl Run<'_> {
     /// An update changes no value in another way than its plan has shown.
     pub async fn apply(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
         let before = (plan.action == Action::Update).then(|| self.stored());
-        let mut result = self.core.apply_plan(plan, self.config.clone()).await;
-        if let Ok(warnings) = &mut result {
-            self.take_rewrite_warning(plan.action, warnings);
-            self.take_collection_warnings(plan.action, warnings);
-        }
+        let result = self.apply_unchecked(plan).await;
         if let (Some(before), Ok(warnings)) = (before, &result) {
             self.check_changes(plan, &before, warnings);
         }
         result
+    }
+
+    /// Notes the warnings that later plans rely on, and returns the others.
+    pub async fn apply_unchecked(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
+        let mut warnings = self.core.apply_plan(plan, self.config.clone()).await?;
+        self.take_rewrite_warning(plan.action, &mut warnings);
+        self.take_collection_warnings(plan.action, &mut warnings);
+        Ok(warnings)
     }
 
     /// Leaves any warning in place but the first one for a value of another meaning, with both values.

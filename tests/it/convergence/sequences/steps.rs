@@ -159,7 +159,7 @@ impl Run<'_> {
             && Known::StaleReadHidesErasure.applies(self.server().behaviour);
         self.server().lag = 2;
         let applied = match is_unseen {
-            true => self.core.apply_plan(&plan, self.config.clone()).await,
+            true => self.apply_unchecked(&plan).await,
             false => self.apply(&plan).await,
         };
         let refreshed = self.core.refresh(WIDGET).await;

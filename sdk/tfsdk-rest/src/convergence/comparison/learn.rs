@@ -44,8 +44,10 @@ impl Comparison<'_> {
         // Where the server chooses a string, no other evidence shows that it may be empty.
         let is_value = !is_empty(node.stored)
             || attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
-        let was_left_open =
-            !node.within.omitted && (parent.prior.is_null() || !node.prior.is_null());
+        let was_sent_back = !node.prior.is_null() && node.expected == node.prior;
+        let was_left_open = !node.within.omitted
+            && !was_sent_back
+            && (parent.prior.is_null() || !node.prior.is_null());
         let is_chosen =
             node.config.is_null() && node.prior != node.stored && is_value && was_left_open;
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
@@ -85,6 +87,19 @@ impl Comparison<'_> {
             && self.may_be_servers(node, keys)
         {
             self.result.learned.mark(&keys.new, Fact::Unexplained);
+        }
+    }
+
+    /// An entry that the configuration has taken over from an import may still be the server's own.
+    pub(super) fn learn_unknown_origin(&mut self, entry: &Node<'_>) {
+        let was_unknown = |keys: &Keys| {
+            self.memory.is_imported() || self.memory.has(&keys.old, Fact::Unexplained)
+        };
+        if !entry.config.is_null()
+            && entry.config == entry.prior
+            && entry.keys.as_ref().is_some_and(was_unknown)
+        {
+            self.learn(entry, Fact::Unexplained);
         }
     }
 

@@ -87,6 +87,9 @@ impl Comparison<'_> {
     /// The value that was sent, if the stored one is the server's way of keeping it. A write decides that again, and a
     /// read goes by what the last write has shown.
     fn normalisation(&self, node: &Node<'_>) -> Option<Verdict> {
+        if !node.within.strict && !node.stored.is_null() && is_derived_link(node) {
+            return Some(Verdict::Normalised(Value::Null));
+        }
         let keys = node
             .keys
             .as_ref()
@@ -97,9 +100,6 @@ impl Comparison<'_> {
         }
         if let Some(stored) = self.rekeyed(node, keys) {
             return Some(Verdict::Rekeyed(stored));
-        }
-        if is_derived_link(node) {
-            return Some(Verdict::Normalised(Value::Null));
         }
         if !self.is_learning() {
             let state = Some(node.expected).filter(|state| !state.is_unknown());

@@ -189,6 +189,7 @@ impl Comparison<'_> {
                 entry.role = Role::OneSidedEntry;
             }
             entry.within.omitted = self.omits(&entry);
+            self.learn_unknown_origin(&entry);
             let verdict = self.classify(&entry);
             let keeps_keys = self.against == Against::Plan && expected.is_some()
                 || matches!(verdict, Verdict::Same);
