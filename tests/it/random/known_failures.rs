@@ -27,7 +27,7 @@ entries! {
         /// Nothing shows beforehand that a PATCH replaces the object.
         PatchErasesUndocumented = 238,
         /// A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
-        ResetTakesTwoApplies = 0,
+        ResetTakesTwoApplies = 30527,
         /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
         StaleReadHidesErasure = 1882,
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.

@@ -78,12 +78,7 @@ impl RestResource {
         stored: Value,
         diagnostics: &mut Diagnostics,
     ) -> (Value, Vec<Enforced>) {
-        let mut observed = self.observe(written, stored, Leniency::Usual);
-        if !observed.compared.differences.is_empty()
-            && Box::pin(self.shuffles(written, &observed)).await
-        {
-            observed = self.observe(written, observed.stored, Leniency::Usual);
-        }
+        let mut observed = self.observe_in_any_order(written, stored).await;
         let (mut was_blanked, mut enforced) = (false, Vec::new());
         if let Some(repair) = self.plan_repair(written, &observed) {
             match Box::pin(self.repair(written, &repair)).await {
@@ -96,7 +91,7 @@ impl RestResource {
                             .map(|name| (*name, member(&stored, name).clone())),
                     );
                     enforced.retain(|(name, value)| value == member(&observed.stored, name));
-                    observed = self.observe(written, stored, Leniency::Usual);
+                    observed = self.observe_in_any_order(written, stored).await;
                     was_blanked = repair.was_blanked;
                 }
                 Err(failure) => repair.report(&failure, diagnostics),
@@ -128,6 +123,16 @@ impl RestResource {
         record.findings = findings;
         record.memory = learned.into();
         (value, enforced)
+    }
+
+    async fn observe_in_any_order(&self, written: Written<'_>, stored: Value) -> Observed {
+        let observed = self.observe(written, stored, Leniency::Usual);
+        let is_shuffled = !observed.compared.differences.is_empty()
+            && Box::pin(self.shuffles(written, &observed)).await;
+        match is_shuffled {
+            true => self.observe(written, observed.stored, Leniency::Usual),
+            false => observed,
+        }
     }
 
     /// Whether a list differs from the plan because the server shuffles it.

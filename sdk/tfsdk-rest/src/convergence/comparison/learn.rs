@@ -2,6 +2,7 @@
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
+use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
 use crate::declaration::{Kind, Presence};
 use crate::value::{elements, is_empty};
@@ -27,7 +28,7 @@ impl Comparison<'_> {
         if is_left_to_server {
             node.role = Role::LeftToServer;
         }
-        if !is_left_to_server || matches!(node.kind, Kind::Object(_)) {
+        if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || is_derived_link(node) {
             node.keys = Some(keys);
         }
         // The defaults inside count once the object is configured.
@@ -90,10 +91,12 @@ impl Comparison<'_> {
         }
     }
 
-    /// An entry that the configuration has taken over from an import may still be the server's own.
+    /// An entry that the configuration has taken over from an import or a refresh may still be the server's own.
     pub(super) fn learn_unknown_origin(&mut self, entry: &Node<'_>) {
         let was_unknown = |keys: &Keys| {
-            self.memory.is_imported() || self.memory.has(&keys.old, Fact::Unexplained)
+            self.memory.is_imported()
+                || self.memory.has(&keys.old, Fact::Unexplained)
+                || self.memory.filled(&keys.old, entry.kind).is_some()
         };
         if !entry.config.is_null()
             && entry.config == entry.prior

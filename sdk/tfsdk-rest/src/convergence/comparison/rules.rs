@@ -363,7 +363,7 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
 }
 
 /// Whether it is an unconfigured URL that only repeats the id beside it. No earlier write needs to have shown that.
-fn is_derived_link(node: &Node<'_>) -> bool {
+pub(super) fn is_derived_link(node: &Node<'_>) -> bool {
     let is_unset = node.attribute.presence == Presence::Optional
         && node.expected.is_null()
         && node.config.is_null();

@@ -112,6 +112,9 @@ impl RestResource {
                     );
             }
         }
+        if repair.was_blanked {
+            self.undo_resets(written, &mut repair.plan);
+        }
         for object in [&mut repair.plan, &mut repair.prior] {
             restore_filled(attributes, &observed.compared.learned, &target, object);
         }
@@ -140,6 +143,23 @@ impl RestResource {
             }
         }
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
+    }
+
+    /// A server that blanks what an update leaves out has also reset the unconfigured values that the plan keeps.
+    fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
+        let (carried, content) = (self.carried_by(written), written.content);
+        for one in self.declaration.attributes {
+            let planned = member(content.plan, one.name);
+            if one.presence == Presence::OptionalComputed
+                && member(content.config, one.name).is_null()
+                && planned == member(content.prior, one.name)
+                && planned.as_object().is_none()
+                && !is_zero(planned)
+                && !carried.has(one.name)
+            {
+                put(repair, one.name, planned.clone());
+            }
+        }
     }
 
     /// The attributes that the update left out and that now have another value, unless the server seems to reset what is
