@@ -53,30 +53,53 @@ impl Known {
     }
 }
 
-/// A problem in a report of `live::hazards`.
-pub fn is_known_problem(hazards: Hazards, [type_name, step, cause, attribute]: [&str; 4]) -> bool {
-    let is_taken = hazards.ids == Ids::TakenAtOnce;
-    match (type_name, step, cause) {
-        // An object that has taken the id within a second looks like the old one with drift.
-        ("acme_widget", "disappears", "unexpected-plan") => is_taken && !hazards.widgets.tasks,
-        (_, "disappears", "unexpected-plan") => is_taken,
-        // The run also takes such a rule for the remains of the old one.
-        ("acme_rule", "destroy", "not-destroyed") => is_taken,
-        // No mapping key states that the server adds a key to every map.
-        ("acme_widget", "update", "provider-warning") => {
-            hazards.widgets.fills && attribute == "labels"
-        }
-        _ => false,
+entries! {
+    /// Of the live test, in `live::hazards`.
+    KnownLive {
+        /// An object that has taken the id within a second looks like the old one with drift.
+        TakenIdLooksLikeDrift = 0,
+        /// The run also takes such a rule for the remains of the old one.
+        TakenIdLooksLikeRemains = 0,
+        /// No mapping key states that the server adds a key to every map.
+        WarnsOfAddedKey = 0,
+        /// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
+        LosesUnconfirmed = 0,
+    }
+}
+
+impl KnownLive {
+    /// The entry for a problem in a report.
+    pub fn of_problem(
+        hazards: Hazards,
+        [type_name, step, cause, attribute]: [&str; 4],
+    ) -> Option<Self> {
+        let is_taken = hazards.ids == Ids::TakenAtOnce;
+        let (known, applies) = match (type_name, step, cause) {
+            ("acme_widget", "disappears", "unexpected-plan") => (
+                Self::TakenIdLooksLikeDrift,
+                is_taken && !hazards.widgets.tasks,
+            ),
+            (_, "disappears", "unexpected-plan") => (Self::TakenIdLooksLikeDrift, is_taken),
+            ("acme_rule", "destroy", "not-destroyed") => (Self::TakenIdLooksLikeRemains, is_taken),
+            ("acme_widget", "update", "provider-warning") => (
+                Self::WarnsOfAddedKey,
+                hazards.widgets.fills && attribute == "labels",
+            ),
+            _ => return None,
+        };
+        applies.then_some(known)
+    }
+
+    /// The entry for an object that a killed run has left.
+    pub fn of_unconfirmed(hazards: Hazards, collection: &str) -> Option<Self> {
+        let is_found = hazards.lists_rules && has_marked_rules(hazards);
+        (collection == "rules" && !is_found).then_some(Self::LosesUnconfirmed)
     }
 }
 
 /// In `live::cases`: a plan keeps an unconfigured object whole, so an update warns of a member that changes with every write.
+/// Its test requires that warning.
 pub const STAMP_IN_KEPT_OBJECT: &str = "spec.touched";
-
-/// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
-pub fn loses_unconfirmed(hazards: Hazards, collection: &str) -> bool {
-    collection == "rules" && !(hazards.lists_rules && has_marked_rules(hazards))
-}
 
 fn has_marked_rules(hazards: Hazards) -> bool {
     hazards.describes_rules || hazards.refers_to_disk || matches!(hazards.key, Key::Word)

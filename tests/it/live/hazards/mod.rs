@@ -10,6 +10,7 @@ pub(crate) mod world;
 use super::{Project, printed, serve};
 use crate::convergence::sequences::behaviour;
 use crate::convergence::sequences::server::Behaviour;
+use crate::random::known_failures::KnownLive;
 use crate::random::{check_seeds, runner};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -18,14 +19,21 @@ use serde_json::{Value as Json, json};
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, mpsc};
 use std::time::Duration;
-use verdicts::{expect_clean, expect_passes};
+use verdicts::{Verdict, expect_clean, expect_passes};
 use world::{Collision, Hazards, Ids, Key, World};
 
 const FIX: &str = "--fix --yes --timeout 5 --format json --overrides overrides.yaml";
 const OVERRIDES: &str = "resources: {acme_widget: {update: {note: short}}}";
 
 /// The request at which the run is killed, and whether the server still carries it out.
-type Kill = Option<(usize, bool)>;
+type Kill = Option<(Moment, bool)>;
+
+#[derive(Clone, Copy, Debug)]
+enum Moment {
+    Request(usize),
+    /// Unlike a count, this does not depend on how the run's jobs interleave.
+    FirstRule,
+}
 
 fn hazards() -> impl Strategy<Value = Hazards> {
     let key = select(vec![
@@ -67,10 +75,13 @@ impl Trial {
     fn start(hazards: Hazards, kill: Kill) -> Self {
         let world = Arc::new(Mutex::new(World::new(hazards)));
         let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel::<()>());
-        let (shared, mut count) = (world.clone(), 0);
+        let (shared, mut count, mut kill) = (world.clone(), 0, kill);
         let respond = move |line: &str, body: &Json| {
             count += 1;
-            let moment = kill.filter(|(at, _)| *at == count);
+            let moment = kill.take_if(|(moment, _)| match moment {
+                Moment::Request(at) => *at == count,
+                Moment::FirstRule => line == "POST /rules",
+            });
             let response = match moment {
                 Some((_, false)) => (503, Json::Null),
                 _ => shared.lock().expect("unpoisoned").respond(line, body),
@@ -100,7 +111,7 @@ impl Trial {
         serde_json::from_slice(&output.stdout).map_err(|_| printed(&output))
     }
 
-    fn converge(&self) -> Result<(), String> {
+    fn converge(&self) -> Verdict {
         let first = self.report(FIX)?;
         expect_clean(&self.world(), &first, false)?;
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
@@ -115,10 +126,9 @@ impl Trial {
         }
         let hazards = self.world().hazards;
         let mapping = written[0].as_deref().unwrap_or_default();
-        for report in [first, second] {
-            expect_passes(hazards, &report).map_err(|why| format!("{why}\n{mapping}"))?;
-        }
-        Ok(())
+        let passes =
+            |report| expect_passes(hazards, report).map_err(|why| format!("{why}\n{mapping}"));
+        Ok(&passes(&first)? | &passes(&second)?)
     }
 
     fn kill(&mut self) {
@@ -136,7 +146,7 @@ impl Trial {
         self.world().pass_time();
     }
 
-    fn clean_up(&self) -> Result<(), String> {
+    fn clean_up(&self) -> Verdict {
         let report = match self.project.read("gen-live-journal.json") {
             Some(_) => self.report("--cleanup --yes --timeout 5 --format json")?,
             None => Json::Null,
@@ -145,14 +155,18 @@ impl Trial {
     }
 }
 
-fn check(seed: u64) -> Result<(), String> {
+fn check(seed: u64) -> Verdict {
     // Many kills are early, before the run knows an id.
     let moment = (
         prop_oneof![1..20_usize, 1..200_usize, 1..800_usize],
         any::<bool>(),
     );
     let case = (hazards(), moment).new_tree(&mut runner(seed));
-    let (hazards, moment) = case.expect("a case").current();
+    let (hazards, (count, is_carried_out)) = case.expect("a case").current();
+    let moment = match seed % 9 {
+        8 => (Moment::FirstRule, true),
+        _ => (Moment::Request(count), is_carried_out),
+    };
     let kill = (!seed.is_multiple_of(3)).then_some(moment);
     let mut trial = Trial::start(hazards, kill);
     let result = match kill {
@@ -173,7 +187,24 @@ fn check(seed: u64) -> Result<(), String> {
 
 #[test]
 fn no_foreign_object_changes_and_the_mapping_converges() {
-    check_seeds(("HAZARDS", 3), 6, check);
+    check_seeds(("HAZARDS", 3), 6, |seed| {
+        let excused = check(seed)?;
+        if !excused.is_empty() {
+            println!("SEED={seed}: {excused:?}");
+        }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "slow"]
+fn each_known_failure_still_occurs_on_its_seed() {
+    for (failure, seed) in KnownLive::SEEDS {
+        assert!(
+            check(*seed).unwrap().contains(failure),
+            "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
+        );
+    }
 }
 
 #[test]

@@ -1,10 +1,15 @@
 //! What the report of a run must say, and what the run may leave on the server.
 
 use super::world::{Hazards, World};
-use crate::random::known_failures::{is_known_problem, loses_unconfirmed};
+use crate::random::known_failures::KnownLive;
 use serde_json::Value as Json;
+use std::collections::BTreeSet;
 
-pub fn expect_passes(hazards: Hazards, report: &Json) -> Result<(), String> {
+/// The known failures that have occurred, or an unknown one.
+pub type Verdict = Result<BTreeSet<KnownLive>, String>;
+
+pub fn expect_passes(hazards: Hazards, report: &Json) -> Verdict {
+    let mut excused = BTreeSet::new();
     for type_name in hazards.testable() {
         let own = &report["resources"][type_name];
         let steps = own["steps"]
@@ -15,29 +20,31 @@ pub fn expect_passes(hazards: Hazards, report: &Json) -> Result<(), String> {
         {
             for problem in verdict["failed"].as_array().into_iter().flatten() {
                 let text = |name| problem[name].as_str().unwrap_or_default();
-                if !is_known_problem(hazards, [type_name, step, text("cause"), text("attribute")]) {
-                    return Err(format!("{type_name} fails in `{step}`: {problem}"));
-                }
+                let known = KnownLive::of_problem(
+                    hazards,
+                    [type_name, step, text("cause"), text("attribute")],
+                );
+                excused.insert(
+                    known.ok_or_else(|| format!("{type_name} fails in `{step}`: {problem}"))?,
+                );
             }
         }
     }
-    Ok(())
+    Ok(excused)
 }
 
 /// The run's objects are gone, and the report names nothing that does not exist. After a kill, it may also name the
 /// collection of a create whose outcome it cannot know.
-pub fn expect_clean(world: &World, report: &Json, was_killed: bool) -> Result<(), String> {
+pub fn expect_clean(world: &World, report: &Json, was_killed: bool) -> Verdict {
+    let mut excused = BTreeSet::new();
     let leftovers = &report["leftovers"];
     let all = leftovers.as_array().into_iter().flatten();
     let mut paths = Vec::from_iter(all.filter_map(|one| one["path"].as_str()));
     for address in world.own_objects() {
         let (collection, id) = &address;
-        if !(was_killed
-            && world.is_unconfirmed(&address)
-            && loses_unconfirmed(world.hazards, collection))
-        {
-            return Err(format!("{address:?} was not deleted: {leftovers}"));
-        }
+        let known = KnownLive::of_unconfirmed(world.hazards, collection)
+            .filter(|_| was_killed && world.is_unconfirmed(&address));
+        excused.insert(known.ok_or_else(|| format!("{address:?} was not deleted: {leftovers}"))?);
         let own = [format!("/{collection}"), format!("/{collection}/{id}")];
         let reported = paths
             .iter()
@@ -50,7 +57,7 @@ pub fn expect_clean(world: &World, report: &Json, was_killed: bool) -> Result<()
         _ => false,
     };
     match paths.iter().all(is_in_doubt) {
-        true => Ok(()),
+        true => Ok(excused),
         false => Err(format!("a reported object does not exist: {leftovers}")),
     }
 }

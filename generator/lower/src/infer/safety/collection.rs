@@ -218,7 +218,10 @@ impl Write<'_> {
         let response = self.operation.success().map(|one| self.api.schema(one));
         let is_documented = response.is_some_and(|one| !self.api.takes_any_object(&one))
             || wording::has_status(self.operation, "204");
+        // A create may return its object in a page of one.
+        let element = Object::listed(self.api, self.operation);
         is_documented
+            && element.is_none_or(|one| one.own.key("id", &self.noun).is_none())
             && shown.key("id", &self.noun).is_some()
             && !self.taken.is_empty()
             && !self.taken.iter().any(is_label)
