@@ -100,17 +100,19 @@ fn a_page_names_the_write_that_might_spare_a_replacement() {
         .replace("    put:", "    post:")
         .replace("OrUpdate", "")
         .replace(" or update", "");
-    for (document, version, call) in [
-        (upsert.to_owned(), 3, "`PUT /shops/{shop}/widgets`"),
-        (
-            patched.replace("    delete:", edit),
-            1,
-            "`PATCH /shops/{shop}/widgets/{code}`",
-        ),
-    ] {
+    let page = |document: String, version: u8| {
         let model = model_of(document, Some(format!("version: {version}")), "acme");
         let files = generate(&model, &sdk()).expect("files");
-        let page = files.get("docs/resources/widget.md").expect("a page");
-        assert_has(page, &["the object, although", call]);
-    }
+        files
+            .get("docs/resources/widget.md")
+            .expect("a page")
+            .to_owned()
+    };
+    let call = "`PATCH /shops/{shop}/widgets/{code}`";
+    assert_has(
+        &page(patched.replace("    delete:", edit), 1),
+        &["the object, although", call],
+    );
+    // An upsert is the update, so no write is unused.
+    assert!(!page(upsert.to_owned(), 3).contains("the object, although"));
 }
