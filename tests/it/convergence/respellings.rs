@@ -27,7 +27,7 @@ fn objects() -> Json {
     list_of(json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}}))
 }
 
-/// Schemas, each with a sent and a stored value, and whether the stored one is only another form of the sent one.
+/// Schemas, each with a sent and a stored value, and whether the stored one is only another spelling of the sent one.
 fn cases() -> Vec<(Json, [Json; 2], bool)> {
     let mut set = list_of(text());
     set["uniqueItems"] = json!(true);
@@ -48,9 +48,9 @@ fn cases() -> Vec<(Json, [Json; 2], bool)> {
         (
             list_of(text()),
             [json!(["b", "a"]), json!(["a", "b"])],
-            true,
+            false,
         ),
-        (objects(), [json!([b, a]), json!([a, b])], true),
+        (objects(), [json!([b, a]), json!([a, b])], false),
         (list_of(text()), [json!(["a", "a"]), json!(["a"])], true),
         (list_of(text()), [json!(["a"]), json!(["a", "own"])], false),
         (set, [json!(["a"]), json!(["a", "own"])], false),
@@ -128,13 +128,15 @@ async fn the_warning_says_that_the_change_may_have_been_ignored() {
 }
 
 #[tokio::test]
-async fn an_element_that_terraform_has_removed_stays_a_diff() {
-    let pair = [json!(["a"]), json!(["a", "b"])];
-    let [sent, stored] = pair.each_ref().map(with);
-    let mut api = storing("put", list_of(text()), pair).await;
-    api.converges(&stored).await;
-    assert_ne!(api.apply(&sent).await, "");
-    assert_eq!(api.plan(&sent).await.action, Action::Update);
+async fn a_removed_element_and_an_ignored_order_stay_diffs() {
+    for sent in [json!(["a"]), json!(["b", "a"])] {
+        let pair = [sent, json!(["a", "b"])];
+        let [sent, stored] = pair.each_ref().map(with);
+        let mut api = storing("put", list_of(text()), pair).await;
+        api.converges(&stored).await;
+        assert_ne!(api.apply(&sent).await, "");
+        assert_eq!(api.plan(&sent).await.action, Action::Update, "{sent}");
+    }
 }
 
 #[tokio::test]

@@ -103,10 +103,10 @@ impl Comparison<'_> {
         origins: Option<&Origins<'_>>,
         partners: &[Option<usize>],
     ) -> bool {
-        if origins.is_none() || !node.is_ordered() {
+        let Some(origins) = origins.filter(|_| node.is_ordered()) else {
             return node.is_ordered();
-        }
-        if self.is_learning() && self.reorders(node, partners) {
+        };
+        if self.is_learning() && self.reorders(node, partners, &origins.before) {
             self.learn(node, Fact::Unordered);
             return false;
         }

@@ -315,9 +315,17 @@ impl Comparison<'_> {
         !node.within.strict && keys.is_some_and(|keys| self.memory.has(&keys.old, Fact::Unordered))
     }
 
-    /// Whether a write has shown that the server reorders a list of objects. `partners` are the positions in the response.
-    pub(super) fn reorders(&self, node: &Node<'_>, partners: &[Option<usize>]) -> bool {
-        !node.within.omitted && !node.within.strict && !partners.iter().flatten().is_sorted()
+    /// Whether a write has shown that the server reorders a list of objects. The order from before the write only
+    /// shows that it ignored the write. `partners` and `before` are the positions in the response and the prior state.
+    pub(super) fn reorders(
+        &self,
+        node: &Node<'_>,
+        partners: &[Option<usize>],
+        before: &[Option<usize>],
+    ) -> bool {
+        let kept_its_order = partners == before && !self.memory.has_missed_write();
+        let may_learn = !node.within.omitted && !node.within.strict;
+        may_learn && !partners.iter().flatten().is_sorted() && !kept_its_order
     }
 }
 

@@ -271,7 +271,7 @@ impl<'a> Write<'a> {
                 |new: &&Value| self.of_element(new, one, is_enum) != Resemblance::Different;
             before.contains(&own) && !sent.contains(&own) && !missing.iter().any(stands_for)
         };
-        if elements(self.stored).iter().any(|one| is_kept(&one)) {
+        if elements(self.stored).iter().any(|one| is_kept(&one)) || self.has_ignored_order() {
             return Resemblance::Different;
         }
         let [all_sent, all_stored] = [self.sent, self.stored].map(elements);
@@ -284,6 +284,14 @@ impl<'a> Write<'a> {
         let is_rearranged = is_ordered || all_sent.len() != all_stored.len();
         self.of_partners(&stored, is_enum)
             .min(Resemblance::similar_if(is_rearranged))
+    }
+
+    /// A new order is no respelling: it may be all that the write was meant to change.
+    fn has_ignored_order(self) -> bool {
+        self.sent != self.sent_before
+            && self.stored == self.sent_before
+            && elements(self.sent).len() == elements(self.stored).len()
+            && without(self.sent, self.stored).is_empty()
     }
 
     /// Gives each sent element a stored one of its own. `stored` has those in their folded form.
