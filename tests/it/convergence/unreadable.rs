@@ -92,3 +92,14 @@ async fn no_part_of_a_variant_with_a_mask_is_sent_back() {
     assert_eq!(api.first().get("it"), None);
     assert!(warnings.contains("could not send back `it`"), "{warnings}");
 }
+
+#[tokio::test]
+async fn a_list_of_unknown_variants_that_someone_has_set_is_no_drift() {
+    let list = json!({"type": "array", "items": union()});
+    let mut api = created("put", &list, &json!({"name": "a"})).await;
+    let managed = json!([{"kind": "managed", "days": 30}]);
+    api.set("it", managed.clone());
+    api.plan(&json!({"name": "a"})).await.expect_empty();
+    api.apply(&json!({"name": "b"})).await;
+    assert_eq!(api.first()["it"], managed);
+}

@@ -77,8 +77,8 @@ impl Exchange<'_> {
             Weight::OtherVariant => diagnostics.warning(
                 "Unknown variant in the response",
                 format!(
-                    "{text} The provider reads the value as null. An update leaves it as it is, but \
-                     a configured value overwrites it. To manage the value, upgrade the provider, or \
+                    "{text} The provider reads the value as null. An update leaves it as it is, unless \
+                     its plan changes the value or the list that has it. To manage the value, upgrade the provider, or \
                      ask its maintainer to support this variant."
                 ),
             ),

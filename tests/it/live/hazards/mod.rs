@@ -218,7 +218,7 @@ fn a_cleanup_must_delete_and_not_only_report() {
         describes_rules: true,
         refers_to_disk: false,
     };
-    let mut trial = Trial::start(hazards, Some((20, true)));
+    let mut trial = Trial::start(hazards, Some((Moment::Request(20), true)));
     trial.kill();
     let all = trial.world().own_objects().into_iter();
     let all =

@@ -126,7 +126,7 @@ impl Write<'_> {
         let is_harmful = match (is_post, yields_id) {
             (true, true) => updates && self.taken.key("id", &self.noun).is_some(),
             (true, false) => is_described || overwrites || self.repeats_update(&shown),
-            (false, true) => is_described,
+            (false, true) => is_described || inputs.iter().any(|one| self.may_select(one)),
             (false, false) => true,
         };
         is_harmful.then(|| "identifies no new object, so it may change those that exist".to_owned())
@@ -181,13 +181,21 @@ impl Write<'_> {
         if !input.is_in_query {
             return !is_field && (is_condition || self.lists_keys(input));
         }
-        // What the operations on one object take too is a parent or an option.
-        let is_scope = self.others.iter().any(|other| {
+        let is_filter = is_field && !input.is_required && !self.taken.is_empty();
+        !self.is_scope(input) && (is_condition || is_filter || self.lists_keys(input))
+    }
+
+    /// What the operations on one object take too is a parent or an option.
+    fn is_scope(&self, input: &Input) -> bool {
+        self.others.iter().any(|other| {
             Route::of(other.method, &other.path).has_item()
                 && fields::in_query(other).get(&input.name).is_some()
-        });
-        let is_filter = is_field && !input.is_required && !self.taken.is_empty();
-        !is_scope && (is_condition || is_filter || self.lists_keys(input))
+        })
+    }
+
+    /// Whether it is an optional query parameter that nothing explains.
+    fn may_select(&self, input: &Input) -> bool {
+        input.is_in_query && !input.is_required && !self.is_scope(input)
     }
 
     /// `ids`, `widget_ids`, or an `id` that is a list.

@@ -96,12 +96,18 @@ pub(super) fn is_described(operation: &Operation) -> bool {
     let mut titles = [&operation.summary, first]
         .into_iter()
         .chain(names.into_iter().flatten());
+    let is_denied = sentences.clone().any(|text| refuses_existing(&words(text)));
     titles.any(|text| offers_both(&words(text)))
-        || sentences.any(|text| updates_existing(&words(text)))
+        || !is_denied && sentences.any(|text| updates_existing(&words(text)))
 }
 
 /// "Upsert", "create or replace", "adds a new widget or updates one", "add/edit".
 fn offers_both(words: &[String]) -> bool {
+    // As in "this is not an upsert".
+    let denial = words
+        .iter()
+        .position(|word| ["not", "no", "never", "t"].contains(&word.as_str()));
+    let words = &words[..denial.unwrap_or(words.len())];
     let creates = |word: &String| matches!(Verb::of(word), Some(Verb::Create | Verb::Add));
     let updates = |word: &String| {
         Verb::certain(word) == Some(Verb::Update)

@@ -6,7 +6,9 @@ use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Attribute, Equality, Kind, Presence};
-use crate::value::{chosen, collection, configured, holds_secrets, is_empty, is_zero, member};
+use crate::value::{
+    chosen, collection, configured, elements, holds_secrets, is_empty, is_zero, member,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
@@ -63,7 +65,7 @@ impl Comparison<'_> {
     fn drift(&mut self, node: &Node<'_>) -> Value {
         let found = self.parts(&node.open());
         let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);
-        if has_only_filled_parts && is_zero(node.expected) {
+        if (has_only_filled_parts || is_unreadable(&found)) && is_zero(node.expected) {
             return node.expected.clone();
         }
         if self.against == Against::State {
@@ -205,6 +207,11 @@ impl Comparison<'_> {
     }
 }
 
+/// Whether it is a list of nothing but unknown variants, which are read as null. A plan could not show their removal.
+fn is_unreadable(found: &Value) -> bool {
+    !elements(found).is_empty() && elements(found).iter().all(Value::is_null)
+}
+
 /// What a read stores for an attribute without a value in the state, as after an import. A required collection must
 /// have been configured as empty. An empty optional value counts as omitted, unless it is the chosen variant.
 fn first_read(attribute: &Attribute, found: Value) -> Value {
@@ -216,7 +223,9 @@ fn first_read(attribute: &Attribute, found: Value) -> Value {
             collection(kind, Vec::new())
         }
         (Presence::Optional, _)
-            if attribute.provider_default().is_none() && !is_variant && is_empty(&found) =>
+            if attribute.provider_default().is_none()
+                && !is_variant
+                && (is_empty(&found) || is_unreadable(&found)) =>
         {
             Value::Null
         }

@@ -60,10 +60,12 @@ impl RestResource {
                 {
                     continue;
                 }
-                Reply::Refused(failure, Refusal::Other) if failure.is_invalid_request() => {
-                    if Box::pin(self.keep_demanded(exchange, update, arguments, content)).await {
-                        continue;
-                    }
+                Reply::Refused(failure, Refusal::Other)
+                    if failure.is_invalid_request()
+                        && Box::pin(self.keep_demanded(exchange, update, arguments, content))
+                            .await =>
+                {
+                    continue;
                 }
                 Reply::Refused(_, Refusal::Conflict) if exchange.writes().withhold_named() => {
                     continue;

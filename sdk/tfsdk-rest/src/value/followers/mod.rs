@@ -95,7 +95,8 @@ impl Changes {
             stem.is_some_and(|stem| type_name.ends_with(&format!("_{stem}")))
         };
         let mut names = (self.changed.iter()).filter(|old| old.is_own_name || names_type(old));
-        free_string(attribute, id).is_some_and(|id| names.any(|old| self.ends_in(old, id)))
+        let id = free_string(attribute, id).filter(|id| !is_serial(type_name, id));
+        id.is_some_and(|id| names.any(|old| self.ends_in(old, id)))
     }
 
     /// Whether the property `name` describes the target of an id that changes, as `shelf_name` does beside `shelf_id`.
@@ -155,6 +156,16 @@ impl Old {
     fn has_letters(&self) -> bool {
         self.words.contains(char::is_alphabetic)
     }
+}
+
+/// `room-1` or `r1` for `acme_room`: servers number objects in that way, whatever they are called.
+fn is_serial(type_name: &str, id: &str) -> bool {
+    let all = letters(segments(id).last().unwrap_or(id));
+    let prefix = all.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let mut nouns = type_name
+        .match_indices('_')
+        .map(|(at, _)| letters(&type_name[at..]));
+    prefix != all && nouns.any(|noun| noun.starts_with(prefix))
 }
 
 /// The member of an enum is derived from nothing.

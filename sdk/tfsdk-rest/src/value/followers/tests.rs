@@ -79,3 +79,20 @@ fn a_key_that_stays_explains_one_resemblance() {
     assert!(!changes.renames("acme_widget", &ID, &"ann".into()));
     assert!(changes.renames("acme_widget", &ID, &"ann/ann".into()));
 }
+
+#[test]
+fn a_serial_id_follows_no_name() {
+    for (name, id, follows) in [
+        ("Widget 1", "widget-1", false),
+        ("w1", "w1", false),
+        ("web-1", "web-1", true),
+    ] {
+        let prior = widget(name, "acme", "red", 7);
+        let changes = Changes::of(WIDGET, &widget("b", "acme", "red", 7), &prior);
+        assert_eq!(
+            changes.renames("acme_widget", &ID, &id.into()),
+            follows,
+            "{id}"
+        );
+    }
+}
