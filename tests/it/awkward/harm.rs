@@ -134,6 +134,17 @@ fn a_write_that_changes_existing_objects_is_no_create() {
 }
 
 #[test]
+fn a_put_with_an_unexplained_filter_is_no_create() {
+    let put = write("Set widgets", ticket(), "200", ticket());
+    let document = tickets("put", query(put, "floor", json!("string")));
+    assert!(
+        VERSIONS
+            .iter()
+            .all(|one| resource(&document, *one).is_none())
+    );
+}
+
+#[test]
 fn a_create_may_resemble_such_a_write() {
     let creates = [
         ("post", write("", change(), "200", ticket())),
@@ -214,6 +225,7 @@ fn an_upsert_is_the_update_and_a_mere_create_is_not() {
             described("Fails if it exists; update it instead."),
             false,
         ),
+        ("post", false, described("This is not an upsert."), false),
         ("post", false, named("Get or create a widget"), false),
         ("post", false, named(""), false),
         ("post", false, keyless, false),

@@ -227,7 +227,9 @@ impl Write<'_> {
         let is_documented = response.is_some_and(|one| !self.api.takes_any_object(&one))
             || wording::has_status(self.operation, "204");
         // A create may return its object in a page of one.
-        let element = Object::listed(self.api, self.operation);
+        let is_page = (self.operation.success())
+            .is_some_and(|one| !matches!(self.api.schema(one).shape, Shape::Array(_)));
+        let element = Object::listed(self.api, self.operation).filter(|_| is_page);
         is_documented
             && element.is_none_or(|one| one.own.key("id", &self.noun).is_none())
             && shown.key("id", &self.noun).is_some()
