@@ -217,14 +217,21 @@ async fn the_mapping_can_state_that_an_id_survives_a_rename() {
             true,
         ),
     ] {
-        let mut api = api(&document, mapping, Store::respond).await;
-        api.converges(&json!({"name": "W1"})).await;
+        let mut api = api(&document, mapping, |store, line, body| {
+            let (status, mut widget) = store.respond(&line.replace("shop", "w1"), body);
+            if widget.get("id").is_some() {
+                widget["id"] = json!("shop");
+            }
+            (status, widget)
+        })
+        .await;
+        api.converges(&json!({"name": "Shop"})).await;
         assert_eq!(
             api.plan(&json!({"name": "b"}))
                 .await
                 .planned
                 .to_string()
-                .contains("w1"),
+                .contains("shop"),
             is_known
         );
         api.converges(&json!({"name": "b"})).await;

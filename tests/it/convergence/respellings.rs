@@ -16,7 +16,7 @@ const PAIRS: [[&str; 2]; 10] = [
     ["1d", "86400"],
     ["Reports/Q1", "reports/q1"],
     ["plain", "****"],
-    [r#"["deny","allow"]"#, r#"["allow","deny"]"#],
+    [r#"{"role":"Admin"}"#, r#"{"role":"admin"}"#],
 ];
 
 fn list_of(schema: Json) -> Json {
@@ -61,6 +61,11 @@ fn cases() -> Vec<(Json, [Json; 2], bool)> {
             false,
         ),
         (text(), document, false),
+        (
+            text(),
+            [r#"["deny","allow"]"#, r#"["allow","deny"]"#].map(Json::from),
+            false,
+        ),
     ];
     strings
         .into_iter()

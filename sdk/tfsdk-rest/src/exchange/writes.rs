@@ -9,6 +9,7 @@ use crate::wire::response::Response;
 use std::collections::BTreeSet;
 use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 
@@ -30,6 +31,8 @@ pub(crate) struct Writes {
     pub carried: BTreeSet<&'static str>,
     /// The attributes that a read before the update has found changed since the plan.
     pub contested: BTreeSet<&'static str>,
+    /// The state that this read would give.
+    pub theirs: Value,
     /// For how long a write is repeated after a 404, because its object or parent is new.
     pub patience: Option<Duration>,
     /// Receives the next object that is decoded, unless it is `None`.

@@ -108,7 +108,7 @@ impl RestResource {
             observed.compared.learned.mark_blanks_omitted();
         }
         self.record_substitutes(written, &mut observed);
-        let not_reset = self.not_reset(written.content, &observed);
+        let not_reset = self.not_reset(written, &observed);
         let Compared {
             value,
             differences,
@@ -238,7 +238,8 @@ impl RestResource {
     }
 
     /// Removed arguments that were left to the server and still have their value. The plan had them as unknown.
-    fn not_reset(&self, content: Content<'_>, observed: &Observed) -> Vec<Difference> {
+    fn not_reset(&self, written: Written<'_>, observed: &Observed) -> Vec<Difference> {
+        let content = written.content;
         let plan = self.with_removals(content);
         if plan == *content.plan {
             return Vec::new();
@@ -246,13 +247,18 @@ impl RestResource {
         let recalled = self.recalled(content.plan, observed);
         let mut kept =
             compare(self.declaration.attributes, &plan, &recalled, Against::Plan).differences;
+        let theirs = written.exchange.writes().theirs.clone();
         kept.retain(|one| {
-            let (stored, prior) = (recalled.get(&one.path), content.prior.get(&one.path));
-            content.plan.get(&one.path).is_some_and(Value::is_unknown)
-                && (stored == prior
+            let stored = recalled.get(&one.path);
+            let is_kept = |before: &Value| {
+                let before = before.get(&one.path);
+                stored == before
                     || stored
-                        .zip(prior)
-                        .is_some_and(|pair| is_half_cleared(pair) || is_completed(pair)))
+                        .zip(before)
+                        .is_some_and(|pair| is_half_cleared(pair) || is_completed(pair))
+            };
+            content.plan.get(&one.path).is_some_and(Value::is_unknown)
+                && (is_kept(content.prior) || !theirs.is_null() && is_kept(&theirs))
                 && !stored.is_some_and(is_zero)
         });
         kept

@@ -58,10 +58,9 @@ impl RestResource {
             let [current, prior] = [&current, prior].map(|object| member(object, one.name));
             !is_empty(current) && changed(one, current, prior)
         });
-        exchange
-            .writes()
-            .contested
-            .extend(contested.map(|one| one.name));
+        let mut writes = exchange.writes();
+        writes.contested.extend(contested.map(|one| one.name));
+        writes.theirs = current;
     }
 }
 
