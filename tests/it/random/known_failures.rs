@@ -61,7 +61,9 @@ entries! {
         /// The run also takes such a rule for the remains of the old one.
         TakenIdLooksLikeRemains = 0,
         /// No mapping key states that the server adds a key to every map.
-        WarnsOfAddedKey = 0,
+        WarnsOfAddedKey = 6,
+        /// A server that merges keeps a removed object with zero values, which an import takes for configured.
+        ImportsEmptiedObject = 12,
         /// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
         LosesUnconfirmed = 0,
     }
@@ -85,6 +87,14 @@ impl KnownLive {
                 Self::WarnsOfAddedKey,
                 hazards.widgets.fills && attribute == "labels",
             ),
+            ("acme_widget", "import", "unexpected-plan") => {
+                let keeps_zeros =
+                    hazards.widgets.omitted != Omitted::Resets && !hazards.widgets.omits_zero;
+                (
+                    Self::ImportsEmptiedObject,
+                    keeps_zeros && attribute == "access",
+                )
+            }
             _ => return None,
         };
         applies.then_some(known)

@@ -26,11 +26,12 @@ impl Absence {
             ((one, _), (other, _)) if other.check.call.key.is_some() => {
                 let invalid = second.record.all(Purpose::Invalid).next();
                 let responses = [&one.check.response, &other.check.response];
-                Self::between(
-                    responses,
-                    invalid.map(|one| &one.response),
-                    &second.readings().first()?.response.body,
-                )
+                let existing = &second.readings().first()?.response.body;
+                let is_argument = |steps: &Steps| is_argument(second, steps);
+                if are_other_objects(responses.map(|one| &one.body), existing, is_argument) {
+                    return None;
+                }
+                Self::between(responses, invalid.map(|one| &one.response), existing)
             }
             _ => None,
         }
@@ -68,15 +69,32 @@ impl Absence {
     }
 }
 
+fn is_argument(subject: &Subject, steps: &Steps) -> bool {
+    let name = tfsdk_conventions::fold(tree::name(steps));
+    subject.family.create.body().any(|input| input.name == name)
+}
+
+/// Whether others have taken the ids of the deleted objects: each response has a value of its own for an argument.
+/// What two such objects have in common is no sign, and would make the provider forget objects that exist.
+fn are_other_objects(
+    [one, other]: [&Json; 2],
+    existing: &Json,
+    is_argument: impl Fn(&Steps) -> bool,
+) -> bool {
+    tree::leaves(existing).iter().any(|(steps, before)| {
+        let now = tree::get(other, steps);
+        is_argument(steps)
+            && now.as_str().is_some_and(|text| !text.is_empty())
+            && now != *before
+            && now != tree::get(one, steps)
+    })
+}
+
 /// A change that both deletes have made, and that no argument of the create makes.
 fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Option<Absence> {
-    let is_argument = |steps: &Steps| {
-        let name = tfsdk_conventions::fold(tree::name(steps));
-        subject.family.create.body().any(|input| input.name == name)
-    };
     let both = other
         .iter()
-        .filter(|(steps, _)| !is_argument(steps))
+        .filter(|(steps, _)| !is_argument(subject, steps))
         .filter_map(|(steps, value)| {
             let (_, earlier) = one.iter().find(|(own, _)| own == steps)?;
             let is_word = value
@@ -218,6 +236,18 @@ mod tests {
         assert_eq!(
             absence(200, coded, None),
             Some(Absence::Response(200, Some(json!({"code": 1004}))))
+        );
+    }
+
+    #[test]
+    fn objects_that_have_taken_the_ids_are_no_sign() {
+        let are_others = |names: [&str; 2]| {
+            let [one, other] = names.map(|name| json!({"name": name, "colour": "red"}));
+            are_other_objects([&one, &other], &json!({"name": "oak"}), |_| true)
+        };
+        assert!(are_others(["ash", "elm"]));
+        assert!(
+            !are_others(["fir", "oak"]) && !are_others(["", ""]) && !are_others(["none", "none"])
         );
     }
 
