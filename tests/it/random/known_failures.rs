@@ -57,15 +57,15 @@ entries! {
     /// Of the live test, in `live::hazards`.
     KnownLive {
         /// An object that has taken the id within a second looks like the old one with drift.
-        TakenIdLooksLikeDrift = 0,
+        TakenIdLooksLikeDrift = 30,
         /// The run also takes such a rule for the remains of the old one.
         TakenIdLooksLikeRemains = 0,
         /// No mapping key states that the server adds a key to every map.
         WarnsOfAddedKey = 6,
-        /// A server that merges keeps a removed object with zero values, which an import takes for configured.
-        ImportsEmptiedObject = 12,
+        /// A server that merges keeps zero values in an object, which an import takes for configured.
+        ImportsEmptiedObject = 36,
         /// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
-        LosesUnconfirmed = 0,
+        LosesUnconfirmed = 35,
     }
 }
 
@@ -92,7 +92,7 @@ impl KnownLive {
                     hazards.widgets.omitted != Omitted::Resets && !hazards.widgets.omits_zero;
                 (
                     Self::ImportsEmptiedObject,
-                    keeps_zeros && attribute == "access",
+                    keeps_zeros && attribute.starts_with("access"),
                 )
             }
             _ => return None,

@@ -140,6 +140,9 @@ impl Server {
             Lookup::Missing if self.has_moved(&object).await => {
                 return Err("an update has moved it, so that it remains in the list but cannot be addressed".to_owned());
             }
+            Lookup::Missing if self.may_be_listed(&object).await => {
+                return Err(object.doubt().to_owned());
+            }
             Lookup::Missing if !was_never_found => {}
             Lookup::Unknown if object.history.deletion.is_some() => {}
             Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
@@ -151,6 +154,17 @@ impl Server {
         }
         self.mark_gone(index).await;
         Ok(())
+    }
+
+    /// Whether a new element of the list may be this object, which has no name and whose create got no response.
+    async fn may_be_listed(&self, object: &Object) -> bool {
+        let is_answered = object.creation.as_ref().is_some_and(|one| one.is_success());
+        if is_answered || object.name.is_some() || !object.ids.is_empty() || object.census.is_none()
+        {
+            return false;
+        }
+        let (listed, _) = self.list(object).await.unwrap_or_default();
+        (listed.iter()).any(|one| !object.existed(one) && !body::mentions(one, &self.token))
     }
 
     /// Whether the list still has an object that is missing at its id, although nothing has deleted it.
