@@ -59,7 +59,7 @@ entries! {
         /// An object that has taken the id within a second looks like the old one with drift.
         TakenIdLooksLikeDrift = 30,
         /// The run also takes such a rule for the remains of the old one.
-        TakenIdLooksLikeRemains = 0,
+        TakenIdLooksLikeRemains = 51,
         /// No mapping key states that the server adds a key to every map.
         WarnsOfAddedKey = 6,
         /// A server that merges keeps zero values in an object, which an import takes for configured.
