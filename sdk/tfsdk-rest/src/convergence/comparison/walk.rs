@@ -65,7 +65,7 @@ impl Comparison<'_> {
     fn drift(&mut self, node: &Node<'_>) -> Value {
         let found = self.parts(&node.open());
         let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);
-        if (has_only_filled_parts || is_unreadable(&found)) && is_zero(node.expected) {
+        if (has_only_filled_parts || is_unreadable(node.kind, &found)) && is_zero(node.expected) {
             return node.expected.clone();
         }
         if self.against == Against::State {
@@ -208,8 +208,10 @@ impl Comparison<'_> {
 }
 
 /// Whether it is a list of nothing but unknown variants, which are read as null. A plan could not show their removal.
-fn is_unreadable(found: &Value) -> bool {
-    !elements(found).is_empty() && elements(found).iter().all(Value::is_null)
+fn is_unreadable(kind: &Kind, found: &Value) -> bool {
+    kind.members().iter().any(Attribute::is_form)
+        && !elements(found).is_empty()
+        && elements(found).iter().all(Value::is_null)
 }
 
 /// What a read stores for an attribute without a value in the state, as after an import. A required collection must
@@ -225,7 +227,7 @@ fn first_read(attribute: &Attribute, found: Value) -> Value {
         (Presence::Optional, _)
             if attribute.provider_default().is_none()
                 && !is_variant
-                && (is_empty(&found) || is_unreadable(&found)) =>
+                && (is_empty(&found) || is_unreadable(&attribute.kind, &found)) =>
         {
             Value::Null
         }
