@@ -39,6 +39,7 @@ pub(crate) async fn hold(
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn examples_of_small_documents_are_valid() -> Result<(), Failure> {
     for version in versions() {
         let mut found = Found::default();

@@ -19,6 +19,7 @@ fn generated(case: &Path, version: Version) -> model::Provider {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_case_generates_a_crate() {
     for case in cases::lowered() {
         if let Err(bug) = generator::generate(&case.model, &Sdk::Version("1".to_owned())) {

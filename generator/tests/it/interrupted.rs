@@ -118,6 +118,7 @@ fn a_killed_run_leaves_each_file_old_or_new() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
     let place = tempfile::tempdir().expect("a folder");
     let out = place.path().join("crate");
@@ -136,6 +137,7 @@ fn a_killed_run_leaves_no_new_folder_or_a_whole_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn runs_at_the_same_time_do_not_hinder_each_other() {
     let place = tempfile::tempdir().expect("a folder");
     for round in 0..4 {

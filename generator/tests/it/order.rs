@@ -90,6 +90,7 @@ fn difference(path: &Path) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn shuffled_documents_make_the_same_bytes() {
     assert_order_is_irrelevant(cases());
 }

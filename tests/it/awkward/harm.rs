@@ -135,7 +135,7 @@ fn a_write_that_changes_existing_objects_is_no_create() {
 
 #[test]
 fn a_put_with_an_unexplained_filter_is_no_create() {
-    let put = write("Set widgets", change(), "200", ticket());
+    let put = write("Set widgets", json!({"title!": "string"}), "200", ticket());
     let document = tickets("put", query(put, "floor", json!("string")));
     assert!(
         VERSIONS

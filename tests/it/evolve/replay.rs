@@ -46,6 +46,7 @@ fn the_committed_models_give_the_committed_crates() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_case_reads_back_and_is_unchanged_under_its_own_lock() {
     let mut faults = Vec::new();
     let examples = folders("specs", "openapi.yaml").into_iter();

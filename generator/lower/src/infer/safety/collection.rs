@@ -256,7 +256,9 @@ impl Write<'_> {
         match key {
             Some(key) => !updates || own_key(key, &self.noun) != Some("id"),
             None => {
+                let is_post = self.operation.method == Method::Post;
                 !updates
+                    && (is_post || !inputs.iter().any(|one| self.may_select(one)))
                     && inputs
                         .iter()
                         .any(|one| one.is_required && is_label(&one.name))
