@@ -66,7 +66,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         let addressed = address::target(model, type_name, (last, attribute), is_parent)
             .filter(|_| is_needed && !is_own_name);
         let is_certain = addressed.is_some();
-        // A bare `id` or `key` says nothing of another type, whatever that is called.
+        // A bare `id` or `key` refers to no other type, whatever that is called.
         let named = named.filter(|_| !is_key(last));
         let reference = addressed.or(named).map(|(type_name, attribute)| Reference {
             type_name,
