@@ -21,7 +21,7 @@ mod visit;
 
 pub(crate) use comparison::{
     Against, Carried, Compared, Leniency, compare, compare_read, compare_write, has_same_letters,
-    is_proven_equal, is_respelled,
+    is_proven_equal, is_respelled, settles_after_create,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;

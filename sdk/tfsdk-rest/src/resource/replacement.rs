@@ -1,8 +1,8 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
 use crate::convergence::{
-    Against, Carried, Leniency, Memory, compare, compare_write, has_same_letters, is_proven_equal,
-    is_respelled, is_unread, substitutes,
+    Against, Memory, compare, has_same_letters, is_proven_equal, is_respelled, is_unread,
+    settles_after_create, substitutes,
 };
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
@@ -104,22 +104,10 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
                 && (is_respelled(plan, prior)
                     || is_proven_equal(&attribute.kind, plan, prior)
                     || has_same_letters(plan, prior)
-                        && may_be_created(attribute, &planned, &stored));
+                        && settles_after_create(attribute, &planned, &stored));
             attribute.returned && (is_same || compared.differences.is_empty())
         }
     }
-}
-
-/// Whether a create of `planned` would settle if the server had `stored` afterwards.
-fn may_be_created(attribute: &'static Attribute, planned: &Value, stored: &Value) -> bool {
-    let compared = compare_write(
-        std::slice::from_ref(attribute),
-        &Memory::default(),
-        [planned, planned, &Value::Null, stored],
-        &Carried::Everything,
-        Leniency::Usual,
-    );
-    compared.differences.is_empty()
 }
 
 /// Collections are compared as a whole, because their elements may have moved.

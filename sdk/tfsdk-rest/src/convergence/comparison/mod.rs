@@ -114,6 +114,22 @@ pub(crate) fn compare_write(
     comparison.run(attributes, &root)
 }
 
+/// Whether a create of the object `planned` leaves no diff in `attribute` if the server then has `stored`.
+pub(crate) fn settles_after_create(
+    attribute: &'static Attribute,
+    planned: &Value,
+    stored: &Value,
+) -> bool {
+    let compared = compare_write(
+        std::slice::from_ref(attribute),
+        &Memory::default(),
+        [planned, planned, &Value::Null, stored],
+        &Carried::Everything,
+        Leniency::Usual,
+    );
+    compared.differences.is_empty()
+}
+
 impl<'a> Comparison<'a> {
     fn new(against: Against, memory: &'a Memory, leniency: Option<Leniency>) -> Self {
         Self {

@@ -3,7 +3,7 @@
 use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
-use crate::convergence::{Carried, Leniency, Memory, compare_write};
+use crate::convergence::settles_after_create;
 use crate::declaration::{Attribute, Form, Kind};
 use crate::failure::{Failure, Remedy};
 use crate::resource::RestResource;
@@ -108,7 +108,7 @@ impl RestResource {
         let other = attributes
             .iter()
             .filter(|one| may_be_found && has_other_value(one, config, &found.value))
-            .filter(|one| is_older || !is_accepted(one, config, &found.value));
+            .filter(|one| is_older || !settles_after_create(one, config, &found.value));
         let values = other
             .clone()
             .map(|one| (one.name, member(&found.value, one.name).clone()));
@@ -149,18 +149,6 @@ impl RestResource {
             values,
         }))
     }
-}
-
-/// Whether the comparison takes the stored value for an equal or a similar one.
-fn is_accepted(attribute: &'static Attribute, config: &Value, found: &Value) -> bool {
-    let compared = compare_write(
-        std::slice::from_ref(attribute),
-        &Memory::default(),
-        [config, config, &Value::Null, found],
-        &Carried::Everything,
-        Leniency::Usual,
-    );
-    compared.differences.is_empty()
 }
 
 /// Whether `found` has a value that someone must have chosen. A create that ignores an argument leaves a zero value, a
