@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use crate::declaration::{Body, Kind, Operation};
-use crate::exchange::Exchange;
+use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::value::{changed, decode_quietly, is_zero, member};
 use crate::wire::request::kept::{self, Kept};
@@ -67,6 +67,23 @@ impl RestResource {
         Ok(found?.map(|found| (found.value, json.unwrap_or_default())))
     }
 
+    /// The whole object after a write. A stale read looks the same as a fresh one if the write has changed no argument
+    /// that a read shows, so the last of a few reads is taken then.
+    async fn read_written(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        content: Content<'_>,
+    ) -> Option<Json> {
+        let mut retries = Retries::new(exchange, None);
+        loop {
+            let (stored, whole) = self.read_whole(exchange, known).await.ok()??;
+            if self.shows_update(content, &stored) || !retries.pause().await {
+                return Some(whole);
+            }
+        }
+    }
+
     /// Names the members that the write could not send back, and that the object has lost.
     pub(super) async fn warn_of_erased(
         &self,
@@ -80,7 +97,7 @@ impl RestResource {
             return;
         }
         let attributes = self.declaration.attributes;
-        if let Ok(Some((_, current))) = Box::pin(self.read_whole(exchange, known)).await {
+        if let Some(current) = Box::pin(self.read_written(exchange, known, content)).await {
             let now = kept::of(attributes, content, &current);
             let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {

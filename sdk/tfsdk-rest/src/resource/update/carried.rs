@@ -69,6 +69,13 @@ impl RestResource {
         }
     }
 
+    /// Whether `stored` differs from the prior state in an attribute that the update changes.
+    pub(in crate::resource) fn shows_update(&self, content: Content<'_>, stored: &Value) -> bool {
+        let state = self.refreshed(content.prior, stored.clone());
+        let mut changes = self.planned_changes(content);
+        changes.any(|name| member(&state, name) != member(content.prior, name))
+    }
+
     /// The attributes that the update changes, and that `stored` has as they were.
     pub(super) fn ignored_changes(
         &self,
