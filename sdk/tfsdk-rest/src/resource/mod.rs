@@ -24,6 +24,7 @@ mod members;
 mod moved;
 mod named;
 mod occupant;
+mod other_history;
 mod owned;
 mod plan;
 mod provided;
@@ -62,8 +63,8 @@ use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
     ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
-    ReadResponse, Resource, ResourceType, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
-    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
+    ReadResponse, ReconcileStateRequest, Resource, ResourceType, UpdateRequest, UpdateResponse,
+    UpgradeIdentityRequest, UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
 };
 use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
@@ -355,6 +356,17 @@ impl Resource for RestResource {
         match request.tree().and_then(next) {
             Ok(json) => response.json = Some(json),
             Err(diagnostics) => response.diagnostics.extend(diagnostics),
+        }
+    }
+
+    async fn reconcile_state(
+        &self,
+        request: ReconcileStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        // Another provider's states have attributes of their own.
+        if !self.has_predecessor {
+            other_history::reconcile(self.declaration, &request, response);
         }
     }
 

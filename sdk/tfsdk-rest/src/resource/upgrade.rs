@@ -6,7 +6,7 @@ use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Number};
 
 /// Why a value cannot be migrated. It never contains the value, which may be a secret.
-type Outcome = Result<(), &'static str>;
+pub(super) type Outcome = Result<(), &'static str>;
 
 /// The text of `state`, brought from version `from` to version `to`.
 pub(super) fn between(
@@ -80,7 +80,7 @@ fn moved(resource: &Resource, request: &MoveStateRequest<'_>) -> Result<String, 
     between(resource, request.tree()?, from, to)
 }
 
-fn path_of(step: Migration) -> &'static str {
+pub(super) fn path_of(step: Migration) -> &'static str {
     match step {
         Migration::Move(path, _)
         | Migration::Drop(path)
@@ -93,7 +93,7 @@ fn path_of(step: Migration) -> &'static str {
     }
 }
 
-fn apply(step: Migration, state: &mut Json) -> Outcome {
+pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
     let path: Vec<&str> = path_of(step).split('.').collect();
     let change: fn(&mut Json) -> Outcome = match step {
         Migration::Move(_, to) => {
@@ -141,6 +141,12 @@ fn relocate(value: &mut Json, from: &[&str], to: &[&str]) -> Outcome {
         return visit(value, &from[..1], &|inner| {
             relocate(inner, &from[1..], &to[1..])
         });
+    }
+    // The state of another branch may have the target already.
+    if let ([name], Json::Object(members)) = (from, &*value)
+        && members.get(*name).is_none()
+    {
+        return Ok(());
     }
     let moved = take(value, from)?;
     // A null stays in its object, because an attribute that a state lacks counts as new.

@@ -3,7 +3,7 @@
 use super::faults::Faults;
 use super::refit::refit;
 use super::{Target, guard, stored};
-use crate::resource::{UpgradeStateRequest, UpgradeStateResponse};
+use crate::resource::{ReconcileStateRequest, UpgradeStateRequest, UpgradeStateResponse};
 use crate::value::json::{Json, Members as Strictness, decode, from_json};
 use crate::{Diagnostics, Type, Value};
 use std::collections::BTreeSet;
@@ -14,6 +14,8 @@ pub(crate) struct Upgraded {
     pub(crate) state: Value,
     /// See [`Context::added_attributes`](crate::Context::added_attributes).
     pub(crate) added: Vec<String>,
+    /// The addresses of the stored values that the schema lacks.
+    surplus: Vec<String>,
 }
 
 /// The state in the present schema. Never null: Terraform would take the object for gone.
@@ -42,7 +44,27 @@ pub(crate) async fn upgrade(
     for version in version.max(0)..target.schema.version {
         json = step(&target, version, &json).await?;
     }
-    read_json(&target, &json)
+    let upgraded = read_json(&target, &json)?;
+    if upgraded.surplus.is_empty() && upgraded.added.is_empty() {
+        return Ok(upgraded);
+    }
+    let mut response = UpgradeStateResponse::default();
+    let request = ReconcileStateRequest {
+        state: UpgradeStateRequest {
+            context: target.context,
+            version,
+            json: &json,
+        },
+        surplus: &upgraded.surplus,
+        missing: &upgraded.added,
+    };
+    let work = target.resource.reconcile_state(request, &mut response);
+    guard::run(target.type_name, "upgrading a stored state", work).await?;
+    match response.json {
+        _ if response.diagnostics.has_errors() => Err(response.diagnostics),
+        Some(json) => read_json(&target, &json),
+        None => Ok(upgraded),
+    }
 }
 
 /// One version further.
@@ -74,11 +96,11 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
 /// A state of the present schema version: what the schema does not know is passed over, and what
 /// the state does not have is null.
 pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Diagnostics> {
-    let mut added = BTreeSet::new();
+    let mut differences = Differences::default();
     let refitted = |error| {
         let mut tree = Json::parse(json).or(Err(error))?;
         refit(&mut tree, target.value_type);
-        note_missing(&tree, target.value_type, "", &mut added);
+        differences.collect(&tree, target.value_type, "");
         from_json(tree, target.value_type, Strictness::Lenient)
     };
     let state = decode(json.as_bytes(), target.value_type, Strictness::Exact)
@@ -104,33 +126,48 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Dia
     if faults.has_errors() {
         return Err(faults);
     }
-    let added = added.into_iter().collect();
-    Ok(Upgraded { state, added })
+    Ok(Upgraded {
+        state,
+        added: Vec::from_iter(differences.missing),
+        surplus: Vec::from_iter(differences.surplus),
+    })
 }
 
-/// Terraform stores every attribute, also a null one, so the schema that wrote `json` lacked those that are missing.
-fn note_missing(json: &Json, wanted: &Type, prefix: &str, missing: &mut BTreeSet<String>) {
-    match (json, wanted) {
-        (Json::Object(members), Type::Object(types)) => {
-            for (name, wanted) in types {
-                match members.get(name) {
-                    Some(member) => {
-                        note_missing(member, wanted, &format!("{prefix}{name}."), missing)
+/// Between the schema that wrote a state and the present one, as addresses.
+#[derive(Default)]
+struct Differences {
+    /// Terraform stores every attribute, also a null one, so the earlier schema lacked these.
+    missing: BTreeSet<String>,
+    surplus: BTreeSet<String>,
+}
+
+impl Differences {
+    fn collect(&mut self, json: &Json, wanted: &Type, prefix: &str) {
+        match (json, wanted) {
+            (Json::Object(members), Type::Object(types)) => {
+                for (name, wanted) in types {
+                    match members.get(name) {
+                        Some(member) => self.collect(member, wanted, &format!("{prefix}{name}.")),
+                        None => drop(self.missing.insert(format!("{prefix}{name}"))),
                     }
-                    None => drop(missing.insert(format!("{prefix}{name}"))),
                 }
+                let unknown = members
+                    .iter()
+                    .filter(|(name, one)| !one.is_null() && types.get(name.as_str()).is_none());
+                self.surplus
+                    .extend(unknown.map(|(name, _)| format!("{prefix}{name}")));
             }
+            (Json::Object(entries), Type::Map(element)) => {
+                entries
+                    .values()
+                    .for_each(|one| self.collect(one, element, prefix));
+            }
+            (Json::Array(all), Type::List(element) | Type::Set(element)) => {
+                all.iter()
+                    .for_each(|one| self.collect(one, element, prefix));
+            }
+            _ => {}
         }
-        (Json::Object(entries), Type::Map(element)) => {
-            entries
-                .values()
-                .for_each(|one| note_missing(one, element, prefix, missing));
-        }
-        (Json::Array(all), Type::List(element) | Type::Set(element)) => {
-            all.iter()
-                .for_each(|one| note_missing(one, element, prefix, missing));
-        }
-        _ => {}
     }
 }
 

@@ -44,7 +44,8 @@ impl Service {
     ) -> Answer<proto::upgrade_resource_state::Response> {
         let subject = self.subject(&request.type_name)?;
         let json = from_proto::raw_state(request.raw_state.as_ref())?;
-        let Upgraded { state, added } = upgrade(subject.target(), request.version, json).await?;
+        let Upgraded { state, added, .. } =
+            upgrade(subject.target(), request.version, json).await?;
         self.additions.note(subject.name, &state, added);
         let mut diagnostics = Diagnostics::new();
         Ok(proto::upgrade_resource_state::Response {

@@ -14,8 +14,8 @@ pub use config::{GenerateConfigRequest, GenerateConfigResponse, ValidateRequest}
 pub use import::{ImportRequest, ImportResponse, Imported};
 pub use read::{ReadRequest, ReadResponse};
 pub use stored::{
-    MoveStateRequest, MoveStateResponse, UpgradeIdentityRequest, UpgradeIdentityResponse,
-    UpgradeStateRequest, UpgradeStateResponse,
+    MoveStateRequest, MoveStateResponse, ReconcileStateRequest, UpgradeIdentityRequest,
+    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
 };
 
 use crate::Diagnostics;
@@ -134,6 +134,16 @@ pub trait Resource: Send + Sync {
     async fn upgrade_state(
         &self,
         request: UpgradeStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        let _ = (request, response);
+    }
+
+    /// Called after the upgrades if the state has values that the schema lacks, or lacks attributes.
+    /// The former are dropped and the latter are null, unless the response has another state or an error.
+    async fn reconcile_state(
+        &self,
+        request: ReconcileStateRequest<'_>,
         response: &mut UpgradeStateResponse,
     ) {
         let _ = (request, response);

@@ -56,6 +56,19 @@ impl UpgradeStateRequest<'_> {
     }
 }
 
+/// An upgraded state that has other attributes than the schema.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct ReconcileStateRequest<'a> {
+    /// The upgraded state, with the schema version that it was stored with.
+    pub state: UpgradeStateRequest<'a>,
+    /// The dotted addresses, without indexes and keys, of the values that the schema lacks and that are not null.
+    /// Terraform removes them itself from a state of the present version.
+    pub surplus: &'a [String],
+    /// The addresses of the attributes that the state lacks.
+    pub missing: &'a [String],
+}
+
 /// A stored state, one schema version later.
 #[derive(Debug, Default)]
 pub struct UpgradeStateResponse {

@@ -14,8 +14,9 @@ use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
     ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
-    ReadResponse, Resource, ResourceType, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
-    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse, ValidateRequest,
+    ReadResponse, ReconcileStateRequest, Resource, ResourceType, UpdateRequest, UpdateResponse,
+    UpgradeIdentityRequest, UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
+    ValidateRequest,
 };
 use tfsdk::schema::{Attribute, Presence, Schema};
 use tfsdk::timeouts::Operation;
@@ -315,6 +316,14 @@ impl Resource for WithDefaults {
         response: &mut UpgradeStateResponse,
     ) {
         self.inner.upgrade_state(request, response).await;
+    }
+
+    async fn reconcile_state(
+        &self,
+        request: ReconcileStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        self.inner.reconcile_state(request, response).await;
     }
 
     async fn upgrade_identity(

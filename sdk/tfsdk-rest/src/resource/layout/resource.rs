@@ -16,8 +16,9 @@ use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
     ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
-    ReadResponse, Resource, ResourceType, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
-    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse, ValidateRequest,
+    ReadResponse, ReconcileStateRequest, Resource, ResourceType, UpdateRequest, UpdateResponse,
+    UpgradeIdentityRequest, UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
+    ValidateRequest,
 };
 use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
@@ -283,6 +284,14 @@ impl Resource for LaidOut {
         response: &mut UpgradeStateResponse,
     ) {
         self.inner.upgrade_state(request, response).await;
+    }
+
+    async fn reconcile_state(
+        &self,
+        request: ReconcileStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        self.inner.reconcile_state(request, response).await;
     }
 
     async fn upgrade_identity(
