@@ -365,6 +365,8 @@ resources:
       because: '`startIndex` is the 1-based index of the page''s first object'
     - rule: list.resource
       because: the elements of `GET /cards` contain the ids of their objects
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_coupon:
     at: /coupons
     description: A discount coupon.
@@ -495,6 +497,8 @@ resources:
       because: '`page_token` is set from `/next_page_token` in the response'
     - rule: list.resource
       because: the elements of `GET /coupons` contain the ids of their objects
+    - rule: lock.entry
+      because: '`create` is `fe2def9b`, `provider.parameters` is `eb04a97b`, `update` is `4bc56bc7`'
   kiosk_customer:
     at: /customers
     description: A regular customer.
@@ -663,6 +667,8 @@ resources:
       because: '`offset` is the number of objects to skip'
     - rule: list.resource
       because: the elements of `GET /customers` contain the ids of their objects
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_drink:
     at: /stands/{standCode}/drinks
     description: Something to drink.
@@ -1177,6 +1183,8 @@ resources:
       because: the mapping sets `pagination`
     - rule: list.resource
       because: the elements of `GET /stands/{standCode}/drinks` contain the ids of their objects
+    - rule: lock.entry
+      because: '`etag` is `ebf84394`, `list` is `8871c171`, `parameters` is `4572fbeb`, `provider.parameters` is `eb04a97b`'
   kiosk_fridge:
     at: /fridges
     description: A networked fridge. It has a property of every format.
@@ -1801,6 +1809,8 @@ resources:
       because: the response has the next page's URL at `/links/next`
     - rule: list.resource
       because: the elements of `GET /fridges` contain the ids of their objects
+    - rule: lock.entry
+      because: '`list` is `30836daf`, `provider.parameters` is `eb04a97b`'
   kiosk_keg:
     at: /kegs
     description: A keg. Filling and emptying take some time.
@@ -1975,6 +1985,8 @@ resources:
       because: '`id` fills `{kegId}`'
     - rule: wait.mapping
       because: the mapping sets `wait`
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `timeouts` is `0cd5b227`, `wait` is `7a24843a`'
   kiosk_kettle:
     at: /kettles
     attributes:
@@ -2175,6 +2187,8 @@ resources:
       because: '`id` fills `{kettleId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`delete` is `245771b1`, `provider.parameters` is `eb04a97b`, `soft_delete` is `cfeb9669`'
   kiosk_menu:
     at: /stands/{standCode}/menu
     description: The menu on the wall.
@@ -2290,6 +2304,8 @@ resources:
       because: '`stand_code` fills `{standCode}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_mill:
     at: /mills
     attributes:
@@ -2435,6 +2451,8 @@ resources:
       because: '`id` fills `{millId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`delete` is `effde4b6`, `etag` is `3075225d`, `provider.parameters` is `eb04a97b`, `templates` is `0ba4b71e`, `then` is `30fc866a`'
   kiosk_notice:
     at: /notices
     description: Anybody may read it.
@@ -2534,6 +2552,8 @@ resources:
       because: '`notice_id` fills `{noticeId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_offer:
     description: A special offer.
     attributes:
@@ -2632,6 +2652,8 @@ resources:
       because: '`board_id` fills `{boardId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`element` is `d8adfe8c`, `provider.parameters` is `eb04a97b`'
   kiosk_oven:
     at: /ovens
     attributes:
@@ -2849,6 +2871,8 @@ resources:
       because: '`id` fills `{ovenId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `then` is `b03d6bda`, `update` is `afd55245`'
   kiosk_picture:
     at: /pictures
     description: A picture on the wall.
@@ -3066,6 +3090,8 @@ resources:
       because: the document declares a `Link` response header
     - rule: list.resource
       because: the elements of `GET /pictures` contain the ids of their objects
+    - rule: lock.entry
+      because: '`create` is `4519af44`, `provider.parameters` is `eb04a97b`'
   kiosk_safe:
     at: /safes
     attributes:
@@ -3174,6 +3200,8 @@ resources:
       because: '`id` fills `{safeId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `then` is `431207b0`'
   kiosk_shift:
     at: /shifts
     attributes:
@@ -3267,6 +3295,8 @@ resources:
       because: '`id` fills `{shiftId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`id` is `d11f3bb9`, `provider.parameters` is `eb04a97b`'
   kiosk_slogan:
     attributes:
       board_id:
@@ -3362,6 +3392,8 @@ resources:
       because: '`board_id` fills `{boardId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`element` is `4966883b`, `provider.parameters` is `eb04a97b`'
   kiosk_stamp:
     at: /stamps
     attributes:
@@ -3453,6 +3485,8 @@ resources:
       because: '`stamp_id` fills `{stampId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_stand:
     at: /stands
     description: A place that sells drinks.
@@ -4236,6 +4270,8 @@ resources:
       because: '`page` is the page number'
     - rule: list.resource
       because: the elements of `GET /stands` contain the ids of their objects
+    - rule: lock.entry
+      because: '`delete` is `79a05b0c`, `provider.parameters` is `eb04a97b`'
   kiosk_supplier:
     at: /suppliers
     description: A supplier of ingredients.
@@ -4412,6 +4448,8 @@ resources:
       because: '`supplier_id` fills `{supplierId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tally:
     at: /tallies
     attributes:
@@ -4505,6 +4543,8 @@ resources:
       because: '`id` fills `{tallyId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tap:
     at: /taps
     attributes:
@@ -4628,6 +4668,8 @@ resources:
       because: '`id` fills `{tapId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `soft_delete` is `c397d8f4`'
   kiosk_ticket:
     at: /tickets
     description: A place in the queue.
@@ -4755,6 +4797,8 @@ resources:
       because: '`starting_after` is set from `/id` of the last object'
     - rule: list.resource
       because: the elements of `GET /tickets` contain the ids of their objects
+    - rule: lock.entry
+      because: '`create` is `a8021d16`, `provider.parameters` is `eb04a97b`, `update` is `009758ce`'
 data_sources:
   kiosk_cards:
     lookup:
@@ -4819,6 +4863,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.offset
       because: '`startIndex` is the 1-based index of the page''s first object'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_coupon:
     description: A discount coupon.
     lookup: one
@@ -4841,6 +4887,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_coupons:
     description: All coupons, also those that are used up.
     lookup:
@@ -4919,6 +4967,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.cursor
       because: '`page_token` is set from `/next_page_token` in the response'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_customer:
     description: A regular customer.
     lookup: one
@@ -4971,6 +5021,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /customers` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_customers:
     description: All customers.
     lookup:
@@ -5093,6 +5145,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.offset
       because: '`offset` is the number of objects to skip'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_drink:
     description: Something to drink.
     lookup: one
@@ -5155,6 +5209,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /stands/{standCode}/drinks` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `8871c171`, `parameters` is `4572fbeb`, `provider.parameters` is `eb04a97b`'
   kiosk_drinks:
     lookup:
       many: drinks
@@ -5514,6 +5570,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `8871c171`, `parameters` is `4572fbeb`, `provider.parameters` is `eb04a97b`'
   kiosk_fridge:
     description: A networked fridge. It has a property of every format.
     lookup: one
@@ -5537,6 +5595,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`list` is `30836daf`, `provider.parameters` is `eb04a97b`'
   kiosk_fridges:
     description: All fridges.
     lookup:
@@ -6027,6 +6087,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.next_url
       because: the response has the next page's URL at `/links/next`
+    - rule: lock.entry
+      because: '`list` is `30836daf`, `provider.parameters` is `eb04a97b`'
   kiosk_keg:
     description: A keg. Filling and emptying take some time.
     lookup: one
@@ -6049,6 +6111,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_kettle:
     lookup: one
     arguments:
@@ -6076,6 +6140,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `soft_delete` is `cfeb9669`'
   kiosk_menu:
     description: The menu on the wall.
     lookup: one
@@ -6101,6 +6167,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_mill:
     lookup: one
     arguments:
@@ -6123,6 +6191,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `templates` is `0ba4b71e`'
   kiosk_notice:
     description: Anybody may read it.
     lookup: one
@@ -6152,6 +6222,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_offer:
     description: A special offer.
     lookup: one
@@ -6187,6 +6259,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`element` is `d8adfe8c`, `provider.parameters` is `eb04a97b`'
   kiosk_oven:
     lookup: one
     arguments:
@@ -6208,6 +6282,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`attributes` is `16586189`, `provider.parameters` is `eb04a97b`'
   kiosk_picture:
     description: A picture on the wall.
     lookup: one
@@ -6230,6 +6306,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_pictures:
     lookup:
       many: pictures
@@ -6412,6 +6490,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.link_header
       because: the document declares a `Link` response header
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_safe:
     lookup: one
     arguments:
@@ -6433,6 +6513,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_shift:
     lookup: one
     arguments:
@@ -6454,6 +6536,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`id` is `d11f3bb9`, `provider.parameters` is `eb04a97b`'
   kiosk_slogan:
     lookup: one
     arguments:
@@ -6489,6 +6573,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`element` is `4966883b`, `provider.parameters` is `eb04a97b`'
   kiosk_stamp:
     lookup: one
     arguments:
@@ -6515,6 +6601,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_stand:
     description: A place that sells drinks.
     lookup: one
@@ -6538,6 +6626,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_stands:
     lookup:
       many: stands
@@ -7254,6 +7344,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.page_number
       because: '`page` is the page number'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_supplier:
     description: A supplier of ingredients.
     lookup: one
@@ -7277,6 +7369,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tally:
     lookup: one
     arguments:
@@ -7298,6 +7392,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tap:
     lookup: one
     arguments:
@@ -7323,6 +7419,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `soft_delete` is `c397d8f4`'
   kiosk_ticket:
     description: A place in the queue.
     lookup: one
@@ -7346,6 +7444,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tickets:
     description: All tickets.
     lookup:
@@ -7424,6 +7524,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.after_last
       because: '`starting_after` is set from `/id` of the last object'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
 actions:
   kiosk_drink_stir:
     arguments:
@@ -7471,6 +7573,8 @@ actions:
     reasons:
     - rule: action.mapping
       because: the mapping lists it under `actions`
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`, `wait` is `e77ba2ad`'
   kiosk_stand_clean:
     description: Cleans a stand, from top to bottom.
     deprecated: The API's document marks it as deprecated.
@@ -7549,6 +7653,8 @@ actions:
     reasons:
     - rule: action.mapping
       because: the mapping lists it under `actions`
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
 ephemeral:
   kiosk_badge:
     deprecated: The API's document marks it as deprecated.
@@ -7587,6 +7693,8 @@ ephemeral:
       because: the mapping lists it
     - rule: expires.name
       because: '`expires_in` in the response is named like an expiry time'
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_pass:
     description: A pass for the store room, for a while.
     attributes:
@@ -7702,6 +7810,8 @@ ephemeral:
     reasons:
     - rule: ephemeral.mapping
       because: the mapping lists it
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
   kiosk_tab:
     attributes:
       number:
@@ -7738,6 +7848,8 @@ ephemeral:
     reasons:
     - rule: ephemeral.mapping
       because: the mapping lists it
+    - rule: lock.entry
+      because: '`provider.parameters` is `eb04a97b`'
 pages:
   kiosk_stand:
     category: Stands

@@ -8,6 +8,7 @@ mod import;
 mod import_keys;
 mod init;
 mod install;
+mod install_history;
 mod install_teams;
 mod likely_secrets;
 mod mismatches;

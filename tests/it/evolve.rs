@@ -1,9 +1,11 @@
 //! From one generation of a provider to the next.
 
+mod branches;
 mod changes;
 mod command;
 mod losses;
 mod names;
+mod offers;
 mod plans;
 mod properties;
 mod replay;

@@ -1,6 +1,7 @@
 //! From the inputs to a checked model.
 
 pub mod check;
+mod compare;
 pub mod evolve;
 pub mod infer;
 mod inputs;
@@ -52,8 +53,7 @@ pub fn understand_beside(
         Err(sources) => return (*sources, Err(Stopped)),
     };
     inspect(&api, &mapping);
-    let previous = inputs.lock.previous();
-    let mut lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    let mut lowered = lower_locked(None, &api, &mapping, inputs, sink);
     if let Some(old) = old.filter(|_| !sink.has_errors()) {
         old.remove_from(&mut lowered.0, &mut mapping, sink);
     }
@@ -62,6 +62,31 @@ pub fn understand_beside(
     let mut sources = api.into_sources();
     sources.forget_trees(&documents);
     (sources, complete(lowered, &mapping, inputs, sink))
+}
+
+/// Lowers all types or `only` one resource under the lock, and reports what that holds back.
+fn lower_locked(
+    only: Option<&str>,
+    api: &openapi::Api,
+    mapping: &mapping::Mapping,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (model::Provider, model::Known) {
+    let lock = &inputs.lock;
+    let previous = lock.previous().map(|model| {
+        evolve::offers::check_names(&lock.updates, model, sink);
+        lower::Previous {
+            model,
+            file: Some(lock),
+            updates: &lock.updates,
+        }
+    });
+    let (model, known, inferred) =
+        lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink);
+    if !sink.has_errors() {
+        evolve::offers::report(&model, inferred, sink);
+    }
+    (model, known)
 }
 
 fn complete(
@@ -107,8 +132,7 @@ fn analyse_with(
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
-    let previous = inputs.lock.previous();
-    let lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    let lowered = lower_locked(None, &api, &mapping, inputs, sink);
     review(sink);
     let model = complete(lowered, &mapping, inputs, sink);
     (
@@ -127,9 +151,8 @@ pub fn analyse_again(
 ) -> Option<report::Analysis> {
     let sink = &mut Sink::default();
     let (api, mapping) = load(sources, inputs, sink).ok()?;
-    let (previous, fallback) = (inputs.lock.previous(), &inputs.fallback_name);
     let only = Some(before.short(type_name));
-    let (part, known) = lower::lower_part(only, previous, &api, &mapping, fallback, sink);
+    let (part, known) = lower_locked(only, &api, &mapping, inputs, sink);
     // A resource that was split off by variant has no entry of its own.
     let lowered = match part.resources.contains_key(type_name) {
         true => {
@@ -138,7 +161,7 @@ pub fn analyse_again(
             model.data_sources.extend(part.data_sources);
             (model, known)
         }
-        false => lower::lower_after(previous, &api, &mapping, fallback, sink),
+        false => lower_locked(None, &api, &mapping, inputs, sink),
     };
     let model = complete(lowered, &mapping, inputs, sink).ok()?;
     Some(report::Analysis::new(api, mapping, model))

@@ -74,9 +74,13 @@ pub struct InputArguments {
     #[arg(long, value_name = "EXECUTABLE")]
     pub beside: Option<PathBuf>,
 
-    /// A generated crate whose names are kept [default: none; `gen provider` takes the one it replaces]
+    /// A generated crate whose decisions are kept [default: none; `gen provider` takes the one it replaces]
     #[arg(long, value_name = "FOLDER", value_parser = generated_crate)]
     pub lock: Option<PathBuf>,
+
+    /// Take the breaking changes that the lock holds back, for one type or for all; may be repeated
+    #[arg(long, value_name = "TYPE", num_args = 0..=1, default_missing_value = "")]
+    pub update: Vec<String>,
 
     /// The folder that `$ref` must not leave [default: the document's folder]
     #[arg(long, value_name = "FOLDER")]

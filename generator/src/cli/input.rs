@@ -98,7 +98,7 @@ fn run(
     inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
 ) -> Option<Understood> {
     let (sources, mut inputs) = open(input, mapping_path(input), read)?;
-    inputs.lock = lock.clone();
+    inputs.lock = lock.clone().updating(&input.update);
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
@@ -266,7 +266,7 @@ pub fn open(
         mapping: mapping.flatten(),
         fallback_name: fallback_name(&sources.file(*document).path),
         name: input.name.clone(),
-        lock: lock(input),
+        lock: lock(input).updating(&input.update),
     };
     Some((sources, inputs))
 }

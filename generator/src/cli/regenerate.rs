@@ -12,7 +12,8 @@ use crate::source::Sources;
 use std::path::Path;
 
 /// The arguments that mean nothing when a model is given.
-pub const OF_DOCUMENTS: [&str; 7] = [
+pub const OF_DOCUMENTS: [&str; 8] = [
+    "update",
     "spec",
     "overlay",
     "mapping",
@@ -36,7 +37,10 @@ pub fn lock(arguments: &ProviderArguments) -> Lock {
         return lock.ignored();
     }
     lock.read_ahead(&likely_name(&arguments.input));
-    lock
+    match arguments.watch {
+        true => lock.reused(),
+        false => lock,
+    }
 }
 
 /// The name of the provider is known only after the document is parsed, but there is usually one crate.

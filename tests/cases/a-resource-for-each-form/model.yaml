@@ -127,6 +127,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /plants` contain the ids of their objects
+    - rule: lock.entry
+      because: '`data_sources` is `4b24a422`, `variants` is `9fd02763`'
   garden_plant_tree:
     at: /plants
     attributes:
@@ -243,6 +245,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /plants` contain the ids of their objects
+    - rule: lock.entry
+      because: '`data_sources` is `4b24a422`, `variants` is `9fd02763`'
 data_sources:
   garden_kitchen_herb:
     lookup: one
@@ -285,6 +289,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.mapping
       because: '`GET /plants` returns the `title` of all objects'
+    - rule: lock.entry
+      because: '`attributes` is `1f64953a`, `data_sources` is `4b24a422`, `variants` is `9fd02763`'
   garden_plant_tree:
     lookup: one
     arguments:
@@ -326,6 +332,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.mapping
       because: '`GET /plants` returns the `title` of all objects'
+    - rule: lock.entry
+      because: '`attributes` is `1f64953a`, `data_sources` is `4b24a422`, `variants` is `9fd02763`'
   garden_plants:
     lookup:
       many: plants
@@ -452,3 +460,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`attributes` is `1f64953a`, `data_sources` is `4b24a422`, `variants` is `9fd02763`'

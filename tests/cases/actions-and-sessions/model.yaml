@@ -168,6 +168,8 @@ actions:
       because: the mapping lists it under `actions`
     - rule: attribute.dropped
       because: '`seen` is left out: it is forbidden in requests and absent from responses'
+    - rule: lock.entry
+      because: '`wait` is `00f1f9b2`'
 ephemeral:
   kiosk_session:
     attributes:

@@ -88,6 +88,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
+    - rule: lock.entry
+      because: '`parameters` is `5d35ca49`'
 data_sources:
   garden_bed:
     lookup: one
@@ -130,6 +132,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /beds` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`parameters` is `5d35ca49`'
   garden_beds:
     lookup:
       many: beds
@@ -205,3 +209,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`parameters` is `5d35ca49`'

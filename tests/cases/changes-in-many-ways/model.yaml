@@ -228,6 +228,8 @@ resources:
       because: '`id` fills `{poolId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`then` is `4e95029e`'
 data_sources:
   garden_flag:
     lookup: one

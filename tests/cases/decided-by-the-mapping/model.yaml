@@ -260,6 +260,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /beds` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`attributes` is `7d9667ab`'
   garden_beds:
     lookup:
       many: beds
@@ -418,3 +420,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`attributes` is `7d9667ab`'

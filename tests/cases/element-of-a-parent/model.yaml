@@ -108,6 +108,8 @@ resources:
       because: '`bed_id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`element` is `379beda3`'
 data_sources:
   garden_rule:
     lookup: one
@@ -142,3 +144,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`element` is `379beda3`'

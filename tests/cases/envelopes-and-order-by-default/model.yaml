@@ -149,6 +149,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`defaults.order` is `a9b952d3`, `defaults.unwrap` is `f87f57a4`'
   garden_pot:
     at: /pots
     attributes:
@@ -285,6 +287,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`defaults.order` is `a9b952d3`, `defaults.unwrap` is `f87f57a4`'
 data_sources:
   garden_bed:
     lookup: one
@@ -308,6 +312,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`defaults.order` is `a9b952d3`, `defaults.unwrap` is `f87f57a4`'
   garden_pot:
     lookup: one
     arguments:
@@ -329,3 +335,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`defaults.order` is `a9b952d3`, `defaults.unwrap` is `f87f57a4`'

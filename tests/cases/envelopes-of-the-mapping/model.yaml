@@ -141,6 +141,8 @@ resources:
       because: '`id` fills `{bedId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`create` is `4a33d711`, `read` is `5a72c234`, `update` is `5cef0b77`'
 data_sources:
   garden_bed:
     lookup: one
@@ -164,6 +166,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`read` is `5a72c234`'
   garden_shed:
     lookup: one
     arguments:
@@ -264,6 +268,8 @@ data_sources:
       because: '`GET /sheds/{shedId}` scores 10: GET on the item (10)'
     - rule: name.noun
       because: '`shed` is the last noun of its path'
+    - rule: lock.entry
+      because: '`read` is `5a72c234`'
 skipped:
 - subject: /sheds/{shedId}
   reason: 'only a data source: no operation creates it'

@@ -117,6 +117,8 @@ resources:
       because: the response has the next page's URL at `/next`
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
+    - rule: lock.entry
+      because: '`defaults.unwrap` is `ee2af767`'
 data_sources:
   garden_bed:
     lookup: one
@@ -164,6 +166,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /beds` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`defaults.unwrap` is `ee2af767`'
   garden_beds:
     lookup:
       many: beds
@@ -221,3 +225,5 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.next_url
       because: the response has the next page's URL at `/next`
+    - rule: lock.entry
+      because: '`defaults.unwrap` is `ee2af767`'

@@ -123,6 +123,8 @@ resources:
       because: the response has the next page's URL at `/next`
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
+    - rule: lock.entry
+      because: '`undocumented` is `fdfc4c8d`, `unwrap` is `eef09ffb`'
   garden_pot:
     at: /pots
     attributes:
@@ -231,6 +233,8 @@ resources:
       because: the response has the next page's URL at `/next`
     - rule: list.resource
       because: the elements of `GET /pots` contain the ids of their objects
+    - rule: lock.entry
+      because: '`create` is `8acf92dd`, `list` is `96be4180`, `read` is `5cc50d38`'
 data_sources:
   garden_bed:
     lookup: one
@@ -278,6 +282,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /beds` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`undocumented` is `fdfc4c8d`, `unwrap` is `eef09ffb`'
   garden_beds:
     lookup:
       many: beds
@@ -335,6 +341,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.next_url
       because: the response has the next page's URL at `/next`
+    - rule: lock.entry
+      because: '`undocumented` is `fdfc4c8d`, `unwrap` is `eef09ffb`'
   garden_pot:
     lookup: one
     arguments:
@@ -382,6 +390,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /pots` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `96be4180`, `read` is `5cc50d38`'
   garden_pots:
     lookup:
       many: pots
@@ -440,3 +450,5 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.next_url
       because: the response has the next page's URL at `/next`
+    - rule: lock.entry
+      because: '`list` is `96be4180`, `read` is `5cc50d38`'

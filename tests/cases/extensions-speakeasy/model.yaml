@@ -263,6 +263,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /fields` contain the ids of their objects
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
   farm_storehouse:
     at: /barns
     attributes:
@@ -349,6 +351,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
 data_sources:
   farm_meadow:
     description: Grass that is cut.
@@ -373,6 +377,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
   farm_meadows:
     lookup:
       many: fields
@@ -526,6 +532,8 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
   farm_storehouse:
     lookup: one
     arguments:
@@ -547,6 +555,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
 skipped:
 - subject: PUT /fields/{field}
   reason: no resource uses this PUT; the mapping can assign it to one

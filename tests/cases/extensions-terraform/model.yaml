@@ -245,6 +245,8 @@ resources:
       because: '`code` fills `{cdn_id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`extensions` is `937ad5b9`'
 data_sources:
   edge_network:
     lookup: one
@@ -267,3 +269,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `937ad5b9`'

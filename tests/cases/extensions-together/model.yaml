@@ -167,6 +167,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'
 data_sources:
   garden_bed:
     lookup: one
@@ -189,3 +191,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `6c5958d0`'

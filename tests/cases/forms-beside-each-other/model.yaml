@@ -324,6 +324,8 @@ resources:
       because: '`id` fills `{plantId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`variants` is `4b0293c9`'
 data_sources:
   garden_bed:
     lookup: one
@@ -367,3 +369,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`variants` is `4b0293c9`'

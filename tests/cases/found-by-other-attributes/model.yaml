@@ -292,6 +292,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /hedges` contain the ids of their objects
+    - rule: lock.entry
+      because: '`data_sources` is `441b6d83`'
   garden_pond:
     at: /ponds
     attributes:
@@ -537,6 +539,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /trees` contain the ids of their objects
+    - rule: lock.entry
+      because: '`data_sources` is `99b10cf8`'
 data_sources:
   garden_bed:
     lookup: one
@@ -769,6 +773,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.mapping
       because: '`GET /hedges` returns the `code` of all objects'
+    - rule: lock.entry
+      because: '`data_sources` is `441b6d83`'
   garden_pond:
     lookup: one
     arguments:
@@ -870,6 +876,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.mapping
       because: '`GET /trees` returns the `code`, `colour` of all objects'
+    - rule: lock.entry
+      because: '`data_sources` is `99b10cf8`'
   garden_trees:
     lookup:
       many: trees
@@ -961,3 +969,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`data_sources` is `99b10cf8`'

@@ -128,6 +128,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /stands/{stand}/drinks` contain the ids of their objects
+    - rule: lock.entry
+      because: '`provider.parameters` is `809e82ea`'
   kiosk_stand:
     at: /regions/{region}/stands
     attributes:
@@ -228,6 +230,8 @@ resources:
       because: '`id` fills `{stand}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`provider.parameters` is `809e82ea`'
 data_sources:
   kiosk_drink:
     lookup: one
@@ -284,6 +288,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /stands/{stand}/drinks` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`provider.parameters` is `809e82ea`'
   kiosk_drinks:
     lookup:
       many: drinks
@@ -338,6 +344,8 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`provider.parameters` is `809e82ea`'
   kiosk_stand:
     lookup: one
     arguments:
@@ -371,6 +379,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`provider.parameters` is `809e82ea`'
 actions:
   kiosk_drink_stir:
     arguments:

@@ -103,6 +103,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
+    - rule: lock.entry
+      because: '`id` is `85374a3f`'
   garden_pot:
     at: /pots
     attributes:
@@ -216,6 +218,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: lock.entry
+      because: '`find` is `bcf3bd8c`, `id` is `9e23f047`'
 data_sources:
   garden_bed:
     lookup: one
@@ -258,6 +262,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /beds` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`id` is `85374a3f`'
   garden_beds:
     lookup:
       many: beds
@@ -296,6 +302,8 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`id` is `85374a3f`'
   garden_pot:
     lookup: one
     arguments:
@@ -317,6 +325,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`id` is `9e23f047`'
   garden_pots:
     lookup:
       many: pots
@@ -382,3 +392,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`id` is `9e23f047`'

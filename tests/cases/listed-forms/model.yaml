@@ -108,6 +108,8 @@ resources:
       because: '`id` fills `{plantId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`variants` is `9fd02763`'
   garden_plant_tree:
     at: /plants
     attributes:
@@ -209,6 +211,8 @@ resources:
       because: '`id` fills `{plantId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`variants` is `9fd02763`'
 data_sources:
   garden_kitchen_herb:
     lookup: one
@@ -231,6 +235,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`variants` is `9fd02763`'
   garden_plant_tree:
     lookup: one
     arguments:
@@ -252,6 +258,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`variants` is `9fd02763`'
 skipped:
 - subject: GET /sheds/{kind}
   reason: the mapping's `generate` excludes the type that would use it

@@ -290,6 +290,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`extensions` is `22865313`'
 data_sources:
   desk_lamp:
     lookup: one
@@ -312,3 +314,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `22865313`'

@@ -98,6 +98,8 @@ resources:
       because: the mapping sets `pagination`
     - rule: list.resource
       because: the elements of `POST /deers/search` contain the ids of their objects
+    - rule: lock.entry
+      because: '`list` is `3c4e8608`, `templates` is `e79ce8fc`'
 data_sources:
   garden_ant:
     lookup: one
@@ -457,6 +459,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /deers/search` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `3c4e8608`, `templates` is `e79ce8fc`'
   garden_deers:
     lookup:
       many: deers
@@ -507,6 +511,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `3c4e8608`, `templates` is `e79ce8fc`'
 skipped:
 - subject: /ants
   reason: 'only a plural data source: no operation creates it'

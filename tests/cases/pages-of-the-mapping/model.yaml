@@ -102,6 +102,8 @@ data_sources:
       because: '`ant` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /ants` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `319f477d`'
   garden_ants:
     lookup:
       many: ants
@@ -165,6 +167,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `319f477d`'
   garden_bee:
     lookup: one
     arguments:
@@ -258,6 +262,8 @@ data_sources:
       because: '`bee` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /bees` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `69537e36`'
   garden_bees:
     lookup:
       many: bees
@@ -329,6 +335,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `69537e36`'
   garden_crow:
     lookup: one
     arguments:
@@ -422,6 +430,8 @@ data_sources:
       because: '`crow` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /crows` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `ec23f979`'
   garden_crows:
     lookup:
       many: crows
@@ -493,6 +503,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `ec23f979`'
   garden_deer:
     lookup: one
     arguments:
@@ -587,6 +599,8 @@ data_sources:
       because: '`deer` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /deers` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `db79a58b`'
   garden_deers:
     lookup:
       many: deers
@@ -648,6 +662,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `db79a58b`'
   garden_eel:
     lookup: one
     arguments:
@@ -738,6 +754,8 @@ data_sources:
       because: '`eel` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /eels` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `547bb939`'
   garden_eels:
     lookup:
       many: eels
@@ -816,6 +834,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `547bb939`'
   garden_flies:
     lookup:
       many: flies
@@ -892,6 +912,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `e1983b10`'
   garden_fly:
     lookup: one
     arguments:
@@ -980,6 +1002,8 @@ data_sources:
       because: '`fly` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /flies` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `e1983b10`'
   garden_gull:
     lookup: one
     arguments:
@@ -1068,6 +1092,8 @@ data_sources:
       because: '`gull` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /gulls` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `8871c171`'
   garden_gulls:
     lookup:
       many: gulls
@@ -1134,6 +1160,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.mapping
       because: the mapping sets `pagination`
+    - rule: lock.entry
+      because: '`list` is `8871c171`'
   garden_hare:
     lookup: one
     arguments:
@@ -1226,6 +1254,8 @@ data_sources:
       because: '`hare` is the last noun of its path'
     - rule: data_source.search.name
       because: '`GET /hares` returns the `name` of all objects'
+    - rule: lock.entry
+      because: '`list` is `bad1deb3`'
   garden_hares:
     lookup:
       many: hares
@@ -1296,6 +1326,8 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.page_number
       because: '`page` is the page number'
+    - rule: lock.entry
+      because: '`list` is `bad1deb3`'
 skipped:
 - subject: /ants/{id}
   reason: 'only a data source: no operation creates it'

@@ -210,6 +210,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.page_number
       because: '`page` is the page number'
+    - rule: lock.entry
+      because: '`parameters` is `75ae53f8`, `shared parameters` is `217bedc8`'
 data_sources:
   garden_bed:
     lookup: one
@@ -244,6 +246,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`parameters` is `75ae53f8`, `shared parameters` is `217bedc8`'
   garden_beds:
     lookup:
       many: beds
@@ -360,3 +364,5 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.page_number
       because: '`page` is the page number'
+    - rule: lock.entry
+      because: '`parameters` is `75ae53f8`, `shared parameters` is `217bedc8`'

@@ -138,6 +138,8 @@ resources:
       because: '`helper` fills `{helper}`'
     - rule: wait.mapping
       because: the mapping sets `wait`
+    - rule: lock.entry
+      because: '`timeouts` is `b587ff05`, `wait` is `469cbd2e`'
   garden_label:
     attributes:
       bed:
@@ -226,6 +228,8 @@ resources:
       because: '`bed` fills `{bed}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`element` is `09e00a2e`'
   garden_tap:
     attributes:
       bed:
@@ -356,6 +360,8 @@ resources:
       because: '`bed` fills `{bed}`'
     - rule: wait.mapping
       because: the mapping sets `wait`
+    - rule: lock.entry
+      because: '`element` is `49c10b7e`, `timeouts` is `b587ff05`, `wait` is `5107b352`'
 data_sources:
   garden_helper:
     lookup: one
@@ -423,6 +429,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`element` is `09e00a2e`'
   garden_tap:
     lookup: one
     arguments:
@@ -457,6 +465,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`element` is `49c10b7e`'
 skipped:
 - subject: GET /jobs/{job}
   reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it

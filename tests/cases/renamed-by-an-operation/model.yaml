@@ -180,6 +180,8 @@ resources:
       because: '`name` fills `{name}`'
     - rule: wait.mapping
       because: the mapping sets `wait`
+    - rule: lock.entry
+      because: '`parameters` is `e079c371`, `then` is `2f8e2665`, `wait` is `e5c86b53`'
 skipped:
 - subject: garden_shed
   reason: the mapping's `generate` excludes this data source

@@ -225,6 +225,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: data_source.search.name
       because: '`GET /sites/{siteId}/pools` returns the `label` of all objects'
+    - rule: lock.entry
+      because: '`attributes` is `71158bb5`'
   pond_pools:
     lookup:
       many: pools
@@ -346,3 +348,5 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+    - rule: lock.entry
+      because: '`attributes` is `71158bb5`'

@@ -175,6 +175,8 @@ resources:
       because: '`id` fills `{bedId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`defaults.server_defaults` is `0c67cde6`'
 data_sources:
   garden_bed:
     lookup: one
@@ -201,3 +203,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`defaults.server_defaults` is `0c67cde6`'

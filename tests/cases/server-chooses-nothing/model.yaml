@@ -188,6 +188,8 @@ resources:
       because: '`id` fills `{bedId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`defaults.server_defaults` is `dbe48d14`'
 data_sources:
   garden_bed:
     lookup: one
@@ -214,3 +216,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`defaults.server_defaults` is `dbe48d14`'

@@ -247,6 +247,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
+    - rule: lock.entry
+      because: '`find` is `9e604a31`'
 data_sources:
   garden_bed:
     lookup: one

@@ -347,3 +347,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`attributes` is `4d1ae21b`'

@@ -261,6 +261,8 @@ resources:
       because: '`id` fills `{bedId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`extensions` is `85110c6c`'
 data_sources:
   garden_bed:
     lookup: one
@@ -283,3 +285,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: lock.entry
+      because: '`extensions` is `85110c6c`'

@@ -213,6 +213,8 @@ resources:
       because: '`id` fills `{potId}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: lock.entry
+      because: '`etag` is `a44bc5a0`'
   garden_tool:
     at: /tools
     attributes:

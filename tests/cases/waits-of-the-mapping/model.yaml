@@ -170,6 +170,8 @@ resources:
       because: '`id` fills `{wellId}`'
     - rule: wait.mapping
       because: the mapping sets `wait`
+    - rule: lock.entry
+      because: '`defaults.timeouts` is `e9059cb5`, `timeouts` is `b4484c0e`, `wait` is `83468b27`'
 data_sources:
   garden_well:
     lookup: one

@@ -134,6 +134,8 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /beds/{bed}` contain the ids of their objects
+    - rule: lock.entry
+      because: '`create` is `7da9ac89`, `delete` is `035faf78`, `read` is `9d19c56f`, `templates` is `05719226`, `update` is `7da9ac89`'
 skipped:
 - subject: /beds/{bed}
   reason: 'only a data source: no operation creates it'

@@ -104,7 +104,7 @@ fn the_entry_is_written_only_after_an_install_and_only_beside_the_others() {
 }
 
 #[test]
-fn another_namespace_is_another_provider() {
+fn another_namespace_has_versions_of_its_own() {
     let project = project("integer");
     project.json(INSTALL);
     project.write("openapi.yaml", &widgets("string"));
@@ -113,7 +113,11 @@ fn another_namespace_is_another_provider() {
         "provider: {registry: tf.example.com/other/acme}",
     );
     let other = project.json(INSTALL);
-    assert_eq!((count(&other), &other["changes"]), (1, &json!([])));
+    assert_eq!(count(&other), 1);
+    assert_has(
+        &other["changes"].to_string(),
+        &["moved from `acme/acme`", "schema version 1"],
+    );
     assert_has(
         other["package"].as_str().unwrap(),
         &["mirror/tf.example.com/other/acme/0.0.1"],

@@ -17,7 +17,10 @@ fn shown_once(property: &str) -> String {
 
 #[tokio::test]
 async fn both_lines_in_the_message_do_what_it_says() {
-    let (old, later) = (next(None, &shown_once("receipt"), ""), shown_once("slip"));
+    let (old, later) = (
+        next(None, &shown_once("receipt"), ""),
+        shown_once("receipt_code"),
+    );
     let error = attempt(Some(&old), &later, "")
         .expect_err("refused")
         .replace('\\', "");
@@ -25,7 +28,7 @@ async fn both_lines_in_the_message_do_what_it_says() {
     for line in error.split('`').filter(|part| part.starts_with("upgrades")) {
         let new = next(Some(&old), &later, &format!("drink: {{{line}}}"));
         let state = upgraded(&new, &json!({"id": "1", "receipt": "r"})).await;
-        stored.push(state.expect("upgraded")["slip"].clone());
+        stored.push(state.expect("upgraded")["receipt_code"].clone());
     }
     assert_eq!(stored, [json!("r"), Json::Null]);
     let changes = diff(&old, &next(None, &later, ""));

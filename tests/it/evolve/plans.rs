@@ -112,7 +112,14 @@ async fn a_rule_that_every_configuration_follows_breaks_nothing() {
     for (old, new, keys, config, breaks) in [
         (ONE, with("minLength: 0").as_str(), "", &mode, false),
         (ONE, &with("maxLength: 5"), "", &mode, false),
-        (ONE, &with("maxLength: 4"), "", &mode, true),
+        (ONE, &with("maxLength: 4"), "", &mode, false),
+        (
+            &with("maxLength: 5"),
+            &with("maxLength: 4"),
+            "",
+            &mode,
+            true,
+        ),
         (
             ONE,
             TWO,

@@ -182,10 +182,12 @@ fn a_hostile_value_anywhere_is_refused_or_stays_data() {
 #[test]
 fn a_crate_of_version_2_keeps_an_envelope_that_it_has_as_an_attribute() {
     let case = tests::build::root().join("tests/cases/envelope-beside-an-id/openapi.yaml");
-    let model = |lock: Lock| {
+    let model = |lock: Lock, version: u8| {
         let sources = Sources::default();
+        let mapping = sources.add("mapping.yaml".as_ref(), format!("version: {version}"));
         let inputs = Inputs {
             document: sources.read(&case).expect("a document"),
+            mapping: mapping.ok(),
             lock,
             ..Inputs::default()
         };
@@ -199,14 +201,12 @@ fn a_crate_of_version_2_keeps_an_envelope_that_it_has_as_an_attribute() {
             .values()
             .any(|one| one.attributes.contains_key("result"))
     };
-    assert!(!has_envelope(&model(Lock::of_version(Version::Two))));
-    let released = model(Lock::of_version(Version::One));
-    let under = |version| {
-        model(Lock::of(Provider {
-            mapping_version: Some(version),
-            ..released.clone()
-        }))
+    assert!(!has_envelope(&model(Lock::default(), 2)));
+    let released = Provider {
+        mapping_version: Some(2),
+        ..model(Lock::default(), 1)
     };
+    let under = |version| model(Lock::of(released.clone()), version);
     assert_eq!(
         [2, 3].map(|version| has_envelope(&under(version))),
         [true, false]

@@ -10,7 +10,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
     (
         "generator/lower/src/",
         &[
-            &["infer", "check"],
+            &["infer", "check", "compare"],
             &["lower"],
             &["replay"],
             &["evolve", "report"],

@@ -50,16 +50,20 @@ pub fn check_file(provider: &Provider, number: usize, tree: &Tree, sink: &mut Si
 
 /// Whether a resource on trial keeps the invariants.
 pub(crate) fn is_sound(resource: &Resource) -> bool {
+    passes(|findings| check_resource("trial", resource, findings))
+}
+
+pub(crate) fn is_sound_data_source(source: &DataSource) -> bool {
+    passes(|findings| check_data_source("trial", source, findings))
+}
+
+fn passes(check: impl FnOnce(&mut Findings)) -> bool {
     let (mapping, mut sink) = (Default::default(), Sink::default());
     let origins = Origins {
         mapping: &mapping,
         document: 0,
     };
-    check_resource(
-        "trial",
-        resource,
-        &mut Findings::named("", origins, &mut sink),
-    );
+    check(&mut Findings::named("", origins, &mut sink));
     !sink.has_errors()
 }
 

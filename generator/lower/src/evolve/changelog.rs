@@ -38,10 +38,11 @@ pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
         let own = changes
             .iter()
             .filter(|change| heading_of(change.rule) == heading);
-        let entries: Vec<_> = own
-            .map(entry)
+        let mut entries: Vec<_> = own
+            .filter_map(entry)
             .filter(|entry| !release[start..].contains(entry))
             .collect();
+        entries.dedup();
         if entries.is_empty() {
             continue;
         }
@@ -103,13 +104,22 @@ fn heading_of(rule: Rule) -> &'static str {
     }
 }
 
-fn entry(change: &Change) -> String {
-    let mut sentence = change.sentence();
+/// Users do not know the model's fields, and need not hear of another request with the same effect.
+fn entry(change: &Change) -> Option<String> {
+    let mut sentence = match (change.rule, change.breaking) {
+        (Rule::Request, false) => return None,
+        (Rule::Request, true) => Change {
+            what: "is exchanged with the API in another way".to_owned(),
+            ..change.clone()
+        }
+        .sentence(),
+        _ => change.sentence(),
+    };
     if let Some(first) = sentence.get_mut(..1) {
         first.make_ascii_uppercase();
     }
-    match change.breaking {
+    Some(match change.breaking {
         true => format!("- **Breaking:** {sentence}. {}", change.advice),
         false => format!("- {sentence}."),
-    }
+    })
 }

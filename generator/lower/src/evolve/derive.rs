@@ -1,6 +1,8 @@
 //! The migrations that follow from two schemas of one resource.
 
-use super::{equivalence, pairs, simulate, type_name};
+use super::{pairs, simulate, type_name};
+use crate::compare::equivalence;
+use crate::diagnostic::nearest;
 use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
 
 /// Begins the name under which a value waits while two attributes exchange their names.
@@ -22,7 +24,7 @@ pub(super) struct Derived {
 #[derive(Debug)]
 pub(super) struct Loss {
     pub(super) path: String,
-    /// A new attribute that may be the same one under another name.
+    /// A new attribute of the same type and a similar name.
     pub(super) successor: Option<String>,
 }
 
@@ -60,7 +62,10 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
         .iter()
         .filter(|name| !is_known(name) && has(&new.attributes, name))
     {
-        let former = old.import.iter().find(|one| !new.import.contains(one));
+        let former = nearest(
+            old.import.iter().filter(|one| !new.import.contains(one)),
+            name,
+        );
         derived.obstacles.push(Obstacle {
             what: format!("objects are now read by `{name}`, which old states do not have"),
             remedy: former.map_or_else(String::new, |former| format!("move: {{{former}: {name}}}")),
@@ -82,13 +87,15 @@ impl Derived {
                 self.steps.push(Migration::Drop(format!("{at}{name}")));
                 continue;
             }
-            let successor = pairs.added.iter().find(|(_, one)| {
-                (one.presence, one.returned) == (removed.presence, removed.returned)
+            let alike = pairs.added.iter().filter(|(_, one)| {
+                (one.presence, one.returned, one.sensitive)
+                    == (removed.presence, removed.returned, removed.sensitive)
                     && equivalence::kinds(&one.kind, &removed.kind)
             });
+            let successor = nearest(alike.map(|(name, _)| *name), name);
             self.losses.push(Loss {
                 path: format!("{was}{name}"),
-                successor: successor.map(|(name, _)| format!("{was}{name}")),
+                successor: successor.map(|name| format!("{was}{name}")),
             });
         }
         let names = pairs.kept.iter().map(|((from, _), (to, _))| (*from, *to));

@@ -231,11 +231,18 @@ fn undecided(resource: &str, version: i64, Loss { path, successor }: &Loss) -> D
         "upgrading `{resource}` would discard the stored value of `{path}`, which the API may never return again"
     );
     let line = |step: String| format!("`upgrades: {{\"{version}\": {{{step}}}}}`");
-    let successor = successor.as_deref().unwrap_or("NEW_ATTRIBUTE");
+    let drop = line(format!("drop: [{path}]"));
+    let choices = match successor {
+        Some(successor) => {
+            let keep = line(format!("move: {{{path}: {successor}}}"));
+            format!("{keep} if both hold the same value, or {drop} to discard it")
+        }
+        None => {
+            format!("{drop} to discard it; a `move` step keeps it if the API has only renamed it")
+        }
+    };
     Diagnostic::error(Code::UpgradeUnderivable, message).help(format!(
-        "under `resources: {resource}:` write {} to keep it, or {} to discard it; {AFRESH}",
-        line(format!("move: {{{path}: {successor}}}")),
-        line(format!("drop: [{path}]")),
+        "under `resources: {resource}:` write {choices}; {AFRESH}"
     ))
 }
 

@@ -3,6 +3,7 @@
 //! It is the only record of names, schemas and upgrades, so no second file can disagree with it.
 
 use crate::diagnostic::{Sink, Stopped};
+use crate::lower::ModelFile;
 use crate::mapping::version::Version;
 use crate::model::Provider;
 use crate::source::Sources;
@@ -23,6 +24,12 @@ pub struct Lock {
     is_ignored: bool,
     version: Option<Version>,
     model: Arc<OnceLock<Option<Provider>>>,
+    /// The file that `model` was read from without its documentation, and then all of it.
+    whole: Arc<(OnceLock<PathBuf>, OnceLock<Option<Provider>>)>,
+    /// Whether a run may replace the file before a later one needs all of it.
+    is_reused: bool,
+    /// The types that inference decides again. An empty name stands for all.
+    pub(crate) updates: Vec<String>,
     ahead: Arc<Mutex<Option<ReadAhead>>>,
     /// Nothing will be generated, so a state that cannot be upgraded is no error.
     pub(super) is_preview: bool,
@@ -50,7 +57,7 @@ struct Finder {
     stated: Arc<OnceLock<String>>,
 }
 
-type Find = dyn Fn(&str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe;
+type Find = dyn Fn(&str, &str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe;
 
 impl std::fmt::Debug for Finder {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -69,9 +76,15 @@ impl Lock {
 
     /// The same, only to see what would change.
     pub fn preview(model: Provider) -> Self {
+        Self::of(model).previewed()
+    }
+
+    /// This lock, only to see what would change.
+    #[must_use]
+    pub fn previewed(self) -> Self {
         Self {
             is_preview: true,
-            ..Self::of(model)
+            ..self
         }
     }
 
@@ -95,6 +108,13 @@ impl Lock {
     pub fn by_address(
         find: impl Fn(&str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe + 'static,
     ) -> Self {
+        Self::by_name(move |address, _| find(address))
+    }
+
+    /// The same by the source address and the provider's name.
+    pub fn by_name(
+        find: impl Fn(&str, &str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe + 'static,
+    ) -> Self {
         let finder = Finder {
             find: Arc::new(find),
             stated: Arc::default(),
@@ -115,6 +135,7 @@ impl Lock {
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
         if self.model.get().is_none() {
             let model = self.file(name).filter(|_| !self.is_ignored).map(|path| {
+                self.whole.0.get_or_init(|| path.clone());
                 match self.read_earlier(&path) {
                     Some(model) => Ok(model),
                     None => read(&path, sources, sink),
@@ -123,6 +144,9 @@ impl Lock {
             // With `--watch` the next run must not take a broken lock for none.
             let model = model.transpose().ok()?;
             self.model.get_or_init(|| model);
+            if self.is_reused {
+                self.whole();
+            }
         }
         self.previous()
     }
@@ -157,6 +181,24 @@ impl Lock {
         }
     }
 
+    /// Lets inference decide these types again, as `--update` does. An empty name stands for all.
+    #[must_use]
+    pub fn updating(self, types: &[String]) -> Self {
+        Self {
+            updates: types.to_vec(),
+            ..self
+        }
+    }
+
+    /// For several runs, of which the first replaces the file.
+    #[must_use]
+    pub fn reused(self) -> Self {
+        Self {
+            is_reused: true,
+            ..self
+        }
+    }
+
     /// No model, but the version for a mapping that states none.
     pub fn of_version(version: Version) -> Self {
         Self {
@@ -182,7 +224,7 @@ impl Lock {
             Place::Crate(folder) => folder.join("model.yaml"),
             Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
             Place::ByAddress(Finder { find, stated }) => {
-                find(stated.get().unwrap_or(&naming::default_address(name)))?
+                find(stated.get().unwrap_or(&naming::default_address(name)), name)?
             }
         };
         // Writing refuses links and folders, and says so.
@@ -192,6 +234,13 @@ impl Lock {
     /// The previous model, once it is open. It may lack documentation: see [`replay::baseline`].
     pub fn previous(&self) -> Option<&Provider> {
         self.model.get()?.as_ref()
+    }
+}
+
+impl ModelFile for Lock {
+    fn whole(&self) -> Option<&Provider> {
+        let (path, model) = &*self.whole;
+        model.get_or_init(|| replay::whole(path.get()?)).as_ref()
     }
 }
 

@@ -3,9 +3,9 @@
 pub mod changelog;
 mod derive;
 mod diff;
-mod equivalence;
 mod history;
 mod lock;
+pub(crate) mod offers;
 mod pairs;
 mod simulate;
 

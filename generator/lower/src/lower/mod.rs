@@ -3,7 +3,7 @@
 //! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. The passes of a resource
 //! are listed in `resource`.
 //!
-//! - `previous`: names and ids that the previous model pins
+//! - `previous`: the names of types that the previous model pins
 //! - `schema`: validators, formats and values of one schema
 //! - `reference`: operations and response properties that the mapping names
 //! - `field`: each field's location and shape in every body
@@ -21,6 +21,7 @@
 //! - `resource`: resources, associations and elements
 //! - `data_source`: singular and plural data sources
 //! - `invocation`: actions and ephemeral resources
+//! - `locked`: the decisions of the previous model, where inference would now take others
 //! - `assembly`: the provider as a whole
 
 mod assembly;
@@ -33,6 +34,7 @@ mod identity;
 mod invocation;
 mod lifecycle;
 mod lint;
+mod locked;
 mod operation;
 mod overrides;
 mod previous;
@@ -66,6 +68,7 @@ use std::rc::Rc;
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
+pub(crate) use self::locked::{Inferred, ModelFile, Previous};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
@@ -84,7 +87,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     lower_after(None, api, mapping, fallback, sink)
 }
 
-/// The same, keeping the names of the `previous` model.
+/// The same, keeping the decisions of the `previous` model.
 pub fn lower_after(
     previous: Option<&Provider>,
     api: &Api,
@@ -92,18 +95,24 @@ pub fn lower_after(
     fallback: &str,
     sink: &mut Sink,
 ) -> (Provider, Known) {
-    lower_part(None, previous, api, mapping, fallback, sink)
+    let previous = previous.map(|model| Previous {
+        model,
+        file: None,
+        updates: &[],
+    });
+    let (provider, known, _) = lower_part(None, previous, api, mapping, fallback, sink);
+    (provider, known)
 }
 
 /// With `only`, a resource's name in the mapping, the provider has just that resource and its data sources.
 pub(crate) fn lower_part(
     only: Option<&str>,
-    previous: Option<&Provider>,
+    previous: Option<Previous<'_>>,
     api: &Api,
     mapping: &Mapping,
     fallback: &str,
     sink: &mut Sink,
-) -> (Provider, Known) {
+) -> (Provider, Known, Inferred) {
     let name = name(api, mapping, fallback, sink);
     let access = authentication::lower(api, mapping, &name, sink);
     let connection = connection::lower(api, mapping, &name);
@@ -117,7 +126,8 @@ pub(crate) fn lower_part(
     let uncalled = Uncalled::default();
     let calls = Calls::new(api);
     let rules = rules::Rules::new(api, mapping);
-    let pinned = previous.map(|previous| previous::Pinned::new(api, previous));
+    let pinned = previous.map(|previous| previous::Pinned::new(api, previous.model));
+    let locked = locked::Locked::new(api, mapping, previous);
     let objects = Rc::new(Objects::new(pinned.unwrap_or_default()));
     let context = Context {
         api,
@@ -136,21 +146,23 @@ pub(crate) fn lower_part(
         parameters,
         ..block::empty(api, mapping, name, &access, &servers)
     };
-    assembly::add_types(context, &mut provider, only, sink);
+    assembly::add_types(context, &locked, &mut provider, only, sink);
     if only.is_some() {
-        return (provider, objects.known.take());
+        return (provider, objects.known.take(), locked.inferred.take());
     }
     access.add_scopes(api, &mut provider);
     (provider.variables, provider.servers) = servers.found();
     custom::add(&mut provider, mapping, sink);
-    path_defaults::others(&mut provider, &mapping.provider);
     default_values::add(&mut provider, &mapping.provider, sink);
     block::report(&provider, &mapping.provider, sink);
     undeleted.report(&provider, sink);
     provider.skipped.sort();
     provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);
-    (provider, objects.known.take())
+    if let Some(previous) = previous {
+        locked::removed::report(api, mapping, previous, &provider, sink);
+    }
+    (provider, objects.known.take(), locked.inferred.take())
 }
 
 /// The diagnostics that need the finished provider.

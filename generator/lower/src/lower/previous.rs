@@ -32,10 +32,10 @@ struct Former {
 #[derive(Clone, Debug, Default)]
 pub struct Pinned {
     by_operation: HashMap<usize, Vec<Former>>,
-    /// The attributes that filled the path parameters of resources, by the operation that creates them.
-    bound: HashMap<usize, HashMap<String, Attribute>>,
     /// What data sources called their lists, by type name.
     lists: HashMap<String, String>,
+    /// The names of resources by the operation that creates them now, which may be another one.
+    successors: RefCell<HashMap<usize, String>>,
     /// The former attributes of what is being lowered.
     current: RefCell<Vec<Attributes>>,
 }
@@ -44,13 +44,16 @@ impl Pinned {
     pub fn new(api: &Api, previous: &Provider) -> Self {
         let mut indexes = HashMap::new();
         for (index, call) in api.operations.iter().enumerate() {
-            let key = (call.method.as_str(), infer::key(&call.path));
-            indexes.entry(key).or_insert(index);
+            // Paths may differ only in the names of their parameters.
+            for path in [call.path.replace("+}", "}"), infer::key(&call.path)] {
+                indexes.entry((call.method.as_str(), path)).or_insert(index);
+            }
         }
         let prefix = format!("{}_", previous.name);
         let mut pinned = Self::default();
         let mut add = |role, name: &str, call: &Operation, attributes: &Attributes| {
-            let index = indexes.get(&(call.method.as_str(), infer::key(&call.path)));
+            let mut paths = [call.path.replace("+}", "}"), infer::key(&call.path)].into_iter();
+            let index = paths.find_map(|path| indexes.get(&(call.method.as_str(), path)));
             if let (Some(index), Some(name)) = (index, name.strip_prefix(&prefix)) {
                 let (name, attributes) = (name.to_owned(), attributes.clone());
                 let former = Former {
@@ -98,25 +101,6 @@ impl Pinned {
         for (name, one) in &previous.ephemeral {
             add(Role::Ephemeral, name, &one.open, &one.attributes);
         }
-        for one in previous
-            .resources
-            .values()
-            .filter(|one| one.element.is_none())
-        {
-            let calls = &one.operations;
-            let key = (calls.create.method.as_str(), infer::key(&calls.create.path));
-            let all = [&calls.update, &calls.delete, &calls.read]
-                .into_iter()
-                .flatten();
-            let bound =
-                all.flat_map(|call| &call.path_parameters)
-                    .filter_map(|(parameter, name)| {
-                        Some((parameter.clone(), one.attributes.get(name)?.clone()))
-                    });
-            pinned
-                .bound
-                .extend(indexes.get(&key).map(|index| (*index, bound.collect())));
-        }
         for (name, one) in &previous.data_sources {
             if let Lookup::Many(list) = &one.lookup {
                 pinned.lists.insert(name.clone(), list.clone());
@@ -125,9 +109,17 @@ impl Pinned {
         pinned
     }
 
-    /// The attribute that filled each path parameter, if the proposal was a resource.
-    pub fn bound(&self, proposal: &Proposal) -> Option<&HashMap<String, Attribute>> {
-        self.bound.get(&proposal.create?)
+    /// Lets the proposal with this create have the `name` of the resource that it continues.
+    pub fn succeed(&self, create: usize, name: &str) {
+        self.successors.borrow_mut().insert(create, name.to_owned());
+    }
+
+    pub fn was_resource(&self, proposal: &Proposal) -> bool {
+        let successors = self.successors.borrow();
+        proposal.create.is_some_and(|create| {
+            successors.contains_key(&create)
+                || self.formers(create).any(|one| one.role == Role::Resource)
+        })
     }
 
     /// Whether the operation was read as one object, and not as a list.
@@ -177,7 +169,9 @@ impl Pinned {
     }
 
     fn name_of(&self, proposal: &Proposal) -> Option<String> {
-        let single = self.name(proposal.create, Role::Resource);
+        let successors = self.successors.borrow();
+        let successor = proposal.create.and_then(|create| successors.get(&create));
+        let single = (successor.map(String::as_str)).or(self.name(proposal.create, Role::Resource));
         // Its read was a data source under the name of a verb.
         if proposal.is(Fact::Assembled) {
             return single.map(str::to_owned);
@@ -220,9 +214,13 @@ impl Pinned {
                     .is_some_and(|create| create.call.is_some())
         };
         let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
+        // The name of a resource is not for what has the read of its data source.
+        let of_resources = BTreeSet::from_iter(self.successors.borrow().values().cloned());
         let claims = all.iter_mut().map(|proposal| {
             self.keep_single(proposal);
-            let former = self.name_of(proposal).filter(is_inferred);
+            let is_free =
+                |name: &String| self.was_resource(proposal) || !of_resources.contains(name);
+            let former = self.name_of(proposal).filter(is_inferred).filter(is_free);
             let path = infer::path(api, proposal);
             (&mut proposal.name, former, path)
         });
@@ -248,8 +246,13 @@ impl Pinned {
     /// What is lowered from now on is made of these operations.
     pub fn enter(&self, operations: impl IntoIterator<Item = usize>) {
         let formers = operations.into_iter().flat_map(|index| self.formers(index));
-        self.current
-            .replace(formers.map(|former| former.attributes.clone()).collect());
+        let mut formers = Vec::from_iter(formers);
+        // A list may have both of two properties whose names collide in the resource.
+        if formers.iter().any(|one| one.role == Role::Resource) {
+            formers.retain(|one| one.role == Role::Resource);
+        }
+        let attributes = formers.iter().map(|former| former.attributes.clone());
+        self.current.replace(attributes.collect());
     }
 
     /// For a call that is lowered apart from all others.

@@ -6,6 +6,7 @@ mod references;
 mod values;
 
 pub use baseline::baseline;
+pub(crate) use baseline::whole;
 
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};

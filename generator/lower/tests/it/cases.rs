@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
 const FIX: &str = "if the change is wanted: UPDATE=1 cargo test --workspace --test lowering";
 
-fn cases() -> Vec<PathBuf> {
+pub fn cases() -> Vec<PathBuf> {
     let folder = Path::new(CASES);
     let entries = std::fs::read_dir(folder).expect("tests/cases");
     let mut cases: Vec<PathBuf> = entries

@@ -122,6 +122,10 @@ facts! {
     UpdateUnused = "update.unused",
     /// A list across all parents.
     ListedEverywhere = "data_source.everywhere",
+    /// The lock has overruled inference.
+    Kept = "lock.kept",
+    /// The explanation has a digest of each mapping line that shapes the type.
+    EntryDigests = "lock.entry",
 }
 
 impl Fact {

@@ -22,6 +22,9 @@ pub struct Announcement<'a> {
     pub changes: &'a [Change],
     pub lock: &'a Path,
     pub is_lock_written: bool,
+    pub former_lock: Option<&'a Path>,
+    /// Why no lock could be written.
+    pub obstacle: Option<&'a std::io::Error>,
     /// Whether the project had no history.
     pub is_first: bool,
 }
@@ -70,6 +73,13 @@ impl Announcement<'_> {
             (self.address, self.installed, self.mirror.is_in_home);
         let is_dynamic = cfg!(all(target_os = "linux", not(target_feature = "crt-static")));
         let warnings = [
+            self.obstacle.map(|error| {
+                format!(
+                    "`{}` cannot be written: {error}. The mirror has the only history of this provider, so keep it, or \
+                    run `gen install` once where the project is writable and commit the lock",
+                    self.lock.display()
+                )
+            }),
             (is_in_home && !address.is_placeholder()).then(|| {
                 format!(
                     "this install hides the registry's releases of `{address}` from all your projects. \
@@ -127,8 +137,14 @@ impl Announcement<'_> {
         let mut text = String::new();
         if self.is_lock_written {
             text += &format!(
-                "Commit `{}`, which keeps names and state upgrades.\n",
+                "Commit `{}`, which keeps schemas and state upgrades.\n",
                 self.lock.display()
+            );
+        }
+        if let Some(former) = self.former_lock {
+            text += &format!(
+                "It replaces `{}`, the lock of the former source address.\n",
+                former.display()
             );
         }
         let is_new = self.is_lock_written && !self.is_first

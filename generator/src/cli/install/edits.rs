@@ -15,6 +15,10 @@ pub struct Edits<'a> {
     pub lock_path: PathBuf,
     present: Option<LockFile>,
     pub lock: Option<LockFile>,
+    /// The lock under a former source address, which the new one replaces.
+    pub former_lock: Option<PathBuf>,
+    /// Why the project stays without a lock.
+    pub obstacle: Option<std::io::Error>,
     requirements: Option<(&'a Requirements, String)>,
 }
 
@@ -39,11 +43,16 @@ impl<'a> Edits<'a> {
         };
         let mut requirements = None;
         if let Some(file) = &history.requirements {
-            let text = file.with(&entry, |other| history.lock_path(other).exists())?;
+            let text = file.with(&entry, |other| history.has_lock(other))?;
             requirements = text.map(|text| (file, text));
         }
+        let obstacle = history.obstacle(address);
         Ok(Self {
             lock: (!is_current).then(|| package.lock(version)),
+            former_lock: history
+                .former_lock(address, &model.name)
+                .filter(|_| obstacle.is_none()),
+            obstacle,
             lock_path,
             present,
             requirements,
@@ -79,14 +88,17 @@ impl<'a> Edits<'a> {
     }
 
     pub fn write(&self) -> Result<(), Problem> {
-        if let Some(lock) = &self.lock {
-            lock.write(&self.lock_path).map_err(|error| Problem {
-                sentence: format!(
-                    "the provider is installed, but `{}` cannot be written: {error}",
-                    self.lock_path.display()
-                ),
-                help: "run `gen install` in a writable folder of the project".to_owned(),
-            })?;
+        if let Some(lock) = self.lock.as_ref().filter(|_| self.obstacle.is_none()) {
+            let written = lock.write(&self.lock_path);
+            written
+                .and_then(|()| self.former_lock.iter().try_for_each(std::fs::remove_file))
+                .map_err(|error| Problem {
+                    sentence: format!(
+                        "the provider is installed, but `{}` cannot be written: {error}",
+                        self.lock_path.display()
+                    ),
+                    help: "run `gen install` in a writable folder of the project".to_owned(),
+                })?;
         }
         self.requirements
             .as_ref()

@@ -30,6 +30,28 @@ impl History {
         lock_file::path(&self.folders, address)
     }
 
+    /// With or without the host that a short address implies.
+    pub fn has_lock(&self, address: &Address) -> bool {
+        let qualified = address.qualified().into_iter();
+        let mut others = qualified.filter_map(|one| Address::parse(&one).ok());
+        self.lock_path(address).exists() || others.any(|one| self.lock_path(&one).exists())
+    }
+
+    /// The lock that the provider had under another source address, if it has none under this one.
+    pub fn former_lock(&self, address: &Address, name: &str) -> Option<PathBuf> {
+        let default = Address::parse(&crate::naming::default_address(name)).ok()?;
+        let of_default = Some(self.lock_path(&default)).filter(|path| path.exists());
+        let former = lock_file::of_other_address(&self.folders, address).or(of_default)?;
+        let is_own = crate::source::top_level_value(&former, "name").is_some_and(|own| own == name);
+        (is_own && !self.lock_path(address).exists()).then_some(former)
+    }
+
+    /// Why the project cannot get its first lock.
+    pub fn obstacle(&self, address: &Address) -> Option<std::io::Error> {
+        let path = self.lock_path(address);
+        (!path.exists()).then(|| lock_file::obstacle(&path))?
+    }
+
     pub fn predecessor(&self, address: &Address) -> Result<Option<Predecessor>, Problem> {
         if let Some(lock) = LockFile::read(&self.lock_path(address))? {
             return Ok(Some(Predecessor::Locked(lock)));
@@ -53,12 +75,12 @@ impl History {
     }
 
     /// In the home folder, a version that has a lock is another project's unless this one requires it. A project that
-    /// has left the home folder finds only that version there.
+    /// has left the home folder finds only that version there. One that can have no lock has only the mirror.
     fn newest_own(&self, address: &Address) -> Option<(Version, Vec<PathBuf>)> {
         let required = self.required(address);
-        let is_own = |version: &Version| {
-            !self.mirror.is_in_home || version.is_counted() || Some(*version) == required
-        };
+        let is_shared = self.mirror.is_in_home && self.obstacle(address).is_none();
+        let is_own =
+            |version: &Version| !is_shared || version.is_counted() || Some(*version) == required;
         let own = self
             .mirror
             .versions(address)
@@ -74,8 +96,11 @@ impl History {
         all.max_by_key(|(version, _)| *version)
     }
 
-    /// The file with the predecessor's model, if that is intact.
-    pub fn model(&self, address: &Address) -> Option<PathBuf> {
+    /// The file with the predecessor's model, if that is intact. `name` is the provider's.
+    pub fn model(&self, address: &Address, name: &str) -> Option<PathBuf> {
+        if let Some(former) = self.former_lock(address, name) {
+            return Some(former);
+        }
         Some(match self.predecessor(address).ok()?? {
             Predecessor::Locked(_) => self.lock_path(address),
             Predecessor::Adopted(_, folder) => folder.join(MODEL),

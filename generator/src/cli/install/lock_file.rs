@@ -2,7 +2,10 @@
 
 use super::address::Address;
 use super::version::Version;
+use crate::diagnostic::Sink;
 use crate::files::Problem;
+use crate::replay;
+use crate::source::{self, Sources};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -24,6 +27,28 @@ pub fn path(folders: &[PathBuf], address: &Address) -> PathBuf {
     paths.find(|path| path.exists()).unwrap_or(first)
 }
 
+/// The only lock in the `folders` of a provider with this name and any namespace or host.
+pub fn of_other_address(folders: &[PathBuf], address: &Address) -> Option<PathBuf> {
+    let ending = format!("_{}.lock.yaml", address.name);
+    folders.iter().find_map(|folder| {
+        let entries = super::mirror::entries(&Path::new(".").join(folder)).into_iter();
+        let names = entries.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
+        let mut names = names.filter(|name| name.ends_with(&ending));
+        names
+            .next()
+            .filter(|_| names.next().is_none())
+            .map(|name| folder.join(name))
+    })
+}
+
+/// Why no file can be added to the folder of `path`, which exists.
+pub fn obstacle(path: &Path) -> Option<io::Error> {
+    let folder = Path::new(".").join(path.with_file_name(""));
+    tempfile::tempfile_in(&folder)
+        .err()
+        .filter(|_| folder.is_dir())
+}
+
 impl LockFile {
     pub fn read(path: &Path) -> Result<Option<Self>, Problem> {
         let damaged = |what: String| {
@@ -39,7 +64,9 @@ impl LockFile {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(damaged(format!("cannot be read: {error}"))),
             // Git may have converted the line ends.
-            Ok(text) => match Self::parse(&text.replace("\r\n", "\n")) {
+            Ok(text) => match Self::parse(&text.replace("\r\n", "\n"))
+                .or_else(|| Self::reformatted(&text))
+            {
                 None => Err(damaged("was edited or merged".to_owned())),
                 lock => Ok(lock),
             },
@@ -55,6 +82,18 @@ impl LockFile {
             model: model.to_owned(),
         };
         (lock.header() == header).then_some(lock)
+    }
+
+    /// A formatter changes the text and not the model, which has its checksum again once it is printed.
+    fn reformatted(text: &str) -> Option<Self> {
+        let mut comments = text
+            .lines()
+            .filter_map(|line| line.trim().strip_prefix('#'));
+        let header = comments.find(|line| line.trim_start().starts_with("Version "))?;
+        let (sources, sink) = (Sources::default(), &mut Sink::default());
+        let number = sources.add(Path::new("lock.yaml"), text.to_owned()).ok()?;
+        let model = source::to_yaml(&replay::read(&sources, number, sink).ok()?).ok()?;
+        Self::parse(&format!("{NOTICE}# {}\n{model}", header.trim_start()))
     }
 
     /// One line, so that any two changes conflict in a merge.

@@ -28,6 +28,7 @@ use address::Address;
 use announcement::Announcement;
 use edits::Edits;
 use history::History;
+use lock_file::LockFile;
 use mirror::Mirror;
 use package::Package;
 use required_providers::Requirements;
@@ -35,8 +36,8 @@ use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 It prints the `required_providers` block, or updates its entry in `--out`. A lock in the project,
-NAMESPACE_NAME.lock.yaml, keeps names and state upgrades: commit it. A provider that has changed gets
-a higher version, which `terraform init -upgrade` selects.
+NAMESPACE_NAME.lock.yaml, keeps its schemas and state upgrades: commit it. A provider that has
+changed gets a higher version, which `terraform init -upgrade` selects.
 
 Examples:
   gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf
@@ -48,7 +49,7 @@ Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("lock", |lock| lock.help("A generated crate or an installed package whose names are kept [default: the project's lock]")))]
+#[command(mut_arg("lock", |lock| lock.help("A generated crate or an installed package whose decisions are kept [default: the project's lock]")))]
 pub struct Arguments {
     /// The filesystem mirror to write into [default: one in the home folder, which needs no configuration]
     #[arg(long, value_name = "FOLDER")]
@@ -63,7 +64,7 @@ pub struct Arguments {
     no_lock: bool,
 
     /// Install the version of the lock, and fail if the lock or the file of `--out` would change
-    #[arg(long, conflicts_with_all = ["lock", "no_lock"])]
+    #[arg(long, conflicts_with_all = ["lock", "no_lock", "update"])]
     locked: bool,
 
     #[command(flatten)]
@@ -96,6 +97,12 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         Package::of(&model, release, old.as_ref())?,
     );
     let is_overridden = arguments.no_lock || input.lock.is_some();
+    if let Some(former) = history
+        .former_lock(&address, &model.name)
+        .filter(|_| !is_overridden)
+    {
+        LockFile::read(&former)?;
+    }
     let version = match history.version(&address, &package, is_overridden) {
         Err(problem) if arguments.locked => return Ok(differs(&problem, input)),
         other => other?,
@@ -124,7 +131,9 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         installed: &installed,
         changes: &changes,
         lock: &edits.lock_path,
-        is_lock_written: edits.lock.is_some(),
+        is_lock_written: edits.lock.is_some() && edits.obstacle.is_none(),
+        former_lock: edits.former_lock.as_deref(),
+        obstacle: edits.obstacle.as_ref(),
         is_first,
     };
     announcement.print();
@@ -164,7 +173,8 @@ fn lock(arguments: &Arguments, history: &History) -> Lock {
         return input::lock(&arguments.input);
     }
     let history = history.clone();
-    let lock = Lock::by_address(move |source| history.model(&Address::parse(source).ok()?));
+    let lock =
+        Lock::by_name(move |source, name| history.model(&Address::parse(source).ok()?, name));
     match arguments.no_lock {
         true => lock.ignored(),
         false => lock,

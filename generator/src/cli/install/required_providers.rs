@@ -192,11 +192,7 @@ impl Requirements {
         }
         let place = |value: &Expression| value.span().unwrap_or_default();
         let Some(source) = source else {
-            let indent = indent_at(text, own.span().unwrap_or_default().start);
-            return Ok(vec![(
-                place(&own.value),
-                indented(&entry.object(), indent).trim().to_owned(),
-            )]);
+            return Ok(with_source(text, own, entry));
         };
         let mut edits =
             Vec::from_iter((!is_same).then(|| (place(source), format!("\"{}\"", entry.address))));
@@ -216,6 +212,35 @@ impl Requirements {
             help: "check its folder and permissions, or omit `--out`".to_owned(),
         })
     }
+}
+
+/// For an entry without a source: a version alone, or an object that may have `configuration_aliases`.
+fn with_source(text: &str, own: &Attribute, entry: &Entry<'_>) -> Vec<Edit> {
+    let (place, version) = (own.value.span().unwrap_or_default(), member(own, "version"));
+    let indent = indent_at(text, own.span().unwrap_or_default().start);
+    let members = own.value.as_object().map_or(0, |object| object.len());
+    if members <= usize::from(version.is_some()) {
+        return vec![(place, indented(&entry.object(), indent).trim().to_owned())];
+    }
+    let constraint = format!("\"{}\"", entry.constraint);
+    let mut added = vec![format!("source = \"{}\"", entry.address)];
+    added.extend(version.is_none().then(|| format!("version = {constraint}")));
+    let added = added
+        .iter()
+        .map(|line| match text[place.clone()].contains('\n') {
+            true => format!("\n{indent}  {line}"),
+            false => format!(" {line},"),
+        });
+    let (mut added, start) = (String::from_iter(added), place.start + 1);
+    if added.starts_with('\n')
+        && !text[start..]
+            .trim_start_matches([' ', '\t', '\r'])
+            .starts_with('\n')
+    {
+        added += &format!("\n{indent} ");
+    }
+    let version = version.map(|one| (one.span().unwrap_or_default(), constraint));
+    [(start..start, added)].into_iter().chain(version).collect()
 }
 
 /// After the source, which ends at `end`.
@@ -276,18 +301,26 @@ fn has_source(entry: &Attribute, address: &Address) -> bool {
         .and_then(Expression::as_str)
         .unwrap_or_default()
         .to_ascii_lowercase();
-    let mut short = HOSTS
-        .iter()
-        .filter_map(|host| source.strip_prefix(host)?.strip_prefix('/'));
-    source == address.to_string() || short.any(|short| short == address.to_string())
+    let without_host = |source: &str| {
+        let mut short = HOSTS
+            .iter()
+            .filter_map(|host| source.strip_prefix(host)?.strip_prefix('/'));
+        short.next().map(str::to_owned)
+    };
+    let own = address.to_string();
+    source == own
+        || without_host(&source) == Some(own.clone())
+        || without_host(&own) == Some(source)
 }
 
-/// Another file of the module with a `required_providers` block. An override file may repeat it.
+/// Another file of the module with a `required_providers` block. An override file may repeat it, and a hidden one is not read.
 fn other_file(path: &Path) -> Option<PathBuf> {
     let is_main = |path: &Path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let stem = name.strip_suffix(".tf").or(name.strip_suffix(".tf.json"));
-        stem.is_some_and(|stem| stem != "override" && !stem.ends_with("_override"))
+        let name = name.strip_suffix(".json").unwrap_or(&name);
+        let stem = name.strip_suffix(".tf").or(name.strip_suffix(".tofu"));
+        !name.starts_with('.')
+            && stem.is_some_and(|stem| stem != "override" && !stem.ends_with("_override"))
     };
     let folder = path.parent().filter(|one| !one.as_os_str().is_empty());
     let entries = fs::read_dir(folder.unwrap_or(Path::new(".")))

@@ -6,7 +6,7 @@ use super::Arguments;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
-use crate::evolve::{self, Change, Lock};
+use crate::evolve::{self, Change};
 use crate::files::Problem;
 use crate::report::Analysis;
 use crate::source;
@@ -199,12 +199,8 @@ async fn execute(
 /// What the mapping as it is now changes in the crate of `--lock`.
 fn changes(input: &InputArguments, name: &str) -> Option<Vec<Change>> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
-    inputs.lock = Lock::preview(
-        inputs
-            .lock
-            .open(name, &sources, &mut Sink::default())?
-            .clone(),
-    );
+    inputs.lock = inputs.lock.previewed();
+    inputs.lock.open(name, &sources, &mut Sink::default())?;
     let model = crate::understand(sources, &inputs, &mut Sink::default())
         .1
         .ok()?;

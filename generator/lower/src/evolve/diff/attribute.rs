@@ -2,8 +2,9 @@
 
 use super::validation::Siblings;
 use super::{Log, Rule, code, request, validation};
-use crate::diagnostic::surely;
-use crate::evolve::{equivalence, pairs, type_name};
+use crate::compare::equivalence;
+use crate::diagnostic::nearest;
+use crate::evolve::{pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Literal, Presence};
 
 /// What users do with attributes.
@@ -42,7 +43,7 @@ pub(super) fn compare(
         let alike = pairs.added.iter().filter(|(_, one)| {
             equivalence::kinds(&one.kind, &gone.kind) && usage == Usage::Managed
         });
-        let hint = surely(alike.map(|(name, _)| *name), name).map(|new| {
+        let hint = nearest(alike.map(|(name, _)| *name), name).map(|new| {
             format!("If the API renamed it, `attributes: {{{at}{new}: {{rename: {name}}}}}` keeps its name and value.")
         });
         log.removed(&format!("{at}{name}"));
@@ -56,6 +57,13 @@ pub(super) fn compare(
     };
     for (name, one) in pairs.added {
         let path = format!("{at}{name}");
+        if old
+            .values()
+            .any(|constant| request::is_default_of(constant, one))
+        {
+            log.added(&path);
+            continue;
+        }
         let is_in_states = old.contains_key(name) || log.renames.contains_key(&path);
         added(one, &path, usage, is_in_states, log);
     }
@@ -120,15 +128,17 @@ fn kept(
         let [old, new] = [old, new].map(|one| siblings.effective(&one.validators, was_required));
         validation::compare(&old, &new, path, log);
     }
-    if usage == Usage::Managed {
+    if usage == Usage::Managed && !log.in_replacing {
         replacement(old, new, path, log);
     }
     request::attribute(old, new, path, usage, log);
     let in_secret = log.in_secret || old.sensitive || new.sensitive;
+    let in_replacing = log.in_replacing || old.replaces;
     if let (Some(old), Some(new)) = (old.kind.object(), new.kind.object()) {
-        let outer = std::mem::replace(&mut log.in_secret, in_secret);
+        let outer = (log.in_secret, log.in_replacing);
+        (log.in_secret, log.in_replacing) = (in_secret, in_replacing);
         compare(old, new, &format!("{path}."), usage, log);
-        log.in_secret = outer;
+        (log.in_secret, log.in_replacing) = outer;
     }
 }
 
@@ -249,7 +259,7 @@ pub(super) fn default([old, new]: [Option<String>; 2], is_set: bool, path: &str,
     }
 }
 
-fn literal(value: &Literal) -> String {
+pub(super) fn literal(value: &Literal) -> String {
     match value {
         Literal::String(text) => code(&format!("\"{text}\"")),
         Literal::Number(text) | Literal::Json(text) => code(text),

@@ -77,6 +77,8 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         name: new.name.clone(),
         changes: Vec::new(),
         in_secret: false,
+        in_replacing: false,
+        had_update: true,
         renames: structure::Renames::new(),
     };
     block::compare(old, new, &mut log);
@@ -159,6 +161,10 @@ struct Log {
     changes: Vec<Change>,
     /// Whether an attribute around the present ones is sensitive.
     in_secret: bool,
+    /// Whether any change of an attribute around them replaced the object.
+    in_replacing: bool,
+    /// Whether the old resource had an update.
+    had_update: bool,
     /// Of the current type.
     renames: structure::Renames,
 }

@@ -5,9 +5,11 @@
 use super::attribute::Usage;
 use super::structure::{self, Difference, Renames, differences};
 use super::{Log, Rule, code};
+use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Kind, Presence, Provider, Resource,
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Kind, Presence, Provider, Reset,
+    Resource, Sent, Then, When,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -44,14 +46,12 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         ["operations", _, "path"] if is_relocated => true,
         // The rules `replace` and `destroy` judge whether these exist.
         ["operations", "update" | "delete"] => true,
+        // The attributes report what is read now.
+        ["operations", "read"] => one.old.is_null(),
         ["operations", "list", ..] | ["find" | "waiting" | "hooks", ..] => true,
         ["operations", "create", "method" | "path"] | ["operations", "update", "path"] => true,
         ["operations", "delete", "gone", ..] => true,
-        // Such requests only send what a configuration changes.
-        ["operations", "then"] if one.old.is_null() => {
-            let mut added = one.new.as_array().into_iter().flatten();
-            added.all(|then| then["when"] == "update")
-        }
+        ["operations", "then", ..] if has_same_effects(old, new) => true,
         ["operations", "then", _, "call", field @ ..] | ["operations", _, field @ ..] => {
             is_transport(field, one)
         }
@@ -59,6 +59,31 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         ["on_conflict"] => one.new == "error",
         _ => false,
     });
+}
+
+/// Whether the further requests that come or go only send what a configuration changes, or a new attribute.
+fn has_same_effects(old: &Resource, new: &Resource) -> bool {
+    let (before, after) = (&old.operations.then, &new.operations.then);
+    let is_other = |one: &&Then, all: &[Then]| {
+        let mut same = all.iter().filter(|other| other.when == one.when);
+        same.all(|other| pairs::call(&other.call) != pairs::call(&one.call))
+    };
+    let is_for_new = |one: &Then| {
+        let supplied = one.supplied().iter().map(String::as_str);
+        let names = Vec::from_iter(
+            one.carried()
+                .into_iter()
+                .chain(one.edited())
+                .chain(supplied),
+        );
+        !names.is_empty() && names.iter().all(|name| old.attributes.find(name).is_none())
+    };
+    let kept = before.iter().filter(|one| !is_other(one, after));
+    let mut gone = before.iter().filter(|one| is_other(one, after));
+    let mut added = after.iter().filter(|one| is_other(one, before));
+    kept.eq(after.iter().filter(|one| !is_other(one, before)))
+        && gone.all(|one| one.when == When::Update)
+        && added.all(|one| one.when == When::Update || is_for_new(one))
 }
 
 pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
@@ -103,6 +128,21 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
         found.extend(structure::compare(key, [&old, &new], &log.renames));
     }
     log.renames = renames;
+    if let (Some(Reset::To(from)), Some(Reset::To(to)), Usage::Managed) =
+        (old.effective_reset(), new.effective_reset(), usage)
+    {
+        found.retain(|one| one.path[0] != "reset");
+        let is_secret = log.in_secret || old.sensitive || new.sensitive;
+        let shown = |value, mask: &str| {
+            Some(if is_secret && from != to {
+                mask.to_owned()
+            } else {
+                super::attribute::literal(value)
+            })
+        };
+        let values = [shown(from, "the former secret"), shown(to, "a new secret")];
+        super::attribute::default(values, new.replaces, at, log);
+    }
     found.retain(|one| match one.path[0].as_str() {
         "wire" => !old.wire.starts_with(MOVED),
         "plan" => log.kind == "resource" && old.presence == new.presence,
@@ -113,7 +153,7 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
     report(at, found, log, |path, one| match path[0] {
         _ if usage != Usage::Managed => true,
         "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
-        "returned" => one.new == "never",
+        "returned" => one.new == "never" || takes_any_stored_value(old, new),
         "equality" => one.old == "exact",
         // Every existing configuration sets it.
         "reset" | "clear" if old.presence == Presence::Required => true,
@@ -121,6 +161,25 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
         "clear" => one.new != "always_null",
         _ => false,
     });
+}
+
+/// Whether a plan stays empty for whatever the server has, in each part of the attribute that is not configured.
+fn takes_any_stored_value(old: &Attribute, new: &Attribute) -> bool {
+    let is_taken = new.is_form() || new.presence != Presence::Optional && !new.is_enforced();
+    let mut objects = old.kind.object().into_iter().zip(new.kind.object());
+    let has_members = objects.all(|(old, new)| {
+        let mut kept = pairs::attributes(old, new).kept.into_iter();
+        kept.all(|((_, old), (_, new))| takes_any_stored_value(old, new))
+    });
+    !new.is_readable() || new.presence == Presence::Computed || is_taken && has_members
+}
+
+/// Whether `new` is an argument in the place of `constant` that has its value unless it is set, also in existing objects.
+pub(super) fn is_default_of(constant: &Attribute, new: &Attribute) -> bool {
+    constant.presence == Presence::Constant
+        && new.presence != Presence::Constant
+        && new.is_readable()
+        && (&new.default, new.request_path()) == (&constant.default, constant.request_path())
 }
 
 /// The kinds that Terraform sees as a string, and the API may not.
@@ -134,14 +193,19 @@ fn string_encoding(kind: &Kind) -> Option<&Kind> {
 
 /// The properties of request bodies that have a fixed value and no attribute in Terraform.
 pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &mut Log) {
+    let sent = |one: &Attribute| match one.sent {
+        Sent::OnCreate if !log.had_update => Sent::Always,
+        sent => sent,
+    };
+    let is_choice = |one: &Attribute| new.values().any(|other| is_default_of(one, other));
     let [old, new] = [old, new].map(|all| {
         let constants = all
             .values()
-            .filter(|one| one.presence == Presence::Constant);
+            .filter(|one| one.presence == Presence::Constant && !is_choice(one));
         BTreeMap::from_iter(constants.map(|one| {
             (
                 one.request_path().join("."),
-                format!("{:?}", (&one.default, one.sent)),
+                format!("{:?}", (&one.default, sent(one))),
             )
         }))
     });

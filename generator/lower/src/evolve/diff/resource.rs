@@ -40,6 +40,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
         renamed.insert(new.protected_by.clone(), switch.clone());
         log.added(&new.protected_by);
     }
+    log.had_update = old.operations.update.is_some();
     attribute::compare(&renamed, &new.attributes, "", Usage::Managed, log);
     log.members("timeouts.", timeouts(old), timeouts(new));
     layout(old, new, log);

@@ -1,8 +1,8 @@
 //! Whether validation became tighter. What cannot be shown to be as loose as before counts as tighter.
 
 use super::{Log, Rule, code};
-use crate::model::{AttributeMap, Form, Validator};
-use std::cmp::Ordering;
+use crate::compare::strictness::implies;
+use crate::model::{AttributeMap, Validator};
 
 /// The attributes of the object around a validated one.
 pub(super) struct Siblings<'a> {
@@ -74,80 +74,6 @@ fn spelled(check: &Validator) -> String {
             format!("{} {value}", name.replace('_', " "))
         }
         None => json.as_str().unwrap_or_default().to_owned(),
-    }
-}
-
-/// Whether every value that passes `one` also passes `other`.
-fn implies(one: &Validator, other: &Validator) -> bool {
-    use Validator as V;
-    let within = |few: &[String], many: &[String]| few.iter().all(|one| many.contains(one));
-    match (one, other) {
-        _ if one == other => true,
-        (V::LengthAtLeast(a), V::LengthAtLeast(b)) | (V::SizeAtLeast(a), V::SizeAtLeast(b)) => {
-            a >= b
-        }
-        (V::LengthAtMost(a), V::LengthAtMost(b)) | (V::SizeAtMost(a), V::SizeAtMost(b)) => a <= b,
-        (V::AtLeast(a), V::GreaterThan(b)) | (V::AtMost(b), V::LessThan(a)) => {
-            order(a, b).is_some_and(Ordering::is_gt)
-        }
-        (V::AtLeast(a) | V::GreaterThan(a), V::AtLeast(b) | V::GreaterThan(b))
-        | (V::AtMost(b) | V::LessThan(b), V::AtMost(a) | V::LessThan(a)) => {
-            order(a, b).is_some_and(Ordering::is_ge)
-        }
-        (V::MultipleOf(a), V::MultipleOf(b)) => {
-            matches!((a.parse::<u128>(), b.parse()), (Ok(a), Ok(b)) if a.checked_rem(b) == Some(0))
-        }
-        (V::OneOf(a), V::OneOf(b))
-        | (V::AtLeastOneOf(a) | V::ExactlyOneOf(a), V::AtLeastOneOf(b))
-        | (V::Requires(b), V::Requires(a))
-        | (V::ConflictsWith(b), V::ConflictsWith(a)) => within(a, b),
-        (
-            V::OnlyWith {
-                attribute: x,
-                values: a,
-            },
-            V::OnlyWith {
-                attribute: y,
-                values: b,
-            },
-        )
-        | (
-            V::NeededWith {
-                attribute: x,
-                values: b,
-            },
-            V::NeededWith {
-                attribute: y,
-                values: a,
-            },
-        ) => x == y && within(a, b),
-        (V::OneOf(values), _) => values.iter().all(|value| {
-            let length = value.chars().count() as u64;
-            let bounds = [
-                V::LengthAtLeast(length),
-                V::LengthAtMost(length),
-                V::AtLeast(value.clone()),
-                V::AtMost(value.clone()),
-            ];
-            bounds.iter().any(|bound| implies(bound, other))
-        }),
-        (V::Keys(a), V::Keys(b)) => implies(a, b),
-        (V::Form(a), V::Form(b)) => matches!(
-            (a, b),
-            (Form::Int32 | Form::Uint32, Form::Int64)
-                | (Form::Uint32, Form::Uint64)
-                | (Form::Float32, Form::Float64)
-                | (Form::Ipv4 | Form::Ipv6, Form::Ip)
-                | (Form::Ipv4Cidr | Form::Ipv6Cidr, Form::Cidr)
-        ),
-        _ => false,
-    }
-}
-
-fn order(one: &str, other: &str) -> Option<Ordering> {
-    match (one.parse::<i128>(), other.parse()) {
-        (Ok(one), Ok(other)) => Some(one.cmp(&other)),
-        _ => one.parse::<f64>().ok()?.partial_cmp(&other.parse().ok()?),
     }
 }
 

@@ -8,6 +8,7 @@ use crate::lower::body::restated;
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral};
+use crate::lower::locked::Locked;
 use crate::lower::overrides::rules::Rules;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
@@ -48,7 +49,13 @@ const STEPS: [&str; 11] = [
 const BUDGET: usize = 20_000;
 
 /// Warns of each line without effect. `proposals` are the selected ones.
-pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, sink: &mut Sink) {
+pub fn report(
+    context: Context<'_>,
+    locked: &Locked<'_>,
+    proposals: &[Proposal],
+    empty: &Provider,
+    sink: &mut Sink,
+) {
     let Context { api, mapping, .. } = context;
     let resources = mapping.resources.values().map(|own| &own.position);
     let sources = mapping.data_sources.values().map(|own| &own.position);
@@ -75,7 +82,8 @@ pub fn report(context: Context<'_>, proposals: &[Proposal], empty: &Provider, si
         {
             lines.retain(|line| line.as_str().starts_with("/attributes"));
         }
-        if lines.is_empty() {
+        // A line that repeats inference still overrules the lock.
+        if lines.is_empty() || locked.is_contested(&name) {
             continue;
         }
         let trial = Trial {
@@ -221,7 +229,14 @@ impl Trial<'_> {
         let used = &mut vec![false; api.operations.len()];
         if mapping.resources.contains_key(&name) {
             let proposal = self.proposals.iter().find(|one| one.name == name)?;
-            proposals::add(context, proposal, &mut provider, used, &mut sink);
+            proposals::add(
+                context,
+                &Default::default(),
+                proposal,
+                &mut provider,
+                used,
+                &mut sink,
+            );
         }
         let named = named_sources::claim(context, &mut self.proposals.to_vec(), &mut sink);
         named_sources::add(context, &mut provider, &named, used, &mut sink);

@@ -4,21 +4,23 @@ mod constants_in_braces;
 pub mod custom;
 mod idle_lines;
 pub mod import_lists;
+mod overruled;
 mod pairing;
 mod proposals;
 mod same_schema;
 mod split;
 
 use crate::diagnostic::Sink;
-use crate::infer::safety;
+use crate::infer::{Proposal, safety};
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
 use crate::lower::lint::unused_operations;
+use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::documentation;
-use crate::lower::provider::authentication;
-use crate::lower::reference::{lookup, operation_index};
-use crate::lower::selection::{self, additions, entities, extent, former_names, opt_in};
+use crate::lower::provider::{authentication, path_defaults};
+use crate::lower::reference::operation_index;
+use crate::lower::selection::{additions, entities, extent, former_names, opt_in};
 use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
@@ -27,30 +29,91 @@ use std::collections::BTreeSet;
 /// the mapping, it adds just that resource and its data sources.
 pub(super) fn add_types(
     context: Context<'_>,
+    locked: &Locked<'_>,
     provider: &mut Provider,
     only: Option<&str>,
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = context;
+    let mut proposals = propose(context, &provider.name, sink);
+    let inferred = locked.keeps_any().then(|| proposals.clone());
+    let overruled = locked::operations::restore(context, locked, &mut proposals);
     let mut decided = vec![None; api.operations.len()];
-    let mut proposals = former_names::propose(api, mapping, &provider.name);
+    authentication::decide(api, mapping, &mut decided);
+    let mut proposals = proposals::select(context, proposals, &mut decided, sink);
+    let named = named_sources::claim(context, &mut proposals, sink);
+    let empty = provider.clone();
+    let mut used = vec![false; api.operations.len()];
+    proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
+    let of_forms = add_proposals(context, locked, &proposals, provider, &mut used, sink);
+    if only.is_some() {
+        return constants_in_braces::restore(provider, mapping);
+    }
+    if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
+        overruled::lower(context, locked, inferred, &overruled, &empty, provider);
+    }
+    for (name, own) in &mapping.resources {
+        documentation::add(provider, name, own);
+    }
+    extent::free_names(provider, mapping, &of_forms);
+    named_sources::add(context, provider, &named, &mut used, sink);
+    let is_open = |index: usize| !locked::is_ignored(context, index) && decided[index].is_none();
+    ephemeral::add(context, provider, &mut used, sink);
+    sessions::add(context, provider, &mut used, is_open, sink);
+    action::add(context, provider, &mut used, is_open, sink);
+    constants_in_braces::restore(provider, mapping);
+    path_defaults::others(provider, &mapping.provider);
+    locked::data_source::keep(
+        context,
+        locked,
+        &proposals,
+        &|index| !is_open(index),
+        provider,
+    );
+    locked::invocation::keep(context, locked, provider);
+    locked::record(context, &proposals, provider);
+    if !sink.has_errors() {
+        idle_lines::report(context, locked, &proposals, &empty, sink);
+    }
+    let called = operation_index::called(provider);
+    extent::apply(provider, mapping, &of_forms);
+    for index in overruled.iter().flat_map(Proposal::operations) {
+        decided[index]
+            .get_or_insert("the lock keeps its resource as it was; `--update` lets that use it");
+    }
+    let before = unused_operations::Before {
+        chosen: &used,
+        decided: &decided,
+        called: &called,
+    };
+    unused_operations::report(context, provider, before);
+}
+
+/// What the document alone suggests.
+fn propose(context: Context<'_>, provider: &str, sink: &mut Sink) -> Vec<Proposal> {
+    let Context { api, mapping, .. } = context;
+    let mut proposals = former_names::propose(api, mapping, provider);
     if mapping.follows(Rule::PairedBodies) {
-        pairing::complete(context, &provider.name, &mut proposals);
+        pairing::complete(context, provider, &mut proposals);
     }
     additions::apply(api, mapping, &mut proposals);
     safety::screen(api, &mut proposals);
     let mut proposals = entities::apply(api, mapping, proposals, sink);
     opt_in::find_lists(api, mapping, &context.objects.pinned, &mut proposals);
-    authentication::decide(api, mapping, &mut decided);
-    let proposals = context.objects.pinned.proposals(api, mapping, proposals);
-    let proposals = selection::select(api, proposals, mapping, &mut decided, sink);
-    let mut proposals = selection::without_claimed(api, proposals, mapping);
-    let named = named_sources::claim(context, &mut proposals, sink);
-    let empty = provider.clone();
-    let mut used = vec![false; api.operations.len()];
+    proposals
+}
+
+/// Returns the names of the resources that were split off by variant.
+fn add_proposals(
+    context: Context<'_>,
+    locked: &Locked<'_>,
+    proposals: &[Proposal],
+    provider: &mut Provider,
+    used: &mut [bool],
+    sink: &mut Sink,
+) -> BTreeSet<String> {
     let mut of_forms = BTreeSet::new();
-    proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
-    let is_optional = opt_in::find(api, mapping, &proposals);
+    let is_optional = opt_in::find(context.api, context.mapping, proposals);
     let (optional, others): (Vec<_>, Vec<_>) =
         proposals.iter().zip(is_optional).partition(|(_, is)| *is);
     for (proposal, is_optional) in others.into_iter().chain(optional) {
@@ -62,34 +125,9 @@ pub(super) fn add_types(
                 .uncalled
                 .make_opt_in(reads.filter(|read| !pinned.had_data_source(*read)));
         }
-        of_forms.extend(proposals::add(context, proposal, provider, &mut used, sink));
+        of_forms.extend(proposals::add(
+            context, locked, proposal, provider, used, sink,
+        ));
     }
-    if only.is_some() {
-        return constants_in_braces::restore(provider, mapping);
-    }
-    for (name, own) in &mapping.resources {
-        documentation::add(provider, name, own);
-    }
-    extent::free_names(provider, mapping, &of_forms);
-    named_sources::add(context, provider, &named, &mut used, sink);
-    let is_ignored = |index: usize| {
-        let mut entries = mapping.ignore.iter();
-        entries.any(|entry| lookup::means(&entry.value, &api.operations[index]))
-    };
-    let is_open = |index: usize| !is_ignored(index) && decided[index].is_none();
-    ephemeral::add(context, provider, &mut used, sink);
-    sessions::add(context, provider, &mut used, is_open, sink);
-    action::add(context, provider, &mut used, is_open, sink);
-    constants_in_braces::restore(provider, mapping);
-    if !sink.has_errors() {
-        idle_lines::report(context, &proposals, &empty, sink);
-    }
-    let called = operation_index::called(provider);
-    extent::apply(provider, mapping, &of_forms);
-    let before = unused_operations::Before {
-        chosen: &used,
-        decided: &decided,
-        called: &called,
-    };
-    unused_operations::report(context, provider, before);
+    of_forms
 }

@@ -10,15 +10,29 @@ use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
-use crate::lower::provider::path_defaults;
+use crate::lower::locked::{self, Locked};
 use crate::lower::resource::{self, list_resource, missing_create};
-use crate::lower::selection::extent;
+use crate::lower::selection::{self, extent};
 use crate::mapping::Extent;
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped};
+
+/// The proposals under the names of the lock, as the mapping renames, ignores and completes them.
+pub fn select(
+    context: Context<'_>,
+    proposals: Vec<Proposal>,
+    decided: &mut [Option<&'static str>],
+    sink: &mut Sink,
+) -> Vec<Proposal> {
+    let Context { api, mapping, .. } = context;
+    let proposals = context.objects.pinned.proposals(api, mapping, proposals);
+    let proposals = selection::select(api, proposals, mapping, decided, sink);
+    selection::without_claimed(api, proposals, mapping)
+}
 
 /// Adds the types of one proposal. Returns the names of resources that were split off by variant.
 pub fn add(
     context: Context<'_>,
+    locked: &Locked<'_>,
     proposal: &Proposal,
     provider: &mut Provider,
     used: &mut [bool],
@@ -64,10 +78,10 @@ pub fn add(
     } else {
         &mut discarded
     };
-    if let Some(names) = split::lower(subject, provider, sink) {
+    if let Some(names) = split::lower(subject, locked, provider, sink) {
         return names;
     }
-    match lower_if_confident(subject, provider, sink) {
+    match lower_if_confident(subject, locked, provider, sink) {
         Ok(mut resource) => {
             if let Some(Update::Fits(released)) = &update {
                 same_schema::conform(&mut resource.attributes, released);
@@ -91,7 +105,6 @@ fn add_resource(
     sink: &mut Sink,
 ) {
     let (context, type_name) = (subject.context, subject.type_name(provider));
-    path_defaults::resource(&context.mapping.provider, &mut resource);
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.own, &mut resource);
@@ -152,8 +165,9 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
 }
 
 /// The resource, unless it is below the threshold and not listed. It is then added to the candidates.
-pub fn lower_if_confident(
+fn lower_if_confident(
     subject: Subject<'_>,
+    locked: &Locked<'_>,
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
@@ -170,10 +184,11 @@ pub fn lower_if_confident(
         true => Confidence::Low,
         false => Confidence::despite(&proposal.doubts).min(Confidence::Medium),
     };
+    // What is released stays, whatever doubts the document raises later, unless it does harm.
+    let is_released = !is_harmful && context.objects.pinned.was_resource(proposal);
     if own.is_none()
         && worst < threshold
-// What is released stays, whatever doubts the document raises later, unless it does harm.
-&& (is_harmful || context.objects.pinned.bound(proposal).is_none())
+        && !is_released
         && let Ok(Resource { at, doubts, .. }) =
             resource::lower(subject, None, &mut Sink::default())
         && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)
@@ -190,5 +205,5 @@ pub fn lower_if_confident(
             .insert(proposal.name.clone(), Candidate { at, doubts });
         return Err(because);
     }
-    resource::lower(subject, None, sink)
+    locked::resource::lower(subject, locked, None, sink)
 }

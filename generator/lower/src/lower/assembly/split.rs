@@ -7,8 +7,8 @@ use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::field::per_body::Shapes;
+use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::{documentation, renaming};
-use crate::lower::provider::path_defaults;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::union::{naming::Naming, variant};
@@ -21,6 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// for them.
 pub fn lower(
     subject: Subject<'_>,
+    locked: &Locked<'_>,
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Option<Vec<String>> {
@@ -74,7 +75,7 @@ pub fn lower(
             proposal: &proposal,
             own: Some(&own),
         };
-        match resource::lower(subject, Some(form), sink) {
+        match locked::resource::lower(subject, locked, Some(form), sink) {
             Ok(resource) => add(subject, provider, &own, resource, sink),
             Err(because) => sink.push(
                 Diagnostic::error(
@@ -109,7 +110,6 @@ fn add(
         );
         return;
     }
-    path_defaults::resource(&context.mapping.provider, &mut resource);
     context.share(&mut resource.attributes);
     // Only what tells the forms apart keeps the others out of its list.
     if resource

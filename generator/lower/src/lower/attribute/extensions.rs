@@ -37,6 +37,11 @@ pub fn reason(name: &str) -> Reason {
     infer::reason(RULE, format!("`{name}` specifies it"))
 }
 
+/// Whether an extension is the reason for a decision.
+pub fn is_reason(own: &Reason) -> bool {
+    own.names().next().is_some_and(|name| *own == reason(name))
+}
+
 /// Whether unions and constants get the attributes that Speakeasy generates for them.
 pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
     scope.follows(Rule::SpeakeasyShapes) && api.reads_family("x-speakeasy")

@@ -14,7 +14,6 @@ mod parent_in_response;
 pub mod parent_name;
 pub mod path_example;
 pub mod path_parameters;
-mod previous_id;
 pub mod stated_keys;
 mod unbound;
 
@@ -55,10 +54,6 @@ impl Identity {
         let unbound =
             (is_mapped && !stated_keys::are_keys(subject, crud)).then(|| attributes.clone());
         let marked = extensions::identity(context.api, shapes, attributes);
-        let rivals = match marked {
-            None if !is_mapped => previous_id::rivals(context, proposal, item, attributes),
-            _ => None,
-        };
         // Where the object is read in a list, `item` is the delete or the update.
         let last = match crud.reading.listed {
             Some(_) => Some(crud.reading.call),
@@ -78,7 +73,6 @@ impl Identity {
             is_id_picked,
             ..
         } = paths.bind(attributes, sink);
-        attributes.extend(rivals.into_iter().flatten());
         let picked = parameters.last().filter(|_| is_id_picked && !is_mapped);
         let candidates = picked
             .and_then(|id| id_attribute::runners_up(&paths, (id, bound.get(id)?), attributes));

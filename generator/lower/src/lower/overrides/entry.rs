@@ -424,7 +424,7 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
 }
 
 /// Leaves an attribute, and all that is in it, to the API.
-fn make_computed(attribute: &mut Attribute) {
+pub fn make_computed(attribute: &mut Attribute) {
     if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
         return;
     }

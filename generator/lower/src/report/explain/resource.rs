@@ -190,6 +190,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         entity
             .reasons
             .iter()
+            .filter(|reason| !reason.is(Fact::EntryDigests))
             .filter(|reason| {
                 entity.mode == Mode::Resource || !reason.is_about(crate::model::Topic::DELETE)
             })

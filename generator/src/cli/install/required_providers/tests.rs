@@ -39,6 +39,20 @@ fn an_entry_is_added_or_updated() {
             block(&OWN.replace("      version = \"0.0.7\"\n", "")),
             block(OWN),
         ),
+        (
+            block("    shop = { configuration_aliases = [shop.eu] }\n"),
+            block(
+                "    shop = { source = \"acme/shop\", version = \"0.0.7\", configuration_aliases = [shop.eu] }\n",
+            ),
+        ),
+        (
+            block(
+                "    shop = {\n      version = \"1\"\n      configuration_aliases = [shop.eu]\n    }\n",
+            ),
+            block(
+                "    shop = {\n      source = \"acme/shop\"\n      version = \"0.0.7\"\n      configuration_aliases = [shop.eu]\n    }\n",
+            ),
+        ),
         (one_line(""), one_line(", version = \"0.0.7\"")),
         (
             one_line(", version = /* a */ \">= 0.0.1\""),

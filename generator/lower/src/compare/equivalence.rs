@@ -2,12 +2,12 @@
 
 use crate::model::{Attribute, AttributeMap, Kind};
 
-pub(super) fn attributes(old: &AttributeMap, new: &AttributeMap) -> bool {
+pub fn attributes(old: &AttributeMap, new: &AttributeMap) -> bool {
     let mut pairs = old.iter().zip(new);
     old.len() == new.len() && pairs.all(|(old, new)| old.0 == new.0 && attribute(old.1, new.1))
 }
 
-pub(super) fn kinds(old: &Kind, new: &Kind) -> bool {
+pub fn kinds(old: &Kind, new: &Kind) -> bool {
     match (old, new) {
         (Kind::Object(old), Kind::Object(new)) => attributes(old, new),
         (Kind::List(old), Kind::List(new))
@@ -17,7 +17,7 @@ pub(super) fn kinds(old: &Kind, new: &Kind) -> bool {
     }
 }
 
-fn attribute(old: &Attribute, new: &Attribute) -> bool {
+pub fn attribute(old: &Attribute, new: &Attribute) -> bool {
     macro_rules! equal {
         ($($field:ident)*) => {{
             let Attribute { $($field,)* kind, description: _, example: _, reasons: _ } = old;

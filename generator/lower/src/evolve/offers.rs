@@ -1,0 +1,121 @@
+//! What the lock holds back, and `--update` takes: breaking changes, and the arguments that would come with them.
+
+use super::diff::{Change, Rule, diff};
+use crate::diagnostic::{Code, Diagnostic, Sink, brief, nearest};
+use crate::lower::Inferred;
+use crate::model::{Presence, Provider};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// One note for each type name.
+pub(crate) fn report(model: &Provider, inferred: Inferred, sink: &mut Sink) {
+    let mut by_name: BTreeMap<String, Vec<Change>> = BTreeMap::new();
+    let is_offered = |one: &Change| match one.rule {
+        // It changes only because of the others.
+        Rule::State => false,
+        Rule::Presence if !one.breaking => is_read_only(model, one),
+        Rule::Added => one.kind == "resource" && !one.attribute.is_empty(),
+        _ => one.breaking,
+    };
+    for change in changes(model, inferred).into_iter().filter(is_offered) {
+        by_name.entry(change.name.clone()).or_default().push(change);
+    }
+    let mut all = Vec::from_iter(by_name);
+    all.sort_by_key(|(_, changes)| changes.iter().all(|one| one.kind != "resource"));
+    for (name, changes) in all {
+        let rank = |one: &&Change| {
+            (
+                one.kind != "resource",
+                !one.breaking,
+                matches!(one.rule, Rule::Request),
+                !one.attribute.is_empty(),
+            )
+        };
+        let Some(first) = changes.iter().min_by_key(rank) else {
+            continue;
+        };
+        let subject = match first.attribute.as_str() {
+            "" => format!("the {}", first.kind),
+            attribute if first.kind == "resource" => format!("`{attribute}`"),
+            attribute => format!("the {}'s `{attribute}`", first.kind),
+        };
+        let count = match changes.len() {
+            1 => "a change:".to_owned(),
+            count => format!("{count} changes, such as:"),
+        };
+        let message = format!(
+            "`--update {name}` offers {count} {subject} {}",
+            brief(&first.what)
+        );
+        let subjects = changes
+            .iter()
+            .map(|one| format!("{name}.{}", one.attribute));
+        let subjects =
+            BTreeSet::from_iter(subjects.map(|one| one.trim_end_matches('.').to_owned()));
+        sink.push(Diagnostic {
+            subjects: Vec::from_iter(subjects),
+            ..Diagnostic::note(Code::BreakingChange, message)
+        });
+    }
+}
+
+/// Whether the lock keeps the attribute of a resource from becoming an argument.
+fn is_read_only(model: &Provider, change: &Change) -> bool {
+    let resource = model
+        .resources
+        .get(&change.name)
+        .filter(|_| change.kind == "resource");
+    let attribute = resource.and_then(|one| one.attributes.find(&change.attribute));
+    attribute.is_some_and(|one| one.presence == Presence::Computed)
+}
+
+/// From the kept types to the inferred ones.
+fn changes(model: &Provider, inferred: Inferred) -> Vec<Change> {
+    fn pairs<T: Clone>(
+        prefix: &str,
+        kept: &BTreeMap<String, T>,
+        inferred: impl IntoIterator<Item = (String, Option<T>)>,
+    ) -> (BTreeMap<String, T>, BTreeMap<String, T>) {
+        let (mut old, mut new) = (BTreeMap::new(), BTreeMap::new());
+        for (name, inferred) in inferred {
+            let name = format!("{prefix}_{name}");
+            if let Some(kept) = kept.get(&name) {
+                new.extend(inferred.map(|one| (name.clone(), one)));
+                old.insert(name, kept.clone());
+            }
+        }
+        (old, new)
+    }
+    fn present<T>(all: BTreeMap<String, T>) -> impl Iterator<Item = (String, Option<T>)> {
+        all.into_iter().map(|(name, one)| (name, Some(one)))
+    }
+    if inferred.is_empty() {
+        return Vec::new();
+    }
+    let (mut old, mut new, name) = (model.clone(), model.clone(), &model.name);
+    (old.resources, new.resources) = pairs(name, &model.resources, present(inferred.resources));
+    (old.data_sources, new.data_sources) = pairs(name, &model.data_sources, inferred.data_sources);
+    (old.actions, new.actions) = pairs(name, &model.actions, present(inferred.actions));
+    (old.ephemeral, new.ephemeral) = pairs(name, &model.ephemeral, present(inferred.ephemeral));
+    diff(&old, &new)
+}
+
+/// Refuses a name after `--update` that the lock does not have.
+pub(crate) fn check_names(updates: &[String], previous: &Provider, sink: &mut Sink) {
+    let types = (previous.resources.keys())
+        .chain(previous.data_sources.keys())
+        .chain(previous.actions.keys())
+        .chain(previous.ephemeral.keys());
+    for name in updates.iter().filter(|name| !name.is_empty()) {
+        let full = format!("{}_{name}", previous.name);
+        if types.clone().all(|one| one != name && *one != full) {
+            let help = match nearest(types.clone(), name).or_else(|| nearest(types.clone(), &full))
+            {
+                Some(nearest) => format!("did you mean `{nearest}`?"),
+                None => "name a type that a note offers, or pass `--update` alone for all types"
+                    .to_owned(),
+            };
+            let message = format!("`--update` names `{name}`, but the lock has no such type");
+            sink.push(Diagnostic::error(Code::BreakingChange, message).help(help));
+        }
+    }
+}

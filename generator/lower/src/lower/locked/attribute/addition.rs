@@ -1,0 +1,97 @@
+//! An attribute that only inference gives is added in a form that no existing configuration needs.
+
+use super::{Merge, Scope, Usage, decisions, limits};
+use crate::lower::locked::body::{is_sent, request_pointer};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent};
+use std::collections::BTreeSet;
+
+impl Merge<'_> {
+    /// `None` if it cannot be added to the `merged` attributes without a break.
+    pub(super) fn addition(
+        &self,
+        name: &str,
+        inferred: &Attribute,
+        merged: &AttributeMap,
+        scope: &Scope,
+    ) -> Option<Attribute> {
+        let is_open = self.usage == Usage::Read
+            || self.is_open(&format!("{}{name}", scope.inferred_prefix))
+            || inferred.is_mapped();
+        if is_open {
+            return Some(inferred.clone());
+        }
+        if self
+            .withheld
+            .contains(&format!("{}{name}", scope.inferred_prefix))
+        {
+            return None;
+        }
+        let mut added = inferred.clone();
+        if added.is_form() {
+            let members = added.kind.object_mut().filter(|_| !inferred.whole);
+            let is_beside =
+                |one: &Attribute| is_sent(one) && scope.outer.contains(&request_pointer(one));
+            if let Some(members) = members.filter(|all| all.values().any(is_beside)) {
+                members.retain(|_, one| !is_beside(one));
+                limits::drop_dangling(members);
+            }
+            return Some(added);
+        }
+        if is_sent(inferred) && !inferred.inline && is_taken(inferred, merged, &scope.outer) {
+            return None;
+        }
+        let place = scope.place.of(inferred, true);
+        let is_in_update_only = !scope.place.create.exists() && scope.place.update.exists();
+        if is_in_update_only
+            && is_sent(inferred)
+            && inferred.sent == Sent::OnCreate
+            && !scope.prefix.is_empty()
+        {
+            return None;
+        }
+        let is_optional = place.is_writable() && !place.is_required() && !scope.stated.presence;
+        match inferred.presence {
+            Presence::Constant if is_optional => return None,
+            Presence::Required if is_optional => decisions::leave_to_server(&mut added),
+            _ if added.sensitive && added.is_enforced() => added.reset = None,
+            _ => {}
+        }
+        Some(added)
+    }
+}
+
+/// Whether a request has another attribute at, around or inside its place.
+fn is_taken(attribute: &Attribute, object: &AttributeMap, outer: &BTreeSet<String>) -> bool {
+    let path = attribute.request_path();
+    let overlaps = |other: &Attribute| match &other.kind {
+        Kind::Object(members) if other.inline && !other.whole => {
+            is_taken(attribute, members, &BTreeSet::new())
+        }
+        _ if other.inline => false,
+        _ => {
+            let own = other.request_path();
+            own.starts_with(&path) || path.starts_with(&own)
+        }
+    };
+    outer.contains(&request_pointer(attribute))
+        || object.values().filter(|one| is_sent(one)).any(overlaps)
+}
+
+/// `name`, or the first of `name_2` and so on if a locked attribute has that.
+pub fn free_name(
+    name: &str,
+    merged: &AttributeMap,
+    locked: &AttributeMap,
+    inferred: &AttributeMap,
+) -> String {
+    if !merged.contains_key(name) {
+        return name.to_owned();
+    }
+    let is_free = |other: &String| {
+        [merged, locked, inferred]
+            .iter()
+            .all(|all| !all.contains_key(other))
+    };
+    let mut numbered = (2_usize..).map(|number| format!("{name}_{number}"));
+    numbered.find(is_free).unwrap_or_default()
+}

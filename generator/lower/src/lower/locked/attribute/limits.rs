@@ -1,0 +1,113 @@
+//! Validators. One that the document has changed is followed, and one that it has only begun to state is held back.
+
+use crate::compare::strictness::implies;
+use crate::model::{AttributeMap, Presence, Validator};
+use std::collections::BTreeSet;
+use std::mem::{Discriminant, discriminant};
+
+/// Drops the checks of a value that are new, and that a valid configuration may fail.
+pub fn keep(locked: &[Validator], inferred: &mut Vec<Validator>) {
+    let changed = Vec::from_iter(
+        locked
+            .iter()
+            .filter(|one| !inferred.contains(one))
+            .map(family),
+    );
+    inferred.retain(|check| {
+        check.is_relation()
+            || changed.contains(&family(check))
+            || locked.iter().any(|one| implies(one, check))
+    });
+}
+
+/// Equal for checks of which one may take the place of the other.
+fn family(check: &Validator) -> (Discriminant<Validator>, bool) {
+    match check {
+        Validator::GreaterThan(_) => family(&Validator::AtLeast(String::new())),
+        Validator::LessThan(_) => family(&Validator::AtMost(String::new())),
+        Validator::Keys(inner) => (family(inner).0, true),
+        _ => (discriminant(check), false),
+    }
+}
+
+/// Drops the relations that are new between attributes that are not. `old` has the resulting names of the locked ones.
+pub fn keep_relations(locked: &AttributeMap, old: &BTreeSet<String>, merged: &mut AttributeMap) {
+    let all = locked.iter();
+    let groups = all.flat_map(|(name, one)| {
+        one.validators
+            .iter()
+            .filter_map(move |check| group(name, check))
+    });
+    let required = locked
+        .iter()
+        .filter(|(_, one)| one.presence == Presence::Required);
+    let always_set: BTreeSet<&String> = groups
+        .flatten()
+        .chain(required.map(|(name, _)| name))
+        .collect();
+    for (name, attribute) in &mut *merged {
+        // Its relations have followed a rename in the mapping.
+        if old.contains(name) && !locked.contains_key(name) {
+            continue;
+        }
+        let before = locked.get(name).filter(|_| old.contains(name));
+        let before = before.filter(|one| one.presence != Presence::Computed);
+        attribute.validators.retain_mut(|check| {
+            if let Some(members) = group(name, check) {
+                return members.iter().any(|one| always_set.contains(one));
+            }
+            let Some(before) = before else { return true };
+            let own = discriminant(check);
+            let mut former = before
+                .validators
+                .iter()
+                .filter(|one| discriminant(*one) == own);
+            match check {
+                Validator::ConflictsWith(names) | Validator::Requires(names) => {
+                    let known = BTreeSet::from_iter(former.flat_map(related));
+                    let is_conflict = own == discriminant(&Validator::ConflictsWith(Vec::new()));
+                    names.retain(|other| {
+                        known.contains(other)
+                            || !locked.contains_key(other) && (is_conflict || old.contains(other))
+                    });
+                    !names.is_empty()
+                }
+                _ => !check.is_relation() || former.next().is_some(),
+            }
+        });
+    }
+}
+
+/// The attributes of which one must be set.
+fn group<'a>(name: &'a String, check: &'a Validator) -> Option<Vec<&'a String>> {
+    let (Validator::ExactlyOneOf(names) | Validator::AtLeastOneOf(names)) = check else {
+        return None;
+    };
+    Some(names.iter().chain([name]).collect())
+}
+
+fn related(check: &Validator) -> &[String] {
+    match check {
+        Validator::Requires(names)
+        | Validator::ConflictsWith(names)
+        | Validator::AtLeastOneOf(names)
+        | Validator::ExactlyOneOf(names) => names,
+        Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } => {
+            std::slice::from_ref(attribute)
+        }
+        _ => &[],
+    }
+}
+
+/// Takes the names that the object lacks out of its relations.
+pub fn drop_dangling(object: &mut AttributeMap) {
+    use crate::lower::schema::relations;
+    let checks = object.values().flat_map(|one| &one.validators);
+    let names = checks
+        .flat_map(related)
+        .filter(|name| !object.contains_key(*name));
+    for name in BTreeSet::from_iter(names.cloned()) {
+        relations::follow(object, &name, None);
+        relations::follow_value(object, &name, None);
+    }
+}

@@ -1,0 +1,334 @@
+//! Merges the locked attributes of an object with the inferred ones.
+
+mod addition;
+mod decisions;
+mod limits;
+mod pairs;
+mod retained;
+mod stated;
+mod unfolded;
+
+pub use limits::keep as keep_limits;
+pub use retained::as_locked;
+pub use stated::{Hidden, hidden, moved_properties};
+
+use self::pairs::Pairs;
+use self::stated::Stated;
+use super::body::{is_sent, request_pointer};
+use super::entry::Changed;
+use super::place::Place;
+use crate::compare::equivalence;
+use crate::lower::schema::relations;
+use crate::model::{Attribute, AttributeMap, Attributes, Presence, Sent};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What users do with the attributes.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Usage {
+    #[default]
+    Configured,
+    /// Those of a data source.
+    Read,
+}
+
+/// The merge of one type.
+#[derive(Default)]
+pub struct Merge<'a> {
+    pub usage: Usage,
+    /// The lines of the mapping that have changed. A type that they reshape keeps only names, limits and secrets.
+    pub changed: Option<&'a Changed>,
+    /// The addresses that those lines decide, such as that of the key.
+    pub opened: BTreeSet<String>,
+    /// The properties that `from` and `to` have begun or ceased to name, which they take from other attributes.
+    pub moved: BTreeSet<String>,
+    /// Whether the locked resource had an update.
+    pub had_update: bool,
+    pub has_update: bool,
+    /// Locked addresses that the operations depend on as they are.
+    pub fixed: BTreeSet<String>,
+    /// Inferred addresses that only operations need which are not kept.
+    pub withheld: BTreeSet<String>,
+    /// Locked addresses whose entries in the mapping are applied afterwards.
+    pub deferred: BTreeSet<String>,
+    /// Inferred addresses that fill the path of the create.
+    pub needed: BTreeSet<String>,
+    /// What the mapping hides at an address.
+    pub hides: Option<&'a dyn Fn(&str) -> Hidden>,
+    /// The resulting addresses by the inferred ones, where they differ.
+    pub renames: BTreeMap<String, String>,
+}
+
+/// An object within the type.
+#[derive(Clone)]
+struct Scope<'a> {
+    place: Place<'a>,
+    /// Its address with a final dot, in the result and in the inferred type.
+    prefix: String,
+    inferred_prefix: String,
+    /// What is open in all members, by a line for the object.
+    stated: Stated,
+    /// Whether a refresh has not read the object before.
+    is_newly_read: bool,
+    /// Whether any change of it replaces the resource's object.
+    replaces: bool,
+    /// For a variant, the request pointers of the attributes beside it.
+    outer: BTreeSet<String>,
+}
+
+impl Merge<'_> {
+    pub fn attributes(
+        &mut self,
+        locked: &AttributeMap,
+        inferred: &Attributes,
+        place: &Place<'_>,
+    ) -> Attributes {
+        let scope = Scope {
+            place: place.clone(),
+            prefix: String::new(),
+            inferred_prefix: String::new(),
+            stated: Stated::default(),
+            is_newly_read: false,
+            replaces: false,
+            outer: BTreeSet::new(),
+        };
+        self.object(locked, inferred, &scope)
+    }
+
+    fn has_changed(&self, keys: &[&str]) -> bool {
+        self.changed.is_some_and(|changed| changed.has(keys))
+    }
+
+    fn is_reshaped(&self) -> bool {
+        self.changed.is_some_and(Changed::reshapes)
+    }
+
+    /// Whether inference and the mapping decide the attribute at `address`, apart from its name and its limits.
+    fn is_open(&self, address: &str) -> bool {
+        self.is_reshaped() || self.opened.contains(address)
+    }
+
+    /// The resulting address of an inferred one.
+    pub fn renamed(&self, address: &str) -> String {
+        match (self.renames.get(address), address.rsplit_once('.')) {
+            (Some(renamed), _) => renamed.clone(),
+            (None, Some((outer, name))) => format!("{}.{name}", self.renamed(outer)),
+            (None, None) => address.to_owned(),
+        }
+    }
+
+    fn object(
+        &mut self,
+        locked: &AttributeMap,
+        inferred: &Attributes,
+        scope: &Scope,
+    ) -> Attributes {
+        if !scope.is_newly_read && equivalence::attributes(locked, inferred) {
+            return inferred.clone();
+        }
+        let unfolded = unfolded::of(locked, inferred).filter(|_| !self.is_reshaped());
+        let candidates = unfolded.as_ref().unwrap_or(inferred);
+        let Pairs {
+            paired,
+            gone,
+            mut new,
+        } = Pairs::of(locked, candidates, &scope.place, self.usage);
+        let mut merged = AttributeMap::default();
+        for name in gone {
+            let kept = self.unpaired(name, &locked[name], scope);
+            merged.extend(kept.map(|kept| (name.to_owned(), kept)));
+        }
+        let mut outer = scope.outer.clone();
+        let plain = paired
+            .iter()
+            .map(|(old, _)| &locked[*old])
+            .chain(merged.values());
+        outer.extend(
+            plain
+                .filter(|one| is_sent(one) && !one.inline)
+                .map(request_pointer),
+        );
+        let scope = &Scope {
+            outer,
+            ..scope.clone()
+        };
+        let mut names = BTreeMap::new();
+        let mut renamed = Vec::new();
+        for (old_name, new_name) in paired {
+            let (old, fresh) = (&locked[old_name], &candidates[new_name]);
+            let stated = self.stated(old_name, old, fresh, scope);
+            let name = if stated.name { new_name } else { old_name };
+            let attribute = self.pair((name, old), (new_name, fresh), stated, scope);
+            // A request has begun to take, in another type, what a read-only attribute shows.
+            let is_displaced = attribute.presence == Presence::Computed
+                && is_sent(fresh)
+                && !fresh.is_mapped()
+                && !decisions::has_shape(&old.kind, &fresh.kind);
+            if is_displaced && self.usage == Usage::Configured {
+                new.push(new_name);
+            } else {
+                names.insert(new_name, name.to_owned());
+            }
+            match stated.name {
+                true => renamed.push((name.to_owned(), attribute)),
+                false => drop(merged.insert(name.to_owned(), attribute)),
+            }
+        }
+        // A name that the mapping gives wins over a locked one.
+        merged.extend(renamed);
+        let old_names = BTreeSet::from_iter(merged.keys().cloned());
+        for name in new {
+            if let Some(added) = self.addition(name, &candidates[name], &merged, scope) {
+                let free = addition::free_name(name, &merged, locked, candidates);
+                let added = decisions::explained(added, &candidates[name], free != name);
+                names.insert(name, free.clone());
+                merged.insert(free, added);
+            }
+        }
+        self.follow_names(&mut merged, candidates, &names, scope);
+        if self.usage == Usage::Configured
+            && !self.is_reshaped()
+            && !self.has_changed(&["relations"])
+        {
+            limits::keep_relations(locked, &old_names, &mut merged);
+        }
+        let mut result = inferred.clone();
+        *result = merged;
+        result
+    }
+
+    fn stated(
+        &self,
+        name: &str,
+        locked: &Attribute,
+        inferred: &Attribute,
+        scope: &Scope,
+    ) -> Stated {
+        let stated = match self.deferred.contains(&format!("{}{name}", scope.prefix)) {
+            true => Stated::default(),
+            false => Stated::of(locked, inferred),
+        };
+        let of_defaults = Stated {
+            containers: self.has_changed(&["defaults.order"]),
+            presence: self.has_changed(&["defaults.server_defaults"]),
+            ..Stated::default()
+        };
+        let open = self
+            .is_open(&format!("{}{name}", scope.prefix))
+            .then_some(Stated::RESHAPED);
+        stated
+            .or(scope.stated)
+            .or(of_defaults)
+            .or(open.unwrap_or_default())
+    }
+
+    /// The attribute for one property that both have, under its resulting name.
+    fn pair(
+        &mut self,
+        (name, locked): (&str, &Attribute),
+        (inferred_name, inferred): (&str, &Attribute),
+        stated: Stated,
+        scope: &Scope,
+    ) -> Attribute {
+        let address = format!("{}{name}", scope.prefix);
+        if !scope.is_newly_read && equivalence::attribute(locked, inferred) {
+            return decisions::explained(inferred.clone(), inferred, name != inferred_name);
+        }
+        let place = scope.place.of(locked, true);
+        let is_needed = self
+            .needed
+            .contains(&format!("{}{inferred_name}", scope.inferred_prefix));
+        let is_followed =
+            is_needed || stated.presence || place.is_required() || self.usage == Usage::Read;
+        let read_only = decisions::still_read_only(locked, inferred).filter(|_| !is_followed);
+        let (original, inferred) = (inferred, read_only.as_ref().unwrap_or(inferred));
+        let is_fixed = self.fixed.contains(&address) && !stated.has_any();
+        let is_other = decisions::is_other_attribute(locked, inferred, &place, stated, self.usage);
+        if is_fixed || is_other {
+            let kept = match is_fixed {
+                true => Some(as_locked(locked.clone())),
+                false => self.retained(&address, locked, &place),
+            };
+            let followed =
+                || decisions::explained(inferred.clone(), inferred, name != inferred_name);
+            return kept
+                .and_then(|kept| retained::with_mapping(kept, inferred, stated))
+                .unwrap_or_else(followed);
+        }
+        let pair = decisions::Pair {
+            locked,
+            inferred,
+            place: &place,
+            stated,
+            is_newly_read: scope.is_newly_read,
+            had_update: self.had_update,
+            is_in_replacing: scope.replaces,
+            is_needed,
+        };
+        let mut merged = pair.merged(self.usage);
+        let is_newly_read = pair.is_newly_read(&merged) && self.usage == Usage::Configured;
+        let replaces = scope.replaces || merged.replaces;
+        if let (Some(old), Some(members), false) = (
+            locked.kind.object(),
+            merged.kind.object_mut(),
+            stated.members,
+        ) {
+            let mut place = place.inside(&locked.kind);
+            // What the create demands of a value that it did not take has not changed.
+            if locked.sent == Sent::OnUpdate && place.update.exists() {
+                place.create = Default::default();
+            }
+            let inner = Scope {
+                place,
+                prefix: format!("{address}."),
+                inferred_prefix: format!("{}{inferred_name}.", scope.inferred_prefix),
+                stated: stated.of_members(locked, inferred),
+                is_newly_read,
+                replaces,
+                outer: if locked.inline {
+                    scope.outer.clone()
+                } else {
+                    BTreeSet::new()
+                },
+            };
+            *members = self.object(old, members, &inner);
+        }
+        decisions::explained(merged, original, name != inferred_name)
+    }
+
+    /// Lets relations between attributes, and later the operations, use the resulting names.
+    fn follow_names(
+        &mut self,
+        merged: &mut AttributeMap,
+        inferred: &AttributeMap,
+        names: &BTreeMap<&str, String>,
+        scope: &Scope,
+    ) {
+        let changed = Vec::from_iter(names.iter().filter(|(from, to)| **from != to.as_str()));
+        for (from, to) in &changed {
+            let from = format!("{}{from}", scope.inferred_prefix);
+            self.renames.insert(from, format!("{}{to}", scope.prefix));
+        }
+        if !changed.is_empty() {
+            let from_inference = names.iter().filter_map(|(from, to)| {
+                let has_relation = inferred[*from]
+                    .validators
+                    .iter()
+                    .any(|one| one.is_relation());
+                Some((to.clone(), merged.get(to).filter(|_| has_relation)?.clone()))
+            });
+            let mut related = AttributeMap::from_iter(from_inference);
+            // In two steps, because two attributes may exchange their names.
+            let parked = |name: &str| format!(" {name}");
+            let first = changed
+                .iter()
+                .map(|(from, to)| ((**from).to_owned(), parked(to)));
+            let second = changed.iter().map(|(_, to)| (parked(to), (*to).clone()));
+            for (from, to) in first.chain(second) {
+                relations::follow(&mut related, &from, Some(&to));
+                relations::follow_value(&mut related, &from, Some(&to));
+            }
+            merged.extend(related);
+        }
+        limits::drop_dangling(merged);
+    }
+}

@@ -1,0 +1,193 @@
+//! The decisions about an attribute that the mapping takes, or took when the lock was written. The lock keeps none of them.
+
+use crate::lower::attribute::extensions;
+use crate::lower::overrides::renaming;
+use crate::mapping::{Mapping, ResourceMapping};
+use crate::model::{Attribute, AttributeMap, Fact, Presence, Reason};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct Stated {
+    pub name: bool,
+    pub kind: bool,
+    /// Whether it has lists or sets.
+    pub containers: bool,
+    /// Which members it has, and all about them.
+    pub members: bool,
+    pub place: bool,
+    pub presence: bool,
+    pub replacement: bool,
+    pub secrecy: bool,
+    pub equality: bool,
+    pub limits: bool,
+}
+
+impl Stated {
+    const ALL: Self = Self {
+        name: true,
+        members: true,
+        secrecy: true,
+        limits: true,
+        ..Self::RESHAPED
+    };
+
+    /// What a changed line of the resource may affect.
+    pub const RESHAPED: Self = Self {
+        name: false,
+        kind: true,
+        containers: true,
+        members: false,
+        place: true,
+        presence: true,
+        replacement: true,
+        secrecy: false,
+        equality: true,
+        limits: false,
+    };
+
+    /// A key decides what it names for as long as it is there. When it comes or goes, it may change the presence too.
+    pub fn of(locked: &Attribute, inferred: &Attribute) -> Self {
+        let [then, now] = [locked, inferred].map(keys);
+        let mut stated = then
+            .union(&now)
+            .map(|key| Self::of_key(key))
+            .fold(Self::default(), Self::or);
+        let mut changed = then.symmetric_difference(&now).map(|key| Self::of_key(key));
+        stated.presence |= changed.any(|one| one.kind || one.replacement || one.secrecy);
+        // A vendor extension that comes or goes is a statement of the API.
+        let [then, now] = [locked, inferred]
+            .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| extensions::is_reason(one))));
+        if then == now { stated } else { Self::ALL }
+    }
+
+    fn of_key(key: &str) -> Self {
+        let mut stated = Self::default();
+        match key {
+            "description" | "deprecated" | "ignore" | "block" => {}
+            "rename" => stated.name = true,
+            "from" | "to" => (stated.place, stated.kind) = (true, true),
+            "read" => (stated.place, stated.presence) = (true, true),
+            "type" => (stated.kind, stated.equality) = (true, true),
+            "order" | "own" => (stated.containers, stated.equality) = (true, true),
+            "required" | "optional" | "default" | "clear" | "stable" | "volatile" => {
+                stated.presence = true;
+            }
+            "computed" => (stated.presence, stated.replacement) = (true, true),
+            "replace" => stated.replacement = true,
+            "sensitive" => stated.secrecy = true,
+            "equal" => stated.equality = true,
+            "validate" => stated.limits = true,
+            _ => stated = Self::ALL,
+        }
+        stated
+    }
+
+    pub fn or(self, other: Self) -> Self {
+        Self {
+            name: self.name || other.name,
+            kind: self.kind || other.kind,
+            containers: self.containers || other.containers,
+            members: self.members || other.members,
+            place: self.place || other.place,
+            presence: self.presence || other.presence,
+            replacement: self.replacement || other.replacement,
+            secrecy: self.secrecy || other.secrecy,
+            equality: self.equality || other.equality,
+            limits: self.limits || other.limits,
+        }
+    }
+
+    pub fn has_any(self) -> bool {
+        self != Self::default()
+    }
+
+    /// `computed` in the mapping applies to all members of an object.
+    pub fn of_members(self, locked: &Attribute, inferred: &Attribute) -> Self {
+        let is_open = self.presence
+            && [locked, inferred]
+                .iter()
+                .any(|one| one.presence == Presence::Computed);
+        Self {
+            presence: is_open,
+            replacement: is_open,
+            limits: is_open,
+            ..Self::default()
+        }
+    }
+}
+
+fn names_keys(reason: &Reason) -> bool {
+    reason.is(Fact::MappedEntry) || reason.is(Fact::MappedByRule)
+}
+
+/// The keys of its entry and of its rules.
+fn keys(attribute: &Attribute) -> BTreeSet<&str> {
+    let reasons = attribute.reasons.iter().filter(|one| names_keys(one));
+    // The first name of a rule is its selector.
+    reasons
+        .flat_map(|one| one.names().skip(usize::from(one.is(Fact::MappedByRule))))
+        .collect()
+}
+
+/// The steps of the property paths that the mapping has given to attributes in only one of the two.
+pub fn moved_properties(locked: &AttributeMap, inferred: &AttributeMap) -> BTreeSet<String> {
+    fn collect<'a>(attributes: &'a AttributeMap, found: &mut BTreeSet<&'a str>) {
+        for one in attributes.values() {
+            if one.is(Fact::MappedFrom) || one.is(Fact::MappedTo) {
+                found.extend([one.wire.as_str(), &one.sent_at]);
+            }
+            one.kind.object().inspect(|members| collect(members, found));
+        }
+    }
+    let [mut then, mut now] = [BTreeSet::new(), BTreeSet::new()];
+    collect(locked, &mut then);
+    collect(inferred, &mut now);
+    let steps = then
+        .symmetric_difference(&now)
+        .flat_map(|path| path.split('/'));
+    steps.map(str::to_owned).collect()
+}
+
+/// What the mapping hides of an attribute, which need not be an inferred one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Hidden {
+    Nothing,
+    /// It is sensitive.
+    Value,
+    Attribute,
+}
+
+/// By the entries and rules for `address` in the type `name`.
+pub fn hidden(
+    mapping: &Mapping,
+    own: Option<&ResourceMapping>,
+    name: &str,
+    address: &str,
+) -> Hidden {
+    let entries = own.into_iter().flat_map(|own| {
+        let all = own.attributes.iter();
+        all.filter(move |(key, _)| renaming::followed(key, own) == address)
+    });
+    let owner = own.map(|own| own.position.pointer.last());
+    let rules = mapping.rules.iter().filter(|rule| {
+        let mut names = [Some(name), owner.as_deref()].into_iter().flatten();
+        // Only the inferred attributes have schemas for `where`.
+        let applies = rule.conditions.is_empty() || rule.settings.ignore;
+        applies && names.any(|name| rule.matches_resource(name)) && rule.matches_attribute(address)
+    });
+    let all = entries
+        .map(|(_, entry)| entry)
+        .chain(rules.map(|rule| &rule.settings));
+    let hidden = all.map(|one| match () {
+        () if one.ignore
+            || one.hide
+            || one.write_only == Some(true)
+            || one.returned == Some(false) =>
+        {
+            Hidden::Attribute
+        }
+        () if one.sensitive == Some(true) => Hidden::Value,
+        () => Hidden::Nothing,
+    });
+    hidden.max().unwrap_or(Hidden::Nothing)
+}

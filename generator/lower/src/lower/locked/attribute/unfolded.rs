@@ -1,0 +1,83 @@
+//! A plain object that has become a union stays one object: it has the members of all variants side by side.
+
+use super::decisions::leave_to_server;
+use super::pairs::wires;
+use crate::model::{Attribute, AttributeMap, Attributes, Literal, Presence, Validator};
+use std::collections::BTreeSet;
+use std::mem::discriminant;
+
+/// The inferred object without variants; `None` unless the locked one has members of a variant, and no variants.
+pub fn of(locked: &AttributeMap, inferred: &Attributes) -> Option<Attributes> {
+    let variants = inferred.values().filter(|one| one.is_form() && !one.whole);
+    let variants = Vec::from_iter(variants.filter_map(|one| one.kind.object()));
+    let missing = &wires(locked) - &wires(inferred);
+    let has_members = variants.iter().any(|one| has_any(one, &missing));
+    if !has_members || locked.values().any(Attribute::is_form) {
+        return None;
+    }
+    let beside = inferred.iter().filter(|(_, one)| !one.is_form());
+    let mut all = AttributeMap::from_iter(beside.map(|(name, one)| (name.clone(), one.clone())));
+    for name in BTreeSet::from_iter(variants.iter().flat_map(|one| one.keys())) {
+        let forms = Vec::from_iter(variants.iter().filter_map(|one| one.get(name)));
+        let former = locked.values().find(|one| one.wire == forms[0].wire);
+        if all.values().all(|one| one.wire != forms[0].wire) && !all.contains_key(name) {
+            all.extend(member(&forms, variants.len(), former).map(|one| (name.clone(), one)));
+        }
+    }
+    let all = all.into();
+    Some(of(locked, &all).unwrap_or(all))
+}
+
+fn has_any(variant: &AttributeMap, wanted: &BTreeSet<&str>) -> bool {
+    let inner = variant.values().filter(|one| one.is_form() && !one.whole);
+    !wires(variant).is_disjoint(wanted)
+        || inner
+            .filter_map(|one| one.kind.object())
+            .any(|one| has_any(one, wanted))
+}
+
+/// One attribute for the `forms` that a member has in some of the `count` variants.
+fn member(forms: &[&Attribute], count: usize, locked: Option<&Attribute>) -> Option<Attribute> {
+    if forms.iter().any(|one| one.presence == Presence::Constant) {
+        return discriminator(forms, locked?);
+    }
+    let has_type = |one: &&&Attribute| {
+        locked.is_some_and(|own| discriminant(&own.kind) == discriminant(&one.kind))
+    };
+    let mut member = (*forms.iter().find(has_type).or(forms.first())?).clone();
+    let is_shared = forms.len() == count && forms.iter().all(|one| one.presence == member.presence);
+    let is_demanding =
+        member.presence == Presence::Required || member.default.is_some() || member.is_enforced();
+    if is_demanding && !is_shared {
+        leave_to_server(&mut member);
+    }
+    if forms.iter().any(|one| one.validators != member.validators) {
+        member.validators.clear();
+    }
+    Some(member)
+}
+
+/// A choice of the variants' constants. `None` lets the `locked` attribute stay as it is.
+fn discriminator(forms: &[&Attribute], locked: &Attribute) -> Option<Attribute> {
+    let tags = forms.iter().map(|one| match &one.default {
+        Some(Literal::String(tag)) if one.presence == Presence::Constant => Some(tag.clone()),
+        _ => None,
+    });
+    let tags = tags
+        .collect::<Option<BTreeSet<_>>>()
+        .filter(|all| all.len() > 1)?;
+    let Some(Literal::String(own)) = &locked.default else {
+        return None;
+    };
+    // Examples have the first value.
+    let mut values = Vec::from_iter(tags);
+    values.sort_by_key(|one| one != own);
+    Some(Attribute {
+        presence: Presence::Required,
+        default: None,
+        validators: vec![Validator::OneOf(values)],
+        // No variant says that an update can turn it into another.
+        replaces: true,
+        ..forms[0].clone()
+    })
+}

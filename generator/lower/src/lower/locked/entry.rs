@@ -1,0 +1,340 @@
+//! Which lines of the mapping have changed since the lock was written.
+//!
+//! The lock has the effect of an unchanged line already. So each type records a digest of the lines that shape it, and
+//! a line that is new, changed or gone gives decisions back to the mapping and to inference.
+
+use super::short;
+use crate::infer::{self, Proposal};
+use crate::lower::context::Context;
+use crate::lower::reference::{lookup, operation_index};
+use crate::mapping::{Collections, ResourceMapping, ServerDefaults};
+use crate::model::{self, Fact, Provider, Reason, Resource};
+use crate::openapi::Method;
+use crate::source::{Position, Tree};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The keys of an entry that decide something which the lock would otherwise keep, and that the model does not show.
+const RECORDED: [&str; 22] = [
+    "cookies",
+    "data_sources",
+    "element",
+    "etag",
+    "find",
+    "headers",
+    "id",
+    "members",
+    "pagination",
+    "parameters",
+    "query",
+    "relations",
+    "skip",
+    "soft_delete",
+    "then",
+    "timeouts",
+    "undocumented",
+    "unwrap",
+    "variants",
+    "wait",
+    "wrap",
+    "body",
+];
+
+/// Those that do not apply to its data sources.
+const OF_WRITES: [&str; 12] = [
+    "create",
+    "defaults.timeouts",
+    "delete",
+    "etag",
+    "find",
+    "members",
+    "relations",
+    "skip",
+    "then",
+    "timeouts",
+    "update",
+    "wait",
+];
+
+/// Those that may add, remove or reshape any attribute.
+const RESHAPING: [&str; 6] = [
+    "element",
+    "etag",
+    "extensions",
+    "further reads",
+    "templates",
+    "variants",
+];
+
+/// Those that apply to every request of a type.
+const OF_REQUESTS: [&str; 5] = [
+    "defaults.unwrap",
+    "parameters",
+    "shared parameters",
+    "undocumented",
+    "unwrap",
+];
+
+const STEPS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
+
+/// The keys whose lines are new, changed or gone.
+#[derive(Debug, Default)]
+pub struct Changed(BTreeSet<String>);
+
+impl Changed {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn has(&self, keys: &[&str]) -> bool {
+        keys.iter().any(|key| self.0.contains(*key))
+    }
+
+    pub fn reshapes(&self) -> bool {
+        self.has(&RESHAPING)
+    }
+
+    /// Whether the mapping has changed the create, read, update or delete, by its number in that order.
+    pub fn has_request(&self, step: usize) -> bool {
+        self.reshapes() || self.has(&OF_REQUESTS) || self.has(&STEPS[step..=step])
+    }
+}
+
+/// Digests by key.
+#[derive(Debug, Default)]
+pub struct Lines(BTreeMap<String, String>);
+
+impl Lines {
+    /// Those of the entry at `position`, and those that apply to all types.
+    pub fn of_entry(context: Context<'_>, position: Option<&Position>) -> Self {
+        let (mapping, mut lines) = (context.mapping, Self::default());
+        if let Some(position) = position {
+            let file = context.api.sources.file(position.file);
+            file.at(&position.pointer)
+                .inspect(|entry| lines.add_entry(entry));
+        }
+        let defaults = &mapping.defaults;
+        if defaults.collections != Collections::default() {
+            let Collections { arrays, unique } = defaults.collections;
+            lines.add("defaults.order", &format!("{arrays:?} {unique:?}"));
+        }
+        if defaults.server_defaults != ServerDefaults::default() {
+            lines.add(
+                "defaults.server_defaults",
+                &format!("{:?}", defaults.server_defaults),
+            );
+        }
+        let timeouts = Vec::from_iter(
+            defaults
+                .timeouts
+                .keys()
+                .map(|step| step.as_str().to_owned()),
+        );
+        lines.add_all("defaults.timeouts", timeouts.iter());
+        if let Some(envelope) = &context.api.envelope {
+            lines.add("defaults.unwrap", &format!("{envelope:?}"));
+        }
+        let shared = mapping.parameters.iter().map(|one| &one.value);
+        lines.add_all("shared parameters", shared);
+        lines.add_all("provider.parameters", mapping.provider.parameters.keys());
+        lines.add_all("extensions", mapping.extensions.iter());
+        lines
+    }
+
+    /// The operation that a step names is in the model, and attributes record their own lines.
+    fn add_entry(&mut self, entry: &Tree) {
+        let mut templates = Vec::new();
+        let is_template = |body: &&Tree| body.as_str().is_none_or(|word| word.contains('{'));
+        for (key, value) in entry.members() {
+            let (key, text) = (&**key, value.in_order().to_json());
+            let is_step = STEPS.contains(&key);
+            let body = if key == "body" {
+                Some(value)
+            } else {
+                value.get("body").filter(|_| is_step)
+            };
+            templates.extend(
+                body.filter(is_template)
+                    .map(|body| format!("{key} {}", body.in_order().to_json())),
+            );
+            match value {
+                Tree::Array(_) if is_step => self.add("further reads", &text),
+                _ if is_step && value.members().iter().all(|(key, _)| &**key == "call") => {}
+                _ if is_step || RECORDED.contains(&key) => self.add(key, &text),
+                _ => {}
+            }
+        }
+        templates.sort();
+        self.add_all("templates", templates.iter());
+    }
+
+    pub fn of_resource(
+        context: Context<'_>,
+        own: Option<&ResourceMapping>,
+        resource: &Resource,
+    ) -> Self {
+        let mut lines = Self::of_entry(context, own.map(|own| &own.position));
+        if resource.operations.delete.is_none() && has_ignored_delete(context, resource) {
+            lines.add("ignore", "delete");
+        }
+        lines
+    }
+
+    /// Its arguments follow the attributes of its resource, and record nothing.
+    pub fn of_data_source(context: Context<'_>, own: Option<&ResourceMapping>) -> Self {
+        let mut lines = Self::of_entry(context, own.map(|own| &own.position));
+        lines.0.retain(|key, _| !OF_WRITES.contains(&key.as_str()));
+        let entries = own.into_iter().flat_map(|own| &own.attributes);
+        let entries = entries.filter(|(address, one)| {
+            !address.contains('.') && (one.ignore || one.hide || one.rename.is_some())
+        });
+        let entries =
+            Vec::from_iter(entries.map(|(name, one)| {
+                format!("{name} {}", one.rename.as_deref().unwrap_or_default())
+            }));
+        lines.add_all("attributes", entries.iter());
+        let rules = context.mapping.rules.iter().filter(|rule| {
+            let settings = &rule.settings;
+            settings.ignore || settings.hide || settings.rename.is_some()
+        });
+        lines.add_all("rules", rules.map(|rule| &rule.selector));
+        lines
+    }
+
+    pub fn recorded(reasons: &[Reason]) -> Self {
+        let found = reasons.iter().find(|one| one.is(Fact::EntryDigests));
+        let names = Vec::from_iter(found.into_iter().flat_map(Reason::names));
+        let lines = names.chunks_exact(2);
+        Self(
+            lines
+                .map(|line| (line[0].to_owned(), line[1].to_owned()))
+                .collect(),
+        )
+    }
+
+    pub fn has(&self, key: &str) -> bool {
+        self.0.contains_key(key)
+    }
+
+    pub fn changed_since(&self, reasons: &[Reason]) -> Changed {
+        let then = Self::recorded(reasons);
+        let keys = self.0.keys().chain(then.0.keys());
+        Changed(
+            keys.filter(|key| self.0.get(*key) != then.0.get(*key))
+                .cloned()
+                .collect(),
+        )
+    }
+
+    fn add(&mut self, key: &str, text: &str) {
+        // A property path is the same with dots and as a pointer.
+        let text = text.replace("\"/", "\"").replace('/', ".");
+        let digest = format!("{:08x}", crc32fast::hash(text.as_bytes()));
+        self.0.insert(key.to_owned(), digest);
+    }
+
+    fn add_all<'v>(&mut self, key: &str, values: impl Iterator<Item = &'v String>) {
+        let values = Vec::from_iter(values.map(String::as_str));
+        if !values.is_empty() {
+            self.add(key, &values.join("\n"));
+        }
+    }
+
+    fn write(&self, reasons: &mut Vec<Reason>) {
+        reasons.retain(|one| !one.is(Fact::EntryDigests));
+        let lines = Vec::from_iter(
+            self.0
+                .iter()
+                .map(|(key, digest)| format!("`{key}` is `{digest}`")),
+        );
+        if !lines.is_empty() {
+            reasons.push(Fact::EntryDigests.because(lines.join(", ")));
+        }
+    }
+}
+
+fn has_ignored_delete(context: Context<'_>, resource: &Resource) -> bool {
+    let operations = &resource.operations;
+    let mut item = operations.read.iter().chain(&operations.update);
+    item.any(|call| {
+        let delete = context.calls.at(Method::Delete, &infer::key(&call.path));
+        delete.is_some_and(|index| is_ignored(context, index))
+    })
+}
+
+pub fn is_ignored(context: Context<'_>, index: usize) -> bool {
+    let mut patterns = context.mapping.ignore.iter();
+    patterns.any(|one| lookup::means(&one.value, &context.api.operations[index]))
+}
+
+/// The entry that applies to a data source: its own, or that of the proposal with its operation.
+pub fn of_data_source<'a>(
+    context: Context<'a>,
+    proposals: &[Proposal],
+    name: &str,
+    read: &model::Operation,
+) -> Option<&'a ResourceMapping> {
+    let Context { api, mapping, .. } = context;
+    let is_read = |index: usize| {
+        let operation = &api.operations[index];
+        operation_index::method(operation.method) == read.method
+            && operation_index::path(operation) == read.path
+    };
+    let of_owner = || {
+        let mut mapped = proposals
+            .iter()
+            .filter_map(|one| Some((one, mapping.resources.get(&one.name)?)));
+        let owner = mapped.find(|(one, _)| one.read.into_iter().chain(one.list).any(is_read));
+        owner.map(|(_, own)| own)
+    };
+    (mapping.data_sources.get(name))
+        .or(mapping.resources.get(name))
+        .or_else(of_owner)
+}
+
+/// The entry of a resource, which is that of all variants if it is split.
+pub fn of_resource<'a>(
+    context: Context<'a>,
+    name: &str,
+    resource: &Resource,
+) -> Option<&'a ResourceMapping> {
+    let split = resource
+        .reasons
+        .iter()
+        .find(|one| one.is(Fact::SplitVariant));
+    let name = split.and_then(|one| one.names().last()).unwrap_or(name);
+    context.mapping.resources.get(name)
+}
+
+/// Lets each type record its lines, for the next run.
+pub fn record(context: Context<'_>, proposals: &[Proposal], provider: &mut Provider) {
+    let mut resources = std::mem::take(&mut provider.resources);
+    for (name, one) in &mut resources {
+        let own = of_resource(context, short(provider, name), one);
+        Lines::of_resource(context, own, one).write(&mut one.reasons);
+    }
+    provider.resources = resources;
+    let mut sources = std::mem::take(&mut provider.data_sources);
+    for (name, one) in &mut sources {
+        let own = of_data_source(context, proposals, short(provider, name), &one.read);
+        Lines::of_data_source(context, own).write(&mut one.reasons);
+    }
+    provider.data_sources = sources;
+    for (name, own) in &context.mapping.actions {
+        let found = provider
+            .actions
+            .get_mut(&format!("{}_{name}", provider.name));
+        let lines = Lines::of_entry(context, Some(&own.operation.position));
+        found
+            .into_iter()
+            .for_each(|one| lines.write(&mut one.reasons));
+    }
+    for (name, own) in &context.mapping.ephemeral {
+        let found = provider
+            .ephemeral
+            .get_mut(&format!("{}_{name}", provider.name));
+        let lines = Lines::of_entry(context, Some(&own.position));
+        found
+            .into_iter()
+            .for_each(|one| lines.write(&mut one.reasons));
+    }
+}

@@ -1,0 +1,184 @@
+//! Lets an operation send and read what its locked form did.
+
+use super::body::{Body, is_sent, request_place};
+use super::index::is_same_call;
+use crate::infer;
+use crate::model::{Argument, AttributeMap, Kind, Operation, Sent};
+use crate::openapi::{self, Api, Location, Parameter};
+use std::collections::BTreeMap;
+
+/// A locked operation with its present description.
+#[derive(Clone, Copy)]
+pub struct Request<'a> {
+    pub api: &'a Api,
+    pub locked: &'a Operation,
+    pub documented: &'a openapi::Operation,
+    /// The locked attributes of its type.
+    pub attributes: &'a AttributeMap,
+    pub is_update: bool,
+}
+
+impl Request<'_> {
+    /// Restores the body style and the parameters. An update may begin to send an attribute that exists.
+    pub fn restore(self, call: &mut Operation, attributes: &AttributeMap) {
+        let locked = self.locked;
+        if locked.media_type == call.media_type && locked.wraps == call.wraps {
+            call.body = locked.body.clone();
+        }
+        if self.keeps_unwraps(call) {
+            call.unwraps.clone_from(&locked.unwraps);
+        }
+        let own = [&mut call.query, &mut call.headers, &mut call.cookies];
+        for ((location, before), now) in parameters(locked).into_iter().zip(own) {
+            now.retain(|name, value| {
+                let is_required = self
+                    .parameter(location, name)
+                    .is_some_and(|one| one.required);
+                let is_new = value
+                    .attribute()
+                    .is_some_and(|one| self.is_update || self.attributes.find(one).is_none());
+                before.contains_key(name) || is_required || is_new
+            });
+            for (name, value) in before {
+                let is_paging = call.paging.as_ref().is_some_and(|one| one.uses(name));
+                // Another constant is the document's, and an attribute that is gone has been renamed.
+                let is_followed =
+                    now.get(name)
+                        .is_some_and(|one| match (value.attribute(), one.attribute()) {
+                            (Some(old), Some(new)) => old == new || attributes.find(old).is_none(),
+                            (old, new) => old == new,
+                        });
+                if !is_paging && !is_followed && self.accepts(location, name, value) {
+                    now.insert(name.clone(), value.clone());
+                }
+            }
+        }
+    }
+
+    /// Whether the document has each of its parameters, and requires no other.
+    pub fn is_allowed(self) -> bool {
+        let all = parameters(self.locked);
+        let is_declared = all.iter().all(|(location, given)| {
+            // A media type or the mapping may be the source of a constant.
+            let is_own = |name, value: &Argument| {
+                value.attribute().is_none() && self.parameter(*location, name).is_none()
+            };
+            given
+                .iter()
+                .all(|(name, value)| self.accepts(*location, name, value) || is_own(name, value))
+        });
+        let is_given = |wanted: &Parameter| {
+            let is_paging = self
+                .locked
+                .paging
+                .as_ref()
+                .is_some_and(|one| one.uses(&wanted.name));
+            let given = all
+                .iter()
+                .find(|(location, _)| *location == wanted.location);
+            is_paging
+                || crate::lower::operation::parameter::is_ours(self.api, wanted)
+                || given.is_none_or(|(_, given)| given.contains_key(&wanted.name))
+        };
+        let mut required = self.documented.parameters.iter().filter(|one| one.required);
+        is_declared && required.all(is_given)
+    }
+
+    fn parameter(&self, location: Location, name: &str) -> Option<&Parameter> {
+        let mut all = self.documented.parameters.iter();
+        all.find(|one| one.location == location && one.name == name)
+    }
+
+    fn accepts(self, location: Location, name: &str, value: &Argument) -> bool {
+        self.parameter(location, name).is_some_and(|one| {
+            let listed = one.schema.iter().flat_map(|one| infer::keywords::enum_values(self.api, one));
+            let listed = Vec::from_iter(listed);
+            !matches!(value, Argument::Constant(text) if !listed.is_empty() && !listed.contains(text))
+        })
+    }
+
+    /// Whether the response has the locked attributes in the locked envelope, as much as in that of `call`.
+    pub fn keeps_unwraps(self, call: &Operation) -> bool {
+        let body = |unwraps: &str| Body::response(self.api, Some(self.documented), unwraps);
+        self.keeps([&self.locked.unwraps, &call.unwraps], body, false)
+    }
+
+    /// The same for the request.
+    pub fn keeps_wraps(self, call: &Operation) -> bool {
+        let body = |wraps: &str| Body::request(self.api, Some(self.documented), wraps);
+        let envelope = self.locked.wraps.trim_start_matches('/').split('/').next();
+        let is_enough = self.locked.wraps.is_empty()
+            || !body("").requires_other(self.api, |name| Some(name) == envelope);
+        is_enough && self.keeps([&self.locked.wraps, &call.wraps], body, true)
+    }
+
+    fn keeps(self, [old, new]: [&str; 2], body: impl Fn(&str) -> Body, is_request: bool) -> bool {
+        if old == new {
+            return false;
+        }
+        let (locked, inferred) = (body(old), body(new));
+        let [kept, other] =
+            [&locked, &inferred].map(|one| self.count(one, self.attributes, is_request));
+        // A free-form object may have any of them.
+        let is_free_form = !old.is_empty() && locked.is_free_form();
+        is_free_form || kept >= other.max(1)
+    }
+
+    /// How many of the attributes and their variants' members the body has, of those that the locked one had.
+    fn count(self, body: &Body, attributes: &AttributeMap, is_request: bool) -> usize {
+        let (api, other) = (
+            self.api,
+            if self.is_update {
+                Sent::OnCreate
+            } else {
+                Sent::OnUpdate
+            },
+        );
+        let counts = attributes
+            .values()
+            .map(|one| match (&one.kind, is_request) {
+                (_, true) if one.sent == other => 0,
+                (kind, _) if one.whole => usize::from(body.fits(api, kind, !is_request)),
+                (Kind::Object(members), _) if one.inline => self.count(body, members, is_request),
+                (_, true) => usize::from(is_sent(one) && body.at(api, request_place(one)).exists()),
+                (_, false) => usize::from(one.is_readable() && body.at(api, &one.wire).exists()),
+            });
+        counts.sum()
+    }
+}
+
+fn parameters(call: &Operation) -> [(Location, &BTreeMap<String, Argument>); 3] {
+    [
+        (Location::Query, &call.query),
+        (Location::Header, &call.headers),
+        (Location::Cookie, &call.cookies),
+    ]
+}
+
+/// Fills each path parameter with the attribute that filled it in a `locked` path that is the same up to there.
+pub fn bind(call: &mut Operation, locked: &[&Operation]) {
+    let own = locked.iter().filter(|one| is_same_call(one, call));
+    let known = Vec::from_iter(own.chain(locked).flat_map(|one| bindings(one)));
+    for (start, parameter, _) in bindings(&call.clone()) {
+        if let Some((.., attribute)) = known.iter().find(|(other, ..)| *other == start) {
+            call.path_parameters.insert(parameter, (*attribute).clone());
+        }
+    }
+}
+
+/// For each path parameter: the path up to it, its name and its attribute.
+fn bindings(call: &Operation) -> Vec<(String, String, &String)> {
+    let ends = call
+        .path
+        .match_indices('}')
+        .map(|(at, _)| &call.path[..=at]);
+    let all = ends.filter_map(|start| {
+        let name = start.rsplit_once('{')?.1.trim_end_matches(['}', '+']);
+        Some((
+            infer::key(start),
+            name.to_owned(),
+            call.path_parameters.get(name)?,
+        ))
+    });
+    all.collect()
+}

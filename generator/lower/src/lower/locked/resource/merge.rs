@@ -1,0 +1,307 @@
+//! Merges a locked resource with the one that inference gives for the same operations.
+
+use super::{Attempt, steps, steps_mut, then};
+use crate::infer;
+use crate::lower::locked::attribute::{Merge, hidden, moved_properties};
+use crate::lower::locked::entry::Changed;
+use crate::lower::locked::index::is_same_call;
+use crate::lower::locked::place::Place;
+use crate::lower::locked::request::bind;
+use crate::mapping::ResourceMapping;
+use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent, Sign};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// `deferred` has the entries that are applied afterwards. `None` if a new operation needs an argument that existing
+/// configurations lack.
+pub fn merged(
+    attempt: Attempt<'_>,
+    mut resource: Resource,
+    changed: &Changed,
+    deferred: &ResourceMapping,
+) -> Option<Resource> {
+    let (old, subject) = (attempt.old, attempt.subject);
+    let place = Place::of_resource(subject.context.api, &attempt.locked.index, &resource);
+    let is_key_stated = changed.reshapes()
+        || changed.has(&["id"])
+        || changed.has(&["read"]) && has_other_match(old, &resource);
+    let keeps_key = !is_key_stated && keeps_key(old, &resource, &place);
+    let (mapping, name) = (subject.context.mapping, &subject.proposal.name);
+    let hides = |address: &str| hidden(mapping, subject.own, name, address);
+    let mut merge = Merge {
+        changed: Some(changed),
+        opened: opened(old, &resource, changed, is_key_stated),
+        moved: moved_properties(&old.attributes, &resource.attributes),
+        had_update: old.operations.update.is_some(),
+        has_update: resource.operations.update.is_some(),
+        deferred: deferred.attributes.keys().cloned().collect(),
+        hides: Some(&hides),
+        ..Merge::default()
+    };
+    // The operations decide which attributes must stay, and then take the names that those get.
+    let mut restored = resource.clone();
+    restore_requests(attempt, &mut restored, changed, keeps_key);
+    note_inputs(&resource, &restored, &mut merge);
+    if keeps_key {
+        let others = old
+            .import
+            .iter()
+            .filter(|name| is_other_key(old, &resource, name));
+        merge.fixed.extend(others.cloned());
+    }
+    let keeps_further = !changed.reshapes() && !changed.has(&["then", "members"]);
+    let further = keeps_further.then(|| then::decide(attempt, &resource, &mut merge));
+    resource.attributes = merge.attributes(&old.attributes, &resource.attributes, &place);
+    rename(&mut resource, &merge);
+    restore_requests(attempt, &mut resource, changed, keeps_key);
+    further
+        .into_iter()
+        .for_each(|further| further.apply(&mut resource));
+    if !changed.has(&["soft_delete"]) {
+        keep_soft_delete(old, &mut resource, &place);
+    }
+    if !changed.has(&["timeouts", "wait", "defaults.timeouts"]) {
+        for (step, seconds) in &old.waiting.timeouts {
+            resource.waiting.timeouts.entry(*step).or_insert(*seconds);
+        }
+    }
+    settle(&mut resource);
+    (is_key_stated || !needs_new_argument(old, &resource)).then_some(resource)
+}
+
+/// Whether the two find their object in a list by other properties.
+fn has_other_match(old: &Resource, new: &Resource) -> bool {
+    let [old, new] = [old, new].map(|one| one.operations.read.as_ref().map(|read| &read.among));
+    old != new
+}
+
+/// The attributes that a changed line is about, before and after the change.
+fn opened(
+    old: &Resource,
+    new: &Resource,
+    changed: &Changed,
+    is_key_stated: bool,
+) -> BTreeSet<String> {
+    let mut opened = BTreeSet::new();
+    for one in [old, new] {
+        if is_key_stated {
+            opened.extend(one.import.iter().cloned());
+        }
+        if changed.has(&["provider.parameters"]) {
+            opened.extend(one.from_provider.keys().cloned());
+        }
+        if changed.has(&["then", "members"]) {
+            opened.extend(
+                one.operations
+                    .then
+                    .iter()
+                    .flat_map(then::attributes)
+                    .map(str::to_owned),
+            );
+        }
+    }
+    opened
+}
+
+/// Tells `merge` which attributes the `restored` operations need, and which only the `inferred` ones do.
+fn note_inputs(inferred: &Resource, restored: &Resource, merge: &mut Merge<'_>) {
+    let [before, after] = [inferred, restored].map(inputs);
+    merge.fixed = names(after.difference(&before));
+    merge.withheld = &names(before.iter()) - &names(after.iter());
+    merge.withheld.retain(|address| {
+        inferred
+            .attributes
+            .find(address)
+            .is_some_and(is_only_parameter)
+    });
+    let of_create = restored.operations.create.path_parameters.values();
+    merge.needed = of_create
+        .filter(|name| before.contains(&(0, (*name).clone())))
+        .cloned()
+        .collect();
+}
+
+/// A renamed path parameter or a removed property may mean that the API has another key.
+fn keeps_key(old: &Resource, new: &Resource, place: &Place<'_>) -> bool {
+    let pairs = steps(&old.operations)
+        .into_iter()
+        .zip(steps(&new.operations));
+    let mut addressing = pairs.skip(1).filter_map(|(old, new)| Some((old?, new)));
+    let has_paths = addressing.all(|(old, new)| {
+        new.is_none_or(|new| {
+            infer::key(&old.path) == infer::key(&new.path)
+                && infer::parameters(&old.path) == infer::parameters(&new.path)
+        })
+    });
+    let has_attribute = |name: &String| {
+        place
+            .find(&old.attributes, name)
+            .is_some_and(|(one, place)| {
+                place.exists()
+                    || one.is(Fact::PathParameter)
+                    || is_only_parameter(one)
+                    || !is_other_key(old, new, name)
+            })
+    };
+    has_paths && old.import.iter().all(has_attribute)
+}
+
+/// Whether inference has no key of that name, or one that only a parameter had and that now has another type.
+fn is_other_key(old: &Resource, new: &Resource, name: &String) -> bool {
+    let both = old.attributes.find(name).zip(new.attributes.find(name));
+    !new.import.contains(name)
+        || both.is_none_or(|(old, new)| {
+            old.is(Fact::PathParameter)
+                && old.kind.is_text()
+                && (&old.kind, old.presence) != (&new.kind, new.presence)
+        })
+}
+
+fn is_only_parameter(attribute: &Attribute) -> bool {
+    attribute.sent == Sent::Never && attribute.presence != Presence::Computed
+}
+
+fn restore_requests(
+    attempt: Attempt<'_>,
+    resource: &mut Resource,
+    changed: &Changed,
+    keeps_key: bool,
+) {
+    let old = attempt.old;
+    let locked = Vec::from_iter(steps(&old.operations).into_iter().flatten());
+    for (step, call) in steps_mut(&mut resource.operations).into_iter().enumerate() {
+        let Some(call) = call else { continue };
+        if let Some(request) = attempt.request(step, call) {
+            if !changed.has_request(step) {
+                request.restore(call, &resource.attributes);
+            }
+            if keeps_key {
+                let Operation {
+                    among,
+                    entries,
+                    told,
+                    ..
+                } = request.locked.clone();
+                (call.among, call.entries, call.told) = (among, entries, told);
+            }
+        }
+        if keeps_key {
+            bind(call, &locked);
+        }
+    }
+    if !keeps_key {
+        return;
+    }
+    for further in &mut resource.operations.then {
+        bind(&mut further.call, &locked);
+    }
+    let exists = |call: &&Operation| !attempt.locked.index.all(call).is_empty();
+    let find = old.find.as_ref().filter(exists);
+    if !changed.has(&["find"]) && (resource.import != old.import || resource.find.is_none()) {
+        resource.find = find.cloned();
+    }
+    resource.import.clone_from(&old.import);
+}
+
+/// The attributes that the create, the read, the update and the delete name, each with the number of its step.
+fn inputs(resource: &Resource) -> BTreeSet<(usize, String)> {
+    let calls = steps(&resource.operations).into_iter().enumerate();
+    let all = calls
+        .filter_map(|(step, call)| Some((step, call?)))
+        .flat_map(|(step, call)| {
+            let names = call.inputs().chain(call.among.values().map(String::as_str));
+            names.map(move |name| (step, name.to_owned()))
+        });
+    all.collect()
+}
+
+fn names<'a>(inputs: impl Iterator<Item = &'a (usize, String)>) -> BTreeSet<String> {
+    inputs.map(|(_, name)| name.clone()).collect()
+}
+
+fn rename(resource: &mut Resource, merge: &Merge<'_>) {
+    if merge.renames.is_empty() {
+        return;
+    }
+    let renamed = |name: &str| merge.renamed(name);
+    let further = resource.operations.then.iter_mut().map(|one| &mut one.call);
+    further
+        .chain(&mut resource.find)
+        .for_each(|call| call.rename_attributes(&renamed));
+    let calls = steps_mut(&mut resource.operations).into_iter().flatten();
+    calls.for_each(|call| call.rename_attributes(&renamed));
+    let awaited = resource
+        .waiting
+        .waits
+        .iter_mut()
+        .filter_map(|wait| match &mut wait.sign {
+            Sign::Attribute(name) => Some(name),
+            _ => None,
+        });
+    for name in awaited
+        .chain(&mut resource.import)
+        .chain(&mut resource.owns_listed)
+    {
+        *name = renamed(name);
+    }
+    fn keys<T>(all: &mut BTreeMap<String, T>, renamed: &dyn Fn(&str) -> String) {
+        *all = std::mem::take(all)
+            .into_iter()
+            .map(|(name, one)| (renamed(&name), one))
+            .collect();
+    }
+    keys(&mut resource.from_provider, &renamed);
+    keys(&mut resource.versions, &renamed);
+    keys(&mut resource.state.blocks, &renamed);
+}
+
+fn keep_soft_delete(old: &Resource, resource: &mut Resource, place: &Place<'_>) {
+    let mut fields = old.soft_delete.iter().map(|one| &one.field);
+    let is_same_field = fields
+        .clone()
+        .eq(resource.soft_delete.iter().map(|one| &one.field));
+    if !is_same_field && fields.all(|field| place.read.at(place.api, field).exists()) {
+        resource.soft_delete.clone_from(&old.soft_delete);
+    }
+}
+
+/// Takes the attributes that the merge has left out from the lists of the operations, and replaces what no request updates.
+fn settle(resource: &mut Resource) {
+    let attributes = resource.attributes.clone();
+    let exists = |name: &String| attributes.find(name).is_some();
+    let calls = steps_mut(&mut resource.operations).into_iter().flatten();
+    calls.for_each(|call| call.always.retain(exists));
+    let waits = &mut resource.waiting.waits;
+    waits.retain(|wait| !matches!(&wait.sign, Sign::Attribute(name) if !name.starts_with('/') && !exists(name)));
+    if resource.operations.update.is_some() {
+        return;
+    }
+    let carried = then::updated(&resource.operations.then);
+    for (name, attribute) in attributes.iter() {
+        let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+        let is_fixed =
+            attribute.sent != Sent::Never && !attribute.write_only && !carried.contains(name);
+        if is_argument && is_fixed && !attribute.replaces && !attribute.is_mapped() {
+            resource
+                .attributes
+                .find_mut(name)
+                .into_iter()
+                .for_each(|one| one.replaces = true);
+        }
+    }
+}
+
+/// Whether an operation that the lock lacks is the reason for a new required argument.
+fn needs_new_argument(old: &Resource, new: &Resource) -> bool {
+    let pairs = steps(&old.operations)
+        .into_iter()
+        .zip(steps(&new.operations));
+    let mut gained = pairs.filter_map(|(old, new)| new.filter(|_| old.is_none()));
+    let is_shared = |call: &Operation| is_same_call(call, &new.operations.create);
+    gained.any(|call| {
+        !is_shared(call)
+            && call
+                .path_parameters
+                .values()
+                .any(|name| old.attributes.find(name).is_none() && !new.import.contains(name))
+    })
+}

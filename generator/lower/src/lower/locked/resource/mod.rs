@@ -1,0 +1,263 @@
+//! Lowers a resource that the lock may have.
+
+mod merge;
+mod then;
+
+use super::entry::{self, Changed, Lines};
+use super::index::is_same_call;
+use super::request::Request;
+use super::{Locked, operations};
+use crate::check;
+use crate::compare::equivalence;
+use crate::diagnostic::Sink;
+use crate::lower::context::Subject;
+use crate::lower::overrides::{self, renaming};
+use crate::lower::provider::path_defaults;
+use crate::lower::resource;
+use crate::mapping::{OperationMapping, ResourceMapping};
+use crate::model::{Fact, Operation, Operations, Resource};
+use crate::source::Position;
+
+/// A resource with the messages about it.
+struct Lowered {
+    resource: Resource,
+    sink: Sink,
+}
+
+/// Like [`resource::lower`], with the decisions that the lock keeps.
+pub fn lower(
+    subject: Subject<'_>,
+    locked: &Locked<'_>,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let name = &subject.proposal.name;
+    let mut own = Sink::default();
+    let inferred = with_defaults(subject, variant, &mut own);
+    let is_same = |old: &Resource| inferred.as_ref().is_ok_and(|new| is_same(old, new));
+    let kept = locked
+        .differing(name, |model| &model.resources, is_same)
+        .and_then(|old| {
+            let attempt = |proposal| {
+                let subject = Subject {
+                    proposal,
+                    ..subject
+                };
+                Attempt {
+                    subject,
+                    locked,
+                    old,
+                    variant,
+                }
+                .kept()
+            };
+            let plain = operations::without_gains(subject.proposal, old);
+            attempt(subject.proposal).or_else(|| attempt(plain.as_ref()?))
+        });
+    let (resource, messages) = match kept {
+        Some(Lowered { resource, sink }) => {
+            let all = &mut locked.inferred.borrow_mut().resources;
+            all.extend(inferred.ok().map(|one| (name.clone(), one)));
+            (Ok(resource), sink)
+        }
+        None => (inferred, own),
+    };
+    for message in messages.diagnostics() {
+        sink.push(message.clone());
+    }
+    resource
+}
+
+fn with_defaults(
+    subject: Subject<'_>,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let mut resource = resource::lower(subject, variant, sink)?;
+    path_defaults::resource(&subject.context.mapping.provider, &mut resource);
+    Ok(resource)
+}
+
+/// The list is added later, and the history of the state last.
+fn is_same(old: &Resource, new: &Resource) -> bool {
+    steps(&old.operations) == steps(&new.operations)
+        && (&old.operations.then, &old.import, &old.find)
+            == (&new.operations.then, &new.import, &new.find)
+        && (&old.soft_delete, &old.waiting.timeouts) == (&new.soft_delete, &new.waiting.timeouts)
+        && equivalence::attributes(&old.attributes, &new.attributes)
+}
+
+/// Its number among the [`steps`].
+const UPDATE: usize = 2;
+
+/// Create, read, update and delete.
+fn steps(all: &Operations) -> [Option<&Operation>; 4] {
+    [
+        Some(&all.create),
+        all.read.as_ref(),
+        all.update.as_ref(),
+        all.delete.as_ref(),
+    ]
+}
+
+fn steps_mut(all: &mut Operations) -> [Option<&mut Operation>; 4] {
+    [
+        Some(&mut all.create),
+        all.read.as_mut(),
+        all.update.as_mut(),
+        all.delete.as_mut(),
+    ]
+}
+
+/// An attempt to keep the resource `old` with the operations of one proposal.
+#[derive(Clone, Copy)]
+struct Attempt<'a> {
+    subject: Subject<'a>,
+    locked: &'a Locked<'a>,
+    old: &'a Resource,
+    variant: Option<&'a str>,
+}
+
+impl<'a> Attempt<'a> {
+    /// `None` if the result would be invalid.
+    fn kept(self) -> Option<Lowered> {
+        let context = self.subject.context;
+        let stated = entry::of_resource(context, &self.subject.proposal.name, self.old)
+            .or(self.subject.stated());
+        let changed =
+            Lines::of_resource(context, stated, self.old).changed_since(&self.old.reasons);
+        let mut own = (self.subject.own.cloned())
+            .unwrap_or_else(|| ResourceMapping::at(&Position::default()));
+        let mut lowered = self.lowered(self.subject.own)?;
+        let doubts = lowered.resource.doubts.clone();
+        if self.add_envelopes(&lowered.resource, &changed, &mut own) {
+            lowered = self.lowered(Some(&own))?;
+            lowered.resource.doubts = doubts;
+        }
+        let mut deferred = ResourceMapping::at(&own.position);
+        if lowered.sink.has_errors() {
+            deferred.attributes = self.defer(&mut own)?;
+            lowered = self.lowered(Some(&own))?;
+        }
+        let Lowered { resource, mut sink } = lowered;
+        let mut resource = merge::merged(self, resource, &changed, &deferred)?;
+        let name = &self.subject.proposal.name;
+        apply(&deferred, name, &mut resource, &mut sink);
+        check::is_sound(&resource).then_some(Lowered { resource, sink })
+    }
+
+    fn lowered(self, own: Option<&ResourceMapping>) -> Option<Lowered> {
+        let (subject, mut sink) = (
+            Subject {
+                own,
+                ..self.subject
+            },
+            Sink::default(),
+        );
+        let resource = with_defaults(subject, self.variant, &mut sink).ok()?;
+        Some(Lowered { resource, sink })
+    }
+
+    /// The locked form of `call`, which is one of the [`steps`].
+    fn request(self, step: usize, call: &Operation) -> Option<Request<'a>> {
+        let api = self.subject.context.api;
+        let locked = steps(&self.old.operations)[step].filter(|one| is_same_call(one, call))?;
+        Some(Request {
+            api,
+            locked,
+            documented: self.locked.index.operation(api, locked)?,
+            attributes: &self.old.attributes,
+            is_update: step == UPDATE,
+        })
+    }
+
+    /// States the locked envelopes below the user's lines. Whether inference has chosen others.
+    fn add_envelopes(
+        self,
+        inferred: &Resource,
+        changed: &Changed,
+        own: &mut ResourceMapping,
+    ) -> bool {
+        let (position, mut is_added) = (own.position.clone(), false);
+        let entries = [&mut own.create, &mut own.read, &mut own.update];
+        for (step, (call, entry)) in steps(&inferred.operations)
+            .into_iter()
+            .zip(entries)
+            .enumerate()
+        {
+            let Some((call, request)) = call
+                .filter(|_| !changed.has_request(step))
+                .and_then(|call| Some((call, self.request(step, call)?)))
+            else {
+                continue;
+            };
+            let wrap = request
+                .keeps_wraps(call)
+                .then(|| request.locked.wraps.clone());
+            let unwrap = request
+                .keeps_unwraps(call)
+                .then(|| request.locked.unwraps.clone());
+            if wrap.is_some() || unwrap.is_some() {
+                let entry = entry.get_or_insert_with(|| OperationMapping::at(&position));
+                entry.wrap = wrap.or(entry.wrap.take());
+                entry.unwrap = unwrap.or(entry.unwrap.take());
+                is_added = true;
+            }
+        }
+        is_added
+    }
+
+    /// Takes the entries of the attributes that only the lock has under that name out of `own`.
+    fn defer(self, own: &mut ResourceMapping) -> Option<overrides::rules::Entries> {
+        let plain = ResourceMapping {
+            attributes: Default::default(),
+            ..own.clone()
+        };
+        let inferred = self.lowered(Some(&plain))?.resource.attributes;
+        let all = own.attributes.iter().filter_map(|(address, entry)| {
+            let renamed = renaming::followed(address, own);
+            let locked = [&renamed, address]
+                .into_iter()
+                .find(|one| self.old.attributes.find(one).is_some())?;
+            let mut entry = entry.clone();
+            entry.rename.take_if(|_| *locked == renamed);
+            let is_unknown = inferred.find(address).is_none()
+                && !entry.extra
+                && entry.from.is_none()
+                && entry.to.is_none();
+            is_unknown.then(|| (address.clone(), (locked.clone(), entry)))
+        });
+        let (addresses, deferred): (Vec<_>, _) = all.unzip();
+        own.attributes
+            .retain(|address, _| !addresses.contains(address));
+        (!addresses.is_empty()).then_some(deferred)
+    }
+}
+
+/// Applies entries to the merged attributes, which may have their reasons from an earlier run.
+fn apply(deferred: &ResourceMapping, name: &str, resource: &mut Resource, sink: &mut Sink) {
+    let mut entries = deferred.attributes.clone();
+    for (address, entry) in &mut entries {
+        let known = resource
+            .attributes
+            .find(address)
+            .map(|one| one.reasons.clone());
+        entry
+            .reasons
+            .retain(|one| known.as_ref().is_none_or(|known| !known.contains(one)));
+    }
+    if !entries.is_empty() {
+        overrides::entry::apply(&mut resource.attributes, name, &entries, sink);
+        renaming::follow(resource, deferred);
+    }
+    // Whether the lock has decided their names depends on whether an earlier run has renamed them.
+    for address in entries
+        .keys()
+        .map(|address| renaming::followed(address, deferred))
+    {
+        let found = resource.attributes.find_mut(&address);
+        found
+            .into_iter()
+            .for_each(|one| one.reasons.retain(|reason| !reason.is(Fact::Kept)));
+    }
+}

@@ -1,0 +1,82 @@
+//! Further requests of a locked resource. One is taken if it only sends what a configuration changes or adds.
+
+use super::Attempt;
+use crate::lower::locked::attribute::{Hidden, Merge};
+use crate::lower::locked::index::is_same_call;
+use crate::model::{Resource, Then, When};
+use std::collections::BTreeSet;
+
+pub struct Decided {
+    /// Whether each inferred request is taken.
+    taken: Vec<bool>,
+    /// The locked ones that inference lacks.
+    kept: Vec<Then>,
+}
+
+impl Decided {
+    pub fn apply(self, resource: &mut Resource) {
+        let (all, mut taken) = (&mut resource.operations.then, self.taken.into_iter());
+        let has_attributes =
+            |one: &Then| attributes(one).all(|name| resource.attributes.find(name).is_some());
+        all.retain(|one| taken.next().unwrap_or(true) && has_attributes(one));
+        all.extend(self.kept.into_iter().filter(has_attributes));
+    }
+}
+
+/// Also tells `merge` which attributes then stay as they are, or stay out.
+pub fn decide(attempt: Attempt<'_>, inferred: &Resource, merge: &mut Merge<'_>) -> Decided {
+    let old = attempt.old;
+    let is_in = |one: &Then, all: &[Then]| {
+        let mut all = all.iter();
+        all.any(|other| other.when == one.when && is_same_call(&other.call, &one.call))
+    };
+    let mut taken = Vec::new();
+    for one in &inferred.operations.then {
+        let (known, new): (Vec<_>, Vec<_>) =
+            attributes(one).partition(|name| old.attributes.find(name).is_some());
+        let is_taken = is_in(one, &old.operations.then)
+            || one.when == When::Update
+            || known.is_empty() && !new.is_empty();
+        if !is_taken {
+            merge.fixed.extend(known.into_iter().map(str::to_owned));
+            merge.withheld.extend(new.into_iter().map(str::to_owned));
+        }
+        taken.push(is_taken);
+    }
+    let kept = old.operations.then.iter().filter(|one| {
+        let is_needed = |name| {
+            inferred
+                .attributes
+                .find(name)
+                .is_none_or(|one| one.replaces)
+        };
+        !is_in(one, &inferred.operations.then)
+            && !attempt.locked.index.all(&one.call).is_empty()
+            && !attributes(one).any(|name| merge.hidden(name) == Hidden::Attribute)
+            && (one.when != When::Update || attributes(one).any(is_needed))
+    });
+    let kept = Vec::from_iter(kept.cloned());
+    merge
+        .fixed
+        .extend(kept.iter().flat_map(attributes).map(str::to_owned));
+    Decided { taken, kept }
+}
+
+/// The attributes that it sends or returns, apart from those that only address the object.
+pub fn attributes(request: &Then) -> impl Iterator<Item = &str> {
+    let supplied = request.supplied().iter().map(String::as_str);
+    request
+        .carried()
+        .into_iter()
+        .chain(request.edited())
+        .chain(supplied)
+}
+
+/// The root attributes that these requests update.
+pub fn updated(all: &[Then]) -> BTreeSet<String> {
+    let updating = all.iter().filter(|one| one.when.is_after_update());
+    let roots = updating
+        .flat_map(attributes)
+        .filter_map(|name| name.split('.').next());
+    roots.map(str::to_owned).collect()
+}

@@ -1,0 +1,220 @@
+//! The mapping outranks the lock.
+
+use super::bar::{Api, LIMITED, Run, SIZE, with};
+use crate::model::{Kind, Presence, Validator};
+
+#[test]
+fn the_mapping_outranks_the_lock_and_takes_no_other_offer() {
+    let cups = |more: &str| {
+        format!("cups: {{type: array, items: {{type: integer}}}}, size: {{type: string{more}}}")
+    };
+    let (before, after) = (cups(""), cups(", maxLength: 3"));
+    let kept = Run::first(with(&before)).then(with(&after));
+    for (entry, mapping, change) in [
+        ("attributes: {cups: {rename: mugs}}", "", "cups was renamed"),
+        (
+            "attributes: {size: {rename: volume}}",
+            "",
+            "size was renamed",
+        ),
+        (
+            "attributes: {cups: {type: set}}",
+            "",
+            "cups changed its type",
+        ),
+        ("attributes: {cups: {ignore: true}}", "", "cups was removed"),
+        (
+            "attributes: {cups: {required: true}}",
+            "",
+            "cups is now required",
+        ),
+        (
+            "attributes: {cups: {computed: true}}",
+            "",
+            "cups is now read-only",
+        ),
+        (
+            "attributes: {cups: {replace: true}}",
+            "",
+            "cups now replaces",
+        ),
+        (
+            "attributes: {cups: {validate: {max_items: 1}}}",
+            "",
+            "cups is validated more strictly",
+        ),
+        ("update: {body: changed}", "", "changed `update.body`"),
+        ("skip: [delete]", "", "now leaves the object"),
+        ("id: name", "", "is no longer imported"),
+        (
+            "",
+            "rules: [{match: '*:cups', ignore: true}]",
+            "cups was removed",
+        ),
+        (
+            "",
+            "defaults: {order: {arrays: set}}",
+            "cups changed its type",
+        ),
+        (
+            "",
+            "ignore: ['DELETE /drinks/{id}']",
+            "now leaves the object",
+        ),
+    ] {
+        let mapped = kept.then(Api {
+            entry,
+            mapping,
+            ..with(&after)
+        });
+        assert!(
+            mapped.breaks.iter().any(|one| one.starts_with(change)),
+            "{change}: {:?}",
+            mapped.breaks
+        );
+        assert!(
+            !mapped
+                .breaks
+                .iter()
+                .any(|one| one.contains("length at most")),
+            "{change}: {:?}",
+            mapped.breaks
+        );
+        // Without the line, inference decides again. The limit stays held back.
+        let back = mapped.then(with(&after));
+        let [own, first] = [&back, &kept].map(|one| {
+            let mut drink = one.drink().clone();
+            drink
+                .attributes
+                .values_mut()
+                .for_each(|one| one.reasons.clear());
+            (
+                drink.attributes,
+                drink.operations,
+                drink.import,
+                drink.on_destroy,
+            )
+        });
+        assert_eq!(own, first, "{change}");
+    }
+}
+
+#[test]
+fn another_mapping_version_gives_every_decision_back() {
+    let kept = Run::first(Api {
+        mapping: "version: 3",
+        ..with(SIZE)
+    });
+    let kept = kept.then(Api {
+        mapping: "version: 3",
+        ..with(LIMITED)
+    });
+    assert_eq!(kept.drink().attributes["size"].validators, []);
+    let later = kept.then(Api {
+        mapping: "version: 4",
+        ..with(LIMITED)
+    });
+    assert_eq!(
+        later.drink().attributes["size"].validators,
+        [Validator::LengthAtMost(3)]
+    );
+}
+
+#[test]
+fn an_entry_still_reaches_an_attribute_that_inference_would_rename() {
+    let reference = |more: &str| {
+        format!(
+            "shelf: {{type: object, required: [id], properties: {{id: {{type: string}}{more}}}}}"
+        )
+    };
+    let (before, after) = (
+        reference(""),
+        reference(", name: {type: string}, size: {type: integer}"),
+    );
+    let first = Run::first(with(&before));
+    let name = first
+        .drink()
+        .attributes
+        .keys()
+        .find(|name| name.starts_with("shelf"))
+        .unwrap()
+        .clone();
+    assert!(
+        !Run::first(with(&after))
+            .drink()
+            .attributes
+            .contains_key(&name)
+    );
+    for keys in [
+        "description: Its shelf.",
+        "description: Its shelf., rename: rack",
+    ] {
+        let entry = format!("attributes: {{{name}: {{{keys}}}}}");
+        let mapped = |both| Api {
+            entry: &entry,
+            ..with(both)
+        };
+        let run = Run::first(mapped(&before)).then(mapped(&after));
+        let own = &run.drink().attributes[if keys.contains("rack") { "rack" } else { &name }];
+        assert_eq!(
+            (own.description.as_str(), &own.kind, &run.breaks[..]),
+            ("Its shelf.", &Kind::String, &[][..])
+        );
+    }
+}
+
+#[test]
+fn a_line_reaches_an_attribute_whose_type_is_held_back() {
+    let grown = with("cup: {type: object, properties: {lid: {type: boolean}}}");
+    let kept = Run::first(with("cup: {type: object}")).then(grown);
+    let entry = "attributes: {cup: {required: true, sensitive: true, description: Its cup.}}";
+    let run = kept.then(Api { entry, ..grown });
+    let cup = &run.drink().attributes["cup"];
+    assert_eq!((&cup.kind, cup.presence), (&Kind::Json, Presence::Required));
+    assert_eq!(
+        (cup.sensitive, cup.description.as_str()),
+        (true, "Its cup.")
+    );
+    assert!(!run.then(grown).drink().attributes["cup"].sensitive);
+}
+
+const SHELF: &str = "shelf: {type: object, required: [id], properties: {id: {type: string}}}";
+
+#[test]
+fn an_unrelated_line_leaves_a_held_type_alone() {
+    let sized =
+        |shelf: &str| format!("{shelf}, {SIZE}, note: {{type: string}}, gone: {{type: boolean}}");
+    let grown = sized(&SHELF.replace(
+        "{id: ",
+        "{name: {type: string}, rank: {type: integer}, id: ",
+    ));
+    let kept = Run::first(with(&sized(SHELF))).then(with(&grown));
+    assert_eq!((kept.breaks.len(), kept.offers.len()), (0, 1));
+    for (entry, mapping) in [
+        ("protect: true", ""),
+        ("read: {headers: {X-Team: bar}}", ""),
+        ("update: {body: changed}", ""),
+        ("relations: [{conflicts: [size, note]}]", ""),
+        ("soft_delete: gone", ""),
+        ("skip: [delete]", ""),
+        ("id: name", ""),
+        ("attributes: {size: {from: note}}", ""),
+        ("", "defaults: {order: {arrays: set}}"),
+        ("", "defaults: {timeouts: {create: 5m}}"),
+    ] {
+        let mapped = kept.then(Api {
+            entry,
+            mapping,
+            ..with(&grown)
+        });
+        let back = mapped.then(with(&grown));
+        for run in [&mapped, &back] {
+            assert!(
+                !run.breaks.iter().any(|one| one.contains("shelf")),
+                "{entry}{mapping}: {:?}",
+                run.breaks
+            );
+        }
+        assert_eq!(back.drink().waiting, kept.drink().waiting);
+    }
+}
