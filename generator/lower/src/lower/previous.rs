@@ -127,9 +127,14 @@ impl Pinned {
         self.name(read, Role::One).is_some() && self.name(read, Role::Many).is_none()
     }
 
-    pub fn had_data_source(&self, read: usize) -> bool {
+    /// Whether the operation was read by a data source that `provider` does not have yet.
+    pub fn lacks_data_source(&self, provider: &Provider, read: usize) -> bool {
+        let is_added = |name| {
+            let type_name = format!("{}_{name}", provider.name);
+            provider.data_sources.contains_key(&type_name)
+        };
         let mut formers = self.formers(read);
-        formers.any(|one| matches!(one.role, Role::One | Role::Many))
+        formers.any(|one| matches!(one.role, Role::One | Role::Many) && !is_added(&one.name))
     }
 
     /// Renames a new argument of a data source that would take the name of its list.
@@ -216,10 +221,17 @@ impl Pinned {
         let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
         // The name of a resource is not for what has the read of its data source.
         let of_resources = BTreeSet::from_iter(self.successors.borrow().values().cloned());
+        // Nor is the name of a list for what has the same operation as its read.
+        let of_lists = all.iter().filter(|one| one.list.is_some());
+        let of_lists =
+            BTreeSet::from_iter(of_lists.map(|one| (one.list, naming::plural(&one.name))));
         let claims = all.iter_mut().map(|proposal| {
             self.keep_single(proposal);
-            let is_free =
-                |name: &String| self.was_resource(proposal) || !of_resources.contains(name);
+            let is_free = |name: &String| {
+                let is_list =
+                    *name != proposal.name && of_lists.contains(&(proposal.read, name.clone()));
+                self.was_resource(proposal) || !of_resources.contains(name) && !is_list
+            };
             let former = self.name_of(proposal).filter(is_inferred).filter(is_free);
             let path = infer::path(api, proposal);
             (&mut proposal.name, former, path)

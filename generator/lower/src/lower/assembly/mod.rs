@@ -123,7 +123,7 @@ fn add_proposals(
             let pinned = &context.objects.pinned;
             context
                 .uncalled
-                .make_opt_in(reads.filter(|read| !pinned.had_data_source(*read)));
+                .make_opt_in(reads.filter(|read| !pinned.lacks_data_source(provider, *read)));
         }
         of_forms.extend(proposals::add(
             context, locked, proposal, provider, used, sink,

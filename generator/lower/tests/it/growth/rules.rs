@@ -379,3 +379,15 @@ fn a_secret_that_the_create_begins_to_return_reaches_the_state() {
         ([Presence::Optional, Presence::OptionalComputed], 0)
     );
 }
+
+#[test]
+fn a_read_that_a_resource_shares_adds_no_data_source_in_the_second_run() {
+    let mut revised = document(BAR);
+    let mut revision = revised["paths"]["/drinks/{id}"].clone();
+    let mut parameters = vec![revision["parameters"][0].clone(); 2];
+    parameters[1]["name"] = json!("revision");
+    revision = json!({"parameters": parameters, "get": revision["get"]});
+    revised["paths"]["/drinks/{id}/{revision}"] = revision;
+    let first = Run::first_of(&revised, BAR);
+    assert_eq!(first.regenerated(&revised, BAR, &[]).model, first.model);
+}
