@@ -1,19 +1,19 @@
-//! The third-party documents in `../shared/specs`. Each is lowered once, for all checks.
+//! The third-party documents in `../shared/specs`.
 //!
 //! `expected.tsv` has the result of each under mapping version 3, which is frozen. `UPDATE=1` rewrites it.
 
 mod schemas;
 
 use crate::examples::{self, Found};
-use generator::diagnostic::{Severity, Sink, Style, render};
-use generator::evolve::Lock;
+use generator::diagnostic::{Code, Severity, Sink, Style, render};
+use generator::evolve::{Lock, diff};
 use generator::files::FileSet;
 use generator::mapping::version::Version;
 use generator::model::Provider;
 use generator::openapi::Operation;
 use generator::source::Sources;
 use generator::view::Sdk;
-use generator::{Inputs, generate, understand_with};
+use generator::{Inputs, generate, understand, understand_with};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
@@ -56,6 +56,38 @@ async fn each_gives_its_expected_provider_or_error() -> Result<(), Failure> {
         found.left_out
     );
     Ok(())
+}
+
+#[test]
+#[ignore = "needs the corpus"]
+fn a_second_run_changes_and_offers_nothing() {
+    let (mut changed, mut compared) = (Vec::new(), 0);
+    for file in documents() {
+        let path = build::shared(&format!("specs/{file}"));
+        let Some((first, _)) = lower_with(&path, Lock::default()) else {
+            continue;
+        };
+        let (second, sink) = lower_with(&path, Lock::of(first.clone())).expect(&file);
+        let mut codes = sink.diagnostics().iter().map(|one| one.code);
+        if !diff(&first, &second).is_empty() || codes.any(|code| code == Code::BreakingChange) {
+            changed.push(file);
+        }
+        compared += 1;
+    }
+    assert_eq!(changed, [""; 0]);
+    assert!(compared > 90, "{compared}");
+}
+
+fn lower_with(path: &Path, lock: Lock) -> Option<(Provider, Sink)> {
+    let (sources, mut sink) = (Sources::default(), Sink::default());
+    let inputs = Inputs {
+        document: sources.read(path).ok()?,
+        name: Some("real".to_owned()),
+        lock,
+        ..Inputs::default()
+    };
+    let model = understand(sources, &inputs, &mut sink).1.ok()?;
+    Some((model, sink))
 }
 
 fn documents() -> Vec<String> {

@@ -381,13 +381,18 @@ fn a_secret_that_the_create_begins_to_return_reaches_the_state() {
 }
 
 #[test]
-fn a_read_that_a_resource_shares_adds_no_data_source_in_the_second_run() {
-    let mut revised = document(BAR);
-    let mut revision = revised["paths"]["/drinks/{id}"].clone();
-    let mut parameters = vec![revision["parameters"][0].clone(); 2];
-    parameters[1]["name"] = json!("revision");
-    revision = json!({"parameters": parameters, "get": revision["get"]});
-    revised["paths"]["/drinks/{id}/{revision}"] = revision;
-    let first = Run::first_of(&revised, BAR);
-    assert_eq!(first.regenerated(&revised, BAR, &[]).model, first.model);
+fn a_read_that_two_paths_share_adds_no_data_source_in_the_second_run() {
+    let mut api = document(BAR);
+    let item = api["paths"]["/drinks/{id}"].clone();
+    let parameters = |names: &[&str]| {
+        let parameter = |name| json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}});
+        Vec::from_iter(names.iter().map(parameter))
+    };
+    api["paths"]["/drinks/{id}/{revision}"] =
+        json!({"parameters": parameters(&["id", "revision"]), "get": item["get"]});
+    api["paths"]["/cup/hot/{cupId}"] = json!({"parameters": parameters(&["cupId"]), "get": item["get"], "post": item["put"], "delete": item["delete"]});
+    api["paths"]["/cup/hot/{cupId}/{action}"] = json!({"parameters": parameters(&["cupId", "action"]), "post": item["put"], "delete": item["delete"]});
+    let first = Run::first_of(&api, BAR);
+    let second = first.regenerated(&api, BAR, &[]);
+    assert_eq!((second.model, second.offers), (first.model, Vec::new()));
 }
