@@ -90,6 +90,8 @@ impl<'a> Place<'a> {
                 body.variant(api, members, is_request, !is_paired)
             }
             _ if attribute.inline => body.clone(),
+            // A reference is sent with its id, which the schema of its target often marks as read-only.
+            _ if is_request && attribute.sent_at.contains("/{") => body.at(api, &attribute.sent_at),
             _ if is_request => {
                 (body.at(api, request_place(attribute))).without(|one| one.read_only)
             }
