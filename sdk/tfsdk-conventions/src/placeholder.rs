@@ -6,14 +6,17 @@ pub const OTHERS: &str = "{*}";
 /// In a body template, the key whose object is merged into the object that has it.
 pub const SPREAD: &str = "...";
 
-/// The dotted address in a placeholder such as `{spec.name}`.
+/// The dotted path in a placeholder such as `{spec.name}`. After an attribute's name, a step may also be an index, a
+/// key of a map, or `*` for each element.
 pub fn address(text: &str) -> Option<&str> {
-    let is_name = |name: &str| {
-        name.starts_with(|first: char| first.is_ascii_lowercase() || first == '_')
-            && (name.bytes()).all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
-    };
     let inner = text.strip_prefix('{')?.strip_suffix('}')?;
-    inner.split('.').all(is_name).then_some(inner)
+    let mut steps = inner.split('.');
+    let name = steps.next()?;
+    let is_name = name.starts_with(|first: char| first.is_ascii_lowercase() || first == '_')
+        && (name.bytes()).all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    let is_step = |step: &str| step == "*" || !step.is_empty() && step.bytes().all(is_plain);
+    (is_name && steps.all(is_step)).then_some(inner)
 }
 
 /// The addresses of all placeholders in the JSON text of a body template, as keys or as values.

@@ -1,5 +1,6 @@
 //! Request signing, digest authentication, OpenID Connect, `private_key_jwt` and Unix sockets.
 
+mod carriers;
 mod digest;
 mod hook;
 mod oauth;

@@ -3,7 +3,10 @@
 mod lines;
 mod outranking;
 mod paths;
+mod placeholders;
+mod references;
 mod requests;
+mod schemas;
 mod wire_forms;
 
 use crate::convergence::api::{Api, Response, api};

@@ -3,6 +3,7 @@
 pub(super) mod equality;
 mod replace;
 pub(super) mod rule;
+pub(super) mod types;
 mod update;
 pub(super) mod validate;
 mod values;

@@ -15,6 +15,8 @@ mod schema;
 pub mod version;
 
 pub use attribute::rule::{Rule, combine};
+#[doc(hidden)]
+pub use attribute::types::{StatedMember, StatedType};
 pub use attribute::validate::{Related, RelationMapping};
 pub use attribute::{AttributeMapping, Container, Order, Primitive, Typed, Variants};
 pub use help::KeyHelp;
@@ -25,6 +27,8 @@ pub use operation::pagination::{PagingMapping, Place};
 pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
+#[doc(hidden)]
+pub use provider::auth::Carrier;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
 pub use provider::beside::{BesideMapping, PlatformMapping};
 pub use provider::custom::CustomMapping;

@@ -36,7 +36,10 @@ impl Reader<'_> {
                 "endpoint" => provider.endpoint = self.endpoint(value, &place),
                 "server" => self.server(value, &place, provider),
                 "parameters" => provider.parameters = self.common_parameters(value, &place),
-                "auth" => provider.auth = self.auth(value, &place),
+                "auth" => {
+                    provider.auth = self.auth(value, &place);
+                    provider.hooks.carriers = auth::carriers(value);
+                }
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
                 "default_values" => {

@@ -3,6 +3,7 @@
 pub(super) mod contradiction;
 pub(super) mod include;
 mod invalid;
+mod placeholders;
 pub(super) mod shape;
 mod syntax;
 
@@ -11,7 +12,7 @@ use super::keys::{Block, FAMILIES};
 use super::resource::destroy::literal;
 use super::version::Version;
 use super::{
-    AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, Typed, keys,
+    AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::model::{Fact, Presence};
@@ -23,8 +24,6 @@ use tfsdk_conventions::placeholder;
 /// What helps when a mapping says nothing.
 pub const NOTHING: &str = "begin with `version: 4`, or remove the file: a mapping is optional";
 
-const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
-                    `set` or `map(string)`";
 const PARAMETER: &str = "the name of a parameter in a query, header or cookie";
 
 pub(super) struct Reader<'a> {
@@ -198,6 +197,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn operation(&mut self, tree: &Tree, at: &Position) -> OperationMapping {
+        let tree = &placeholders::with_dots(tree);
         let mut operation = OperationMapping::at(at);
         if let Some(call) = tree.as_str() {
             operation.call = Some(ordinary_spaces(call));
@@ -290,7 +290,7 @@ impl Reader<'_> {
                     Tree::String(text) if text.as_ref() == "server" => {
                         attribute.server_default = true
                     }
-                    Tree::Null => self.wrong(&place, value, "a value, or `server`"),
+                    Tree::Null => {}
                     value => attribute.default = Some(literal(value)),
                 },
                 "equal" if value.as_str() == Some(SIMILAR) => {}
@@ -307,10 +307,8 @@ impl Reader<'_> {
                     }
                     _ => self.wrong(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
                 },
-                "type" => match value.as_str().and_then(Typed::parse) {
-                    Some(of) => attribute.of = Some(of),
-                    None => self.wrong(&place, value, TYPE),
-                },
+                "type" => attribute.of = self.attribute_type(value, &place),
+                "undocumented" => drop(self.flag(value, &place)),
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),
                 "const" => attribute.constant = Some(literal(value)),

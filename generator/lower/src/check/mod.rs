@@ -10,6 +10,7 @@ mod layout;
 mod located;
 mod operation;
 mod overlap;
+pub(crate) mod placeholder_path;
 mod state;
 
 /// A request sends the attribute at `address`, and so a part of each object around it.

@@ -1,6 +1,7 @@
 //! Calls: every parameter of the path stands for an attribute that exists.
 
 use super::findings::{Findings, type_words};
+use super::placeholder_path::{Unresolved, selected};
 use crate::model::{
     Argument, Attribute, AttributeMap, Body, Kind, Operation, mentioned, set_of_element,
 };
@@ -51,25 +52,23 @@ pub(super) fn check(
             | Argument::Styled {
                 attribute: name, ..
             } => {
-                there(owner, &call, name, attributes, findings);
+                there((owner, key), &call, name, attributes, findings);
             }
         }
     }
     for name in &operation.always {
-        there(owner, &call, name, attributes, findings);
+        there((owner, key), &call, name, attributes, findings);
     }
     match &operation.body {
         Body::Only(names) => {
             for name in names {
-                there(owner, &call, name, attributes, findings);
+                there((owner, key), &call, name, attributes, findings);
             }
         }
         Body::Fixed(text) => {
             for name in mentioned(text) {
-                if at(name, attributes).is_none() {
-                    let what = format!(
-                        "the body of `{call}` refers to `{{{name}}}`, which is not an attribute"
-                    );
+                if let Err(why) = selected(name, attributes) {
+                    let what = format!("the body of `{call}` refers to `{{{name}}}`, {why}");
                     findings.add(owner, key, &what);
                 }
             }
@@ -87,14 +86,9 @@ pub(super) fn check(
         .into_iter()
         .chain(inner.filter(|_| key == "create"));
     for name in pointers.flat_map(|pointer| placeholder::in_pointer(pointer)) {
-        if at(name, attributes).is_none() {
-            findings.add(
-                owner,
-                key,
-                &format!(
-                    "a property path of `{call}` refers to `{{{name}}}`, which is not an attribute"
-                ),
-            );
+        if let Err(why) = selected(name, attributes) {
+            let what = format!("a property path of `{call}` refers to `{{{name}}}`, {why}");
+            findings.add(owner, key, &what);
         }
     }
     if let Some(whole) = &operation.content {
@@ -117,7 +111,7 @@ fn scalar(
     attributes: &AttributeMap,
     findings: &mut Findings,
 ) {
-    match there(owner, call, name, attributes, findings) {
+    match there((owner, key), call, name, attributes, findings).as_ref() {
         None
         | Some(Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean) => {}
         Some(other) => findings.add(
@@ -131,28 +125,34 @@ fn scalar(
     }
 }
 
-/// The kind of an attribute that a call needs.
-fn there<'a>(
-    owner: &str,
+/// The type of a value that a call needs.
+fn there(
+    (owner, key): (&str, &str),
     call: &str,
     name: &str,
-    attributes: &'a AttributeMap,
+    attributes: &AttributeMap,
     findings: &mut Findings,
-) -> Option<&'a Kind> {
+) -> Option<Kind> {
     if let Some(set) = set_of_element(name).and_then(|set| attributes.get(set))
         && let Kind::Set(element) | Kind::List(element) = &set.kind
     {
-        return Some(element);
+        return Some(Kind::clone(element));
     }
-    let found = at(name, attributes);
-    if found.is_none() {
-        findings.add(
+    let found = selected(name, attributes);
+    match &found {
+        Ok(_) => {}
+        Err(Unresolved::NoAttribute) => findings.add(
             &format!("{owner}.{name}"),
             "ignore",
             &format!("`{call}` needs this attribute, but it is ignored or missing"),
-        );
+        ),
+        Err(why) => findings.add(
+            owner,
+            key,
+            &format!("`{call}` refers to `{{{name}}}`, {why}"),
+        ),
     }
-    found.map(|attribute| &attribute.kind)
+    found.ok()
 }
 
 /// The attribute `name`, which may lead into objects.

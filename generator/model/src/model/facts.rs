@@ -78,6 +78,10 @@ facts! {
     MappedDescription = "description.mapping",
     MappedFrom = "mapping.from",
     MappedTo = "mapping.to",
+    /// The mapping has replaced or supplied its schema.
+    MappedSchema = "mapping.schema",
+    /// The explanation quotes the name and the property of the object for whose id it stands.
+    MappedReference = "mapping.reference",
     /// The explanation is the [`WireForm`](super::WireForm) in responses.
     ReadAs = "mapping.read_as",
     /// The explanation is the [`WireForm`](super::WireForm) in requests.

@@ -314,7 +314,10 @@ impl Provider for RestProvider {
         if request.config.is_wholly_known() {
             let endpoint = settings.endpoint.as_ref().err().cloned();
             let connections = settings.connections.as_ref().err().cloned();
-            let failures = endpoint.into_iter().chain(settings.authenticator.fault());
+            let credentials = &settings.authenticator;
+            let credentials =
+                (credentials.fault()).or_else(|| credentials.unsent(self.declaration));
+            let failures = endpoint.into_iter().chain(credentials);
             for failure in failures.chain(connections) {
                 failure.report(NOT_WELL, diagnostics);
             }

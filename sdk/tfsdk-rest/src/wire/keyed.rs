@@ -5,7 +5,7 @@
 
 use crate::declaration::{Attribute, Operation, Told, Wire};
 use crate::failure::Failure;
-use crate::value::{look_up, pointer};
+use crate::value::{member, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder;
@@ -71,9 +71,16 @@ fn is_keyed(pointer: &str) -> bool {
 }
 
 fn name(address: &str, known: &[&Value]) -> Option<String> {
-    known
-        .iter()
-        .find_map(|object| super::request::argument(look_up(object, address)?))
+    let in_object = |object: &Value| {
+        let found = address
+            .split('.')
+            .try_fold(object, |value, step| match value.undynamic() {
+                Value::List(elements) => elements.get(step.parse::<usize>().ok()?),
+                value => Some(member(value, step)),
+            });
+        super::request::argument(found?)
+    };
+    known.iter().copied().find_map(in_object)
 }
 
 fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
@@ -164,10 +171,12 @@ pub(super) fn name_members(
 }
 
 pub(super) fn required_name(address: &str, known: &[&Value]) -> Result<String, Failure> {
-    name(address, known).ok_or_else(|| {
-        Failure::new(format!(
-            "The value of `{address}`, which names a property of the request body, is missing. Set it, \
-             or import the object again if the state lacks it."
-        ))
-    })
+    name(address, known).ok_or_else(|| unnamed(address))
+}
+
+pub(super) fn unnamed(address: &str) -> Failure {
+    Failure::new(format!(
+        "The value of `{address}`, which names a property of the request body, is missing. Set it, \
+         or import the object again if the state lacks it."
+    ))
 }

@@ -11,6 +11,7 @@ blocks! {
         "from": Either(&[Text, Object(&WIRE)]) => "Its property path in responses, and its spelling there. `*` is each element of a list: `roles.*.id`.";
         "to": Either(&[Text, Object(&WIRE)]) => "Its property path in requests, and its spelling there.";
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
+        "undocumented": Flag => "The API has the attribute, although the document omits it in some or all bodies. It is in requests and responses, unless `computed`, `read: never` or `replace: true` leaves some out, and its `type` holds whatever the document says. Default type: the document's, else `string`.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
         "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
         "block": Words(&["single", "list", "set"]) => "In a resource, makes an object or a list of objects a nested block. An object in a `list` or `set` is its only element.";
@@ -22,7 +23,7 @@ blocks! {
         "required": Flag => "It must be configured.";
         "optional": Flag => "It may be configured.";
         "computed": Flag => "The API sets it; with `optional`, only if it is not configured.";
-        "default": Any => "Its default value, or `server` for optional and computed.";
+        "default": Any => "Its default value, or `server` for optional and computed. With `null`, full bodies have the property as null while it is unset.";
         "const": Any => "Its only value, sent with every full body.";
         "hide": Flag => "Keeps a `const` out of the Terraform schema.";
         "sensitive": Flag => "Terraform hides the value. `false` confirms that it is not a secret.";
@@ -34,14 +35,14 @@ blocks! {
         "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What is sent when it is removed from the configuration. The first two make it optional and not computed. With `reset` it is optional and computed, and the server chooses again.";
         "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Semantic equality: which representations count as the same value. `similar` accepts without a warning what a write returns with a qualifier, as a slug or in another order. Default: by `format`.";
         "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters.";
-        "type": Text => "`json`, `dynamic`, `string`, `number`, `integer` or `bool`; or `list`, `set` or `map`, optionally of one of the last four: `map(string)`.";
+        "type": Text => "A Terraform type such as `map(set(string))` or `object({name = string, size = optional(integer)})`, whose members are the API's properties. `list`, `set` and `map` alone keep the elements; `json` is a JSON string, and `dynamic` any value. `reference` sends the id of an object, and `reference(slug)` another of its properties.";
         "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value. `false` drops those from the document.";
         "description": Text => "Replaces the document's description.";
         "deprecated": Either(&[Text, Value::False]) => "A deprecation message; `false` removes the document's.";
     }
     RULE + ATTRIBUTE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {
         "match": Text => "`RESOURCE:ATTRIBUTE`, in quotes. `*` matches within a name, `**` any number of nesting levels, `{a,b}` either.";
-        "where": Map(&Any) => "Schema keywords or vendor extensions that the property must all have: `{format: password}`. `false` also matches an absent one.";
+        "where": Map(&Any) => "Schema keywords or vendor extensions that the property must all have: `{format: password}`. `false` also matches an absent one. `$ref` may be a pattern for the name of its schema, or of its elements' schema: `\"{Brief,Nested}*\"`.";
     }
     WIRE: "Where the API has a value, and how it spells it." {
         "at": Text => "The property path.";

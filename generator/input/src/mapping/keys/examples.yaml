@@ -290,6 +290,18 @@ resources:
       tags: {validate: {min_items: 1, max_items: 5}}
       tier: {validate: {one_of: [free, paid]}}
 ---
+# The document has a wrong type for one property, omits another, and does not say that a third must be present.
+resources:
+  widget:
+    attributes:
+      rights: {type: map(set(string))}
+      disk_size: {undocumented: true, type: integer, from: diskSize}
+      parent: {default: null}
+---
+# Each object with a schema such as `BriefSite` is sent as its id: `site` becomes `site_id`.
+rules:
+  - {match: "*:**", where: {$ref: "Brief*"}, type: reference}
+---
 # Every boolean of every resource is sent as 0 or 1.
 rules:
   - {match: "*:**", where: {type: boolean}, to: {as: number}}
@@ -382,6 +394,11 @@ provider:
   auth:
     api_key: {scheme: key, env: ACME_KEY, prefix: "Token "}
     cookie: {scheme: session, ignore: true}
+---
+# The credential is a cookie, whatever the document says.
+provider:
+  auth:
+    api_key: {to: "cookie:session"}
 ---
 # A bearer token that may also come from a command or a file.
 provider:

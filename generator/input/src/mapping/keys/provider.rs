@@ -78,7 +78,7 @@ blocks! {
         "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
     }
     AUTH: "One authentication method." {
-        "scheme": Text => "The security scheme that this entry replaces. Without it, the entry is one more way to get a bearer token.";
+        "scheme": Text => "The security scheme that this entry replaces. Without it or `to`, the entry is one more way to get a bearer token.";
         "flow": Words(&["client_credentials", "password", "refresh_token"]) => "The OAuth 2 flow. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
         "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
@@ -87,6 +87,7 @@ blocks! {
         "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the client's id and secret are sent. `private_key_jwt` replaces `client_secret` by `private_key` and `private_key_id`. Default: `header`.";
         "discovery_url": Text => "The OpenID Connect issuer or its discovery document, which names the token endpoint. Default: the scheme's `openIdConnectUrl`.";
         "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: for `scheme: digest` in the document.";
+        "to": Text => "How the credential is sent, whatever the document says: `header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`. Without `scheme`, every request gets it.";
         "prefix": Text => "Text before the key in its header: `Token token=`.";
         "call": Text => "A login: a `POST` that takes a user name and a password and returns a token.";
         "undocumented": Flag => "The document does not have the login's path.";

@@ -2,8 +2,8 @@
 
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::Words;
-use crate::mapping::{Placed, keys};
-use crate::model::Flow;
+use crate::mapping::{Placed, ProviderMapping, keys};
+use crate::model::{Flow, KeyLocation};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
@@ -45,6 +45,49 @@ pub struct AuthMapping {
     /// Where else a token may come from: a program, a file.
     pub from: Vec<Flow>,
     pub ignore: bool,
+}
+
+/// How a credential is sent, where the document is wrong or silent.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Carrier {
+    Bearer,
+    Basic,
+    /// In the header, cookie or query parameter of this name.
+    Named(KeyLocation, String),
+}
+
+impl Carrier {
+    fn parse(text: &str) -> Option<Self> {
+        let (location, name) = match text.split_once(':') {
+            Some(("header", name)) => (KeyLocation::Header, name.trim()),
+            Some(("cookie", name)) => (KeyLocation::Cookie, name.trim()),
+            Some(("query", name)) => (KeyLocation::Query, name.trim()),
+            None if text == "bearer" => return Some(Self::Bearer),
+            None if text == "basic" => return Some(Self::Basic),
+            _ => return None,
+        };
+        let is_token = |one: char| one.is_ascii_alphanumeric() || "!#$%&'*+-.^_|~".contains(one);
+        let is_name = !name.is_empty() && name.chars().all(is_token);
+        is_name.then(|| Self::Named(location, name.to_owned()))
+    }
+}
+
+impl ProviderMapping {
+    /// What `to` says in the entry `key` of `auth`.
+    #[doc(hidden)]
+    pub fn carrier(&self, key: &str) -> Option<&Carrier> {
+        self.hooks.carriers.get(key)
+    }
+}
+
+/// The valid values of `to` in the entries of `auth`.
+pub(super) fn carriers(auth: &Tree) -> BTreeMap<String, Carrier> {
+    let entries = auth.members().iter();
+    let carrier = |entry: &Tree| Carrier::parse(entry.get("to")?.as_str()?);
+    entries
+        .filter_map(|(name, entry)| Some((name.to_string(), carrier(entry)?)))
+        .collect()
 }
 
 /// Environment variables.
@@ -112,6 +155,12 @@ impl Reader<'_> {
                 "discovery_url" => entry.discovery_url = self.address_of_tokens(value, &place),
                 "digest" => entry.digest = self.flag(value, &place),
                 "prefix" => entry.prefix = self.line(value, &place),
+                "to" if value.as_str().and_then(Carrier::parse).is_some() => {}
+                "to" => self.wrong(
+                    &place,
+                    value,
+                    "`header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`",
+                ),
                 "call" => entry.call = self.placed(value, place),
                 "undocumented" => entry.undocumented = self.flag(value, &place),
                 "token" => entry.token = self.text(value, &place),
@@ -142,10 +191,20 @@ impl Reader<'_> {
     }
 
     fn exclusive_mechanisms(&mut self, entry: &AuthMapping, tree: &Tree) {
+        let carrier = tree.get("to").and_then(Tree::as_str);
+        let carrier = carrier.and_then(Carrier::parse);
         for (key, _) in tree.members() {
             let pair = match key.as_ref() {
                 "scheme" | "env" | "digest" | "ignore" => continue,
                 _ if entry.digest => ("digest", "digest authentication uses no token"),
+                "to" => continue,
+                _ if carrier == Some(Carrier::Basic) => {
+                    ("to", "basic authentication uses no token")
+                }
+                "prefix" if carrier == Some(Carrier::Bearer) => (
+                    "to",
+                    "a bearer token has the prefix `Bearer`; write `to: header:Authorization`",
+                ),
                 "call" | "token_url" if entry.discovery_url.is_some() => {
                     ("discovery_url", "discovery finds the token URL")
                 }

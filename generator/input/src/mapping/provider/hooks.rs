@@ -15,6 +15,8 @@ pub struct HooksMapping {
     pub default_values: Vec<crate::mapping::Placed<String>>,
     /// So does this.
     pub beside: Option<super::beside::BesideMapping>,
+    /// By the name of the `AuthMapping` that it belongs into.
+    pub(crate) carriers: BTreeMap<String, super::auth::Carrier>,
     /// It belongs into `Defaults`, which is released and cannot grow.
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }

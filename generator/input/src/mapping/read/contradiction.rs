@@ -2,6 +2,7 @@
 
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic};
+use crate::mapping::attribute::types::reference_key;
 use crate::source::{Position, Tree};
 
 /// What a key has to say for a rule to count.
@@ -15,8 +16,11 @@ enum Says {
     /// A list that has it.
     Listed(&'static str),
     Object,
+    Null,
+    /// `reference`, with or without a key.
+    Reference,
 }
-use Says::{Anything, Listed, NotTrue, Object, One, True};
+use Says::{Anything, Listed, NotTrue, Null, Object, One, Reference, True};
 
 /// Keys that exclude each other, and why. The first two are named.
 type Rule = (&'static [(&'static str, Says)], &'static str);
@@ -25,7 +29,10 @@ const FIXED: &str = "a constant has one value, which is always sent";
 const STORED: &str = "a write-only value is not stored, so it cannot be kept or compared";
 const TEXT: &str = "an attribute of this type has no elements, variants or nested attributes";
 const SINGLE: Says = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
-const EXTRA: &str = "an `extra` attribute does not exist in the API";
+const EXTRA: &str = "an `extra` attribute does not exist in the API; for one that only the document \
+                     lacks, write `undocumented: true` in place of `extra`";
+const REFERENCE: &str = "a reference takes its places from the document; to state them, give it \
+                         the type of the id, such as `integer`";
 
 const ATTRIBUTE: &[Rule] = &[
     (
@@ -43,6 +50,18 @@ const ATTRIBUTE: &[Rule] = &[
     (&[("extra", True), ("read", Anything)], EXTRA),
     (&[("extra", True), ("clear", Anything)], EXTRA),
     (&[("extra", True), ("default", One(&["server"]))], EXTRA),
+    (
+        &[("extra", True), ("undocumented", True)],
+        "an attribute either exists in the API or does not",
+    ),
+    (&[("type", Reference), ("from", Anything)], REFERENCE),
+    (&[("type", Reference), ("to", Anything)], REFERENCE),
+    (&[("type", Reference), ("undocumented", True)], REFERENCE),
+    (&[("type", Reference), ("extra", True)], REFERENCE),
+    (
+        &[("default", Null), ("clear", Anything)],
+        "an attribute that is removed from the configuration is sent as null",
+    ),
     (&[("const", Anything), ("default", Anything)], FIXED),
     (&[("const", Anything), ("required", True)], FIXED),
     (
@@ -298,6 +317,8 @@ fn holds(value: Option<&Tree>, says: Says) -> bool {
             let mut elements = value.elements().iter();
             elements.any(|element| element.as_str() == Some(text))
         }
+        (Some(value), Null) => *value == Tree::Null,
+        (Some(value), Reference) => value.as_str().and_then(reference_key).is_some(),
         (Some(value), Object) => matches!(value, Tree::Object(_)),
     }
 }

@@ -1,16 +1,107 @@
-//! Before version 4, a parameter's value such as `"{edges}"` is a constant unless an attribute has that name.
+//! Strings in braces that are no placeholders. Before version 4, a parameter's value such as `"{edges}"` is a constant
+//! unless an attribute has that name.
 
-use crate::mapping::Mapping;
+use crate::check::placeholder_path::selected;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::lower::body::template;
 use crate::mapping::version::Rule;
+use crate::mapping::{Mapping, OperationMapping};
 use crate::model::{Argument, AttributeMap, Operation, Provider};
+use crate::naming;
+use tfsdk_conventions::placeholder;
+
+/// Reports the constants that are meant as placeholders, and would be sent as they are.
+pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
+    let is_attribute = |name: &str| {
+        let mut resources = provider.resources.values();
+        resources.any(|one| one.attributes.contains_key(name))
+    };
+    for own in mapping.calls() {
+        for (key, text) in constants(own) {
+            let diagnostic = if is_misspelled(&text) {
+                let severity = match mapping.follows(Rule::StatedRequests) {
+                    true => Diagnostic::error,
+                    false => Diagnostic::warning,
+                };
+                let message =
+                    format!("`{text}` is no valid placeholder, and would be sent as text");
+                severity(Code::MappingValue, message).help(misspelling_help(&text))
+            } else if embedded(&text).any(|path| path.split('.').next().is_some_and(is_attribute)) {
+                let message =
+                    format!("`{text}` is sent as text: a placeholder must be a whole string");
+                Diagnostic::warning(Code::MappingValue, message)
+                    .help("to build a string from attributes, use a `before_request` hook or another argument")
+            } else {
+                continue;
+            };
+            sink.push(diagnostic.at(&own.position.child(key), ""));
+        }
+    }
+}
+
+/// The strings of a request that are no placeholders, each with the key that has it.
+fn constants(own: &OperationMapping) -> Vec<(&'static str, String)> {
+    let parameters = [
+        ("query", &own.query),
+        ("headers", &own.headers),
+        ("cookies", &own.cookies),
+    ];
+    let parameters = parameters
+        .into_iter()
+        .flat_map(|(key, all)| all.values().map(move |text| (key, text.as_str())));
+    let body = template::parse(own).unwrap_or_default();
+    let in_body = template::strings(&body)
+        .into_iter()
+        .map(|(_, text)| ("body", text));
+    let all = parameters
+        .chain(in_body)
+        .filter(|(_, text)| placeholder::address(text).is_none());
+    all.map(|(key, text)| (key, text.to_owned())).collect()
+}
+
+/// Whether it has only a path in braces. A GUID has hyphens in its first step, and JSON or GraphQL has other signs.
+fn is_misspelled(text: &str) -> bool {
+    let Some(path) = text
+        .strip_prefix('{')
+        .and_then(|rest| rest.strip_suffix('}'))
+    else {
+        return false;
+    };
+    let name = path
+        .trim_start_matches('/')
+        .split(['.', '/', '['])
+        .next()
+        .unwrap_or_default();
+    name.starts_with(char::is_alphabetic)
+        && !name.contains('-')
+        && path
+            .chars()
+            .all(|one| one.is_alphanumeric() || "_-.*/~[]".contains(one))
+}
+
+fn misspelling_help(text: &str) -> String {
+    let (name, rest) = text.split_at(text.find(['.', '}']).unwrap_or(text.len()));
+    let respelled = naming::property(name).map(|name| format!("{{{name}{rest}"));
+    match respelled.ok().filter(|one| placeholder::address(one).is_some() && !name.contains(['/', '['])) {
+        Some(respelled) => format!("a placeholder has Terraform's names: write `\"{respelled}\"`"),
+        None => "begin with an attribute's name; each further step is a name, an index or `*`, without dots or slashes".to_owned(),
+    }
+}
+
+/// The paths of the placeholders in a longer string. Double braces belong to the server's own templates.
+fn embedded(text: &str) -> impl Iterator<Item = &str> {
+    let starts = text.match_indices('{').filter(|_| !text.contains("{{"));
+    starts.filter_map(|(start, _)| {
+        placeholder::address(&text[start..=start + text[start..].find('}')?])
+    })
+}
 
 pub fn restore(provider: &mut Provider, mapping: &Mapping) {
     let parameters = mapping
         .calls()
         .flat_map(|own| [&own.query, &own.headers, &own.cookies])
         .flat_map(|all| all.values());
-    let stated =
-        Vec::from_iter(parameters.filter_map(|text| tfsdk_conventions::placeholder::address(text)));
+    let stated = Vec::from_iter(parameters.filter_map(|text| placeholder::address(text)));
     if stated.is_empty() || mapping.follows(Rule::StatedRequests) {
         return;
     }
@@ -19,6 +110,7 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             if let Argument::Attribute(name) = argument
                 && stated.contains(&name.as_str())
                 && attributes.find(name).is_none()
+                && selected(name, attributes).is_err()
             {
                 *argument = Argument::Constant(format!("{{{name}}}"));
             }

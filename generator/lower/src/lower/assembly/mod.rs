@@ -62,6 +62,7 @@ pub(super) fn add_types(
     sessions::add(context, provider, &mut used, is_open, sink);
     action::add(context, provider, &mut used, is_open, sink);
     constants_in_braces::restore(provider, mapping);
+    constants_in_braces::report(mapping, provider, sink);
     path_defaults::others(provider, &mapping.provider);
     locked::data_source::keep(
         context,

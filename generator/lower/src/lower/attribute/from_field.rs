@@ -1,5 +1,6 @@
 //! The attribute of one field: type, presence, comparison, validators and documentation.
 
+use super::corrections::retyped;
 use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
@@ -25,10 +26,16 @@ pub fn lower(
     if scope.budget.is_spent() {
         return None;
     }
+    let stated = retyped::of(scope, name);
+    let corrected = stated.map(|stated| stated.apply(api, field));
+    let (documented, field) = (field, corrected.as_ref().unwrap_or(field));
     let mut usage = Usage::of(api, field);
     if scope.follows(Rule::DescribedReadOnly) {
         usage.drop_described_read_only(name);
     }
+    // The document's examples have the document's type.
+    let no_examples = stated.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
+    let parent = no_examples.as_ref().unwrap_or(parent);
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
     let is_unordered = unordered::because(api, field, name, &usage.shapes)
         .filter(|_| scope.follows(Rule::UnorderedByName) && scope.may_reorder(name));
@@ -68,7 +75,8 @@ pub fn lower(
     let mut attribute = typed
         .constant(&decided)
         .unwrap_or_else(|| typed.attribute(decided));
-    extensions::apply(api, field, &mut attribute);
+    extensions::apply(api, documented, &mut attribute);
+    attribute.sensitive |= stated.is_some_and(|stated| stated.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
     if let Some(because) = is_unordered {
         unordered::explain(&mut attribute, because);

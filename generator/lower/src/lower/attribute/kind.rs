@@ -1,5 +1,6 @@
 //! The type of an attribute from the schemas that describe it.
 
+use super::corrections::undocumented;
 use super::equality::{self, Order};
 use super::scope::{Contradicted, Scope};
 use super::{examples, extensions};
@@ -55,6 +56,9 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         return (object(api, &objects, scope, name, schema).0, None);
     }
     match &schema.shape {
+        Shape::Object(_) if undocumented::is_inside(scope, name) => {
+            object(api, shapes, scope, name, schema)
+        }
         Shape::Boolean => (Kind::Boolean, None),
         Shape::Integer => (Kind::Integer, None),
         Shape::Number => (Kind::Number, None),

@@ -10,6 +10,7 @@ pub mod cache;
 pub mod collision;
 pub mod construct;
 mod contradiction;
+pub mod corrections;
 pub mod equality;
 pub mod examples;
 pub mod extensions;

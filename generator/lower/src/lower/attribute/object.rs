@@ -1,6 +1,7 @@
 //! The attributes of an object: one for each field, variant and map of additional properties.
 
 use super::collision::{Claim, Collision};
+use super::corrections::{reference, undocumented};
 use super::scope::Scope;
 use super::{
     additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
@@ -32,15 +33,23 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
             let stated = || extensions::name(api, &Field::named(&shapes, wire));
             scope.given_name(wire).or_else(stated).is_some()
         };
+        let is_added = |wire: &str| undocumented::is_sent_as(scope, wire);
         scope
             .notes
             .borrow_mut()
-            .extend(undescribed::properties(api, create, is_named));
+            .extend(undescribed::properties(api, create, is_named, is_added));
     }
-    let (moved, left) = relocated::take(api, &shapes, scope);
+    let (added, left) = undocumented::take(api, &shapes, scope);
+    let (moved, left) = relocated::take(api, &left, scope);
     let mut attributes = named(api, &left, scope);
     relocated::add(moved, scope, &mut attributes);
-    additional_properties::add(api, &shapes, scope, &mut attributes);
+    relocated::add(added, scope, &mut attributes);
+    additional_properties::add(
+        api,
+        &undocumented::with_names(&shapes, scope),
+        scope,
+        &mut attributes,
+    );
     for request in shapes.request().iter() {
         relations::add_all(&request.relations, &mut attributes);
     }
@@ -69,7 +78,8 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         None => (Fields::of(shapes), Vec::new()),
     };
     let mut claims: BTreeMap<String, Vec<&Field>> = BTreeMap::new();
-    for field in fields.iter() {
+    let fields = reference::apply(api, fields.iter(), scope);
+    for field in &fields {
         match name_of(api, field, scope) {
             Some(name) => claims.entry(name).or_default().push(field),
             None => dropped.push((

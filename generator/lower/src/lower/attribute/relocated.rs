@@ -21,7 +21,7 @@ use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 
 /// The properties that lead from an object to one in it.
-type Path = Vec<String>;
+pub type Path = Vec<String>;
 
 /// The moved attributes of this object, and its schemas without their properties.
 pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
@@ -33,6 +33,9 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
         else {
             continue;
         };
+        if scope.wishes.corrections.undocumented.contains_key(address) {
+            continue;
+        }
         let (requests, responses) = (
             [&shapes.create, &shapes.update],
             [&shapes.read, &shapes.created],
@@ -91,15 +94,11 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
                 .unwrap_or_else(|| said.clone())
         };
         let paths = (&or_usual(&read, responses), &or_usual(&sent, requests));
-        let Some(mut attribute) = lower(api, shapes, scope, name, paths, is_assumed) else {
+        let field = field_at(api, shapes, scope, name, paths, is_assumed);
+        let Some(mut attribute) = lower(api, shapes, scope, name, &field, paths) else {
             continue;
         };
-        for (fact, path) in [(Fact::MappedFrom, &read), (Fact::MappedTo, &sent)] {
-            attribute.reasons.extend(
-                path.as_ref()
-                    .map(|path| fact.because(format!("the mapping names `{}`", path.join(".")))),
-            );
-        }
+        record(&mut attribute, [read.as_ref(), sent.as_ref()]);
         let (read, sent) = paths;
         // The document may have a scalar where the API has an object around the value.
         let mut outer = (1..read.len()).map(|length| read[..length].to_vec());
@@ -120,6 +119,16 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
     (moved, left)
 }
 
+/// Notes the paths that `from` and `to` have named.
+pub fn record(attribute: &mut Attribute, paths: [Option<&Path>; 2]) {
+    for (fact, path) in [Fact::MappedFrom, Fact::MappedTo].into_iter().zip(paths) {
+        let because = path.map(|path| format!("the mapping names `{}`", path.join(".")));
+        attribute
+            .reasons
+            .extend(because.map(|because| fact.because(because)));
+    }
+}
+
 /// Whether responses have a property that is spelled nearly like the end of `path`, unless both spell the attribute's name.
 fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
     let (Some(read), Some((last, outer))) = (&shapes.read, path.split_last()) else {
@@ -138,7 +147,7 @@ fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
 }
 
 /// `body` without the field. A schema that serves both directions has it at `other` too.
-fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc<Schema> {
+pub fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc<Schema> {
     let (own, other) = (projection::before_each(own), projection::before_each(other));
     let encloses = own.starts_with(other) && !matches!(other, [only] if is_called(only, name));
     let rest = api.without(body, own);
@@ -166,14 +175,14 @@ pub fn add(moved: Vec<(String, Attribute)>, scope: &Scope, attributes: &mut Attr
     }
 }
 
-fn lower(
+fn field_at(
     api: &Api,
     shapes: &Shapes,
     scope: &Scope,
     name: &str,
     (read, sent): (&Path, &Path),
     is_assumed: bool,
-) -> Option<Attribute> {
+) -> Field {
     let mut field = Field::at(api, shapes, read, sent);
     let is_observed = || {
         scope
@@ -188,9 +197,21 @@ fn lower(
         });
         field.bodies.read = returned;
     }
+    field
+}
+
+/// The attribute of a field that responses have at `read` and requests at `sent`.
+pub fn lower(
+    api: &Api,
+    shapes: &Shapes,
+    scope: &Scope,
+    name: &str,
+    field: &Field,
+    (read, sent): (&Path, &Path),
+) -> Option<Attribute> {
     // The object's example and `additionalProperties` do not describe a field at another location.
     let parent = field.bodies.by_direction(|_| Some(Rc::default()), |_| None);
-    let mut attribute = from_field::lower(api, &field, &parent, scope, name)?;
+    let mut attribute = from_field::lower(api, field, &parent, scope, name)?;
     // A secret stays one under another name, and outside of the object that hid it.
     let mut names = read
         .iter()
@@ -204,7 +225,7 @@ fn lower(
 }
 
 /// What a place may mean: one property, a path from this object, or one from the resource.
-fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
+pub fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
     let Some(text) = text else { return Vec::new() };
     let path = json_pointer::steps(text);
     let outer: Vec<&str> = scope.address.split_terminator('.').collect();
@@ -222,7 +243,7 @@ fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
         .collect()
 }
 
-fn is_called(property: &str, name: &str) -> bool {
+pub fn is_called(property: &str, name: &str) -> bool {
     naming::property(property).is_ok_and(|own| own == name)
 }
 

@@ -3,6 +3,7 @@
 use super::budget::Budget;
 use super::cache::Objects;
 use super::collision::Collision;
+use super::corrections::Corrections;
 use crate::diagnostic::Diagnostic;
 use crate::lower::field::conventions::{PathParameters, Site, noise};
 use crate::lower::union::layout::{self, Layout};
@@ -111,7 +112,10 @@ impl Scope {
     /// What the field conventions need to know of this object, if they apply to it.
     pub fn site(&self, api: &Api) -> Option<Site<'_>> {
         let wishes = &self.wishes;
-        if !self.follows(Rule::FieldConventions) || wishes.is_element {
+        if !self.follows(Rule::FieldConventions)
+            || wishes.is_element
+            || wishes.corrections.has_type(&self.address, "")
+        {
             return None;
         }
         let named = wishes.named.iter().filter_map(|one| self.member(one));
@@ -145,6 +149,7 @@ impl Scope {
         let mut ordered = self.wishes.ordered.iter();
         self.collections == Collections::default()
             && !ordered.any(|one| self.member(one) == Some(name))
+            && !self.wishes.corrections.has_type(&self.address, name)
     }
 
     /// How many things there are to report so far, likely secrets apart.
@@ -169,7 +174,9 @@ impl Scope {
     /// What the arrays of the attribute `name` become: an `order` of its own comes before the defaults.
     pub fn collections_of(&self, name: &str) -> Collections {
         let mut ordered = self.wishes.ordered.iter();
-        match ordered.any(|own| own == format!("{}{name}", self.address).trim_end_matches('.')) {
+        let is_ordered =
+            ordered.any(|own| own == format!("{}{name}", self.address).trim_end_matches('.'));
+        match is_ordered || self.wishes.corrections.has_type(&self.address, name) {
             true => Collections::default(),
             false => self.collections,
         }
@@ -234,6 +241,7 @@ pub struct TreeOverrides {
     pub is_open: bool,
     /// An element is written back as it was read, so its fields cannot move.
     pub is_element: bool,
+    pub corrections: Corrections,
 }
 
 impl TreeOverrides {
@@ -244,6 +252,7 @@ impl TreeOverrides {
             && self.depths.is_empty()
             && self.ordered.is_empty()
             && !self.is_element
+            && self.corrections.is_empty()
             && !self.named.iter().any(|one| one.starts_with(address))
     }
 

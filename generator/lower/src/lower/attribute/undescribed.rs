@@ -9,8 +9,13 @@ use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
 use std::collections::{BTreeMap, HashSet};
 
 /// Warnings about the required properties of the body of a create. `is_named` says whether the mapping or
-/// an extension gives a name to a property.
-pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -> Vec<Diagnostic> {
+/// an extension gives a name to a property, and `is_added` whether the mapping supplies it.
+pub fn properties(
+    api: &Api,
+    schema: &Schema,
+    is_named: impl Fn(&str) -> bool,
+    is_added: impl Fn(&str) -> bool,
+) -> Vec<Diagnostic> {
     let Shape::Object(object) = &schema.shape else {
         return Vec::new();
     };
@@ -23,10 +28,10 @@ pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -
         );
     let warn = |wire: &String| {
         match schema.property(wire) {
-        None if closed => Some(
+        None if closed && !is_added(wire) => Some(
             Diagnostic::warning(Code::Malformed, format!("`{wire}` is required but not listed in `properties`, so requests may lack it"))
                 .at(&schema.position, "this schema")
-                .help("describe it under `properties`, with an overlay if the document is not yours"),
+                .help("describe it under `properties`, or give it an entry with `undocumented: true` under `attributes` in the mapping"),
         ),
         Some(own) if naming::property(wire).is_err() && !is_named(wire) && !api.schema(&own.schema).read_only => Some(
             unnamed(wire)

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
 /// The strings in `template`, each with the steps to it. What is spread has the steps of the object around it.
-fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
+pub fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
     fn below(step: String, inner: &Value) -> impl Iterator<Item = (Vec<String>, &str)> {
         strings(inner).into_iter().map(move |(mut steps, text)| {
             steps.splice(..0, (step != SPREAD).then(|| step.clone()));
@@ -154,7 +154,13 @@ impl Request<'_> {
                 .or(spelled)
                 .unwrap_or(&name)
                 .clone();
+            let selects_part = (address.split('.').nth(1))
+                .is_some_and(|step| placeholder::address(&format!("{{{step}}}")).is_none());
             let (required, schema) = match address.contains('.') {
+                // An element or a key needs its whole collection as an argument.
+                _ if selects_part => namesakes
+                    .first()
+                    .map(|one| (one.required, one.schema.clone()))?,
                 false => self
                     .slot(steps)
                     .or_else(|| Some((false, namesakes.first()?.schema.clone())))

@@ -6,6 +6,7 @@ mod plural;
 mod search;
 mod singular;
 
+use crate::check::placeholder_path::selected;
 use crate::diagnostic::Sink;
 use crate::infer::reason;
 use crate::lower::attribute::{address, construct};
@@ -16,6 +17,7 @@ use crate::mapping::Lookups;
 use crate::model::{
     Attribute, AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource,
 };
+use crate::naming;
 use std::collections::BTreeMap;
 
 /// Adds the data source of one object of a resource, with its lookups.
@@ -129,13 +131,25 @@ pub fn add_list(
 /// its `name`.
 pub fn lift_nested_ids(read: &mut Operation, known: &AttributeMap, arguments: &mut AttributeMap) {
     let flat = |name: &str| match name.rsplit_once('.') {
-        Some((_, last)) if !known.contains_key(last) => last.to_owned(),
-        _ => name.replace('.', "_"),
+        Some((_, last)) if !known.contains_key(last) && naming::is_legal(last) => last.to_owned(),
+        _ => name
+            .replace(".*", "")
+            .replace(['.', '-'], "_")
+            .to_lowercase(),
     };
     for name in read.inputs().filter(|name| name.contains('.')) {
-        arguments.extend(
-            address::find_id(known, name).map(|one| (flat(name), construct::argument(one))),
-        );
+        let part = || {
+            let (kind, wire) = (selected(name, known).ok()?, flat(name));
+            let sensitive = known.get(name.split('.').next()?)?.sensitive;
+            Some(Attribute {
+                kind,
+                wire,
+                sensitive,
+                ..Attribute::default()
+            })
+        };
+        let found = address::find_id(known, name).cloned().or_else(part);
+        arguments.extend(found.map(|one| (flat(name), construct::argument(&one))));
     }
     read.rename_attributes(&flat);
 }

@@ -143,6 +143,7 @@ fn elements(
         .rules
         .of(Owner::DataSource, &[&proposal.name, name], &shapes, own);
     let scope = settings.reshape(&shapes, scope);
+    let scope = settings.correct(&shapes, scope, resource.map(|one| &*one.attributes));
     let AttributeTree {
         mut attributes,
         scope,

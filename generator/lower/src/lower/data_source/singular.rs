@@ -46,7 +46,7 @@ pub fn add(
     let shapes = Shapes::read_only(schema.clone());
     let scope = context.scope(vec![schema.position.clone()], noun, own);
     let settings = context.rules.of(Owner::DataSource, &[name], &shapes, own);
-    let scope = settings.reshape(&shapes, scope);
+    let scope = settings.correct(&shapes, settings.reshape(&shapes, scope), None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     let named = settings.named(&tree.attributes);
     let omitted = noise::leave_out(&mut tree.attributes, &tree.scope, &|address| {

@@ -27,7 +27,13 @@ pub fn decide(
     missing_id::said(api, create, own, sink);
     let id = server_assigned(identity, &resource.attributes);
     resource.operations.create.told = in_response(api, own, create, id.is_some());
+    let entry = own
+        .zip(identity.id())
+        .and_then(|(own, name)| own.attributes.get(name));
+    let is_stated = entry.is_some_and(|entry| entry.is_undocumented())
+        && !infer::wording::has_status(create, "204");
     let is_unknown = resource.operations.create.told.is_none()
+        && !is_stated
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
     let is_part = id.is_some() && returns_part(api, shapes);
     let finding = Finding {

@@ -85,6 +85,8 @@ pub fn lower(
         updatable: Updatable::Yes,
         ..context.scope(Vec::from_iter(first), name, about)
     };
+    let settings = context.rules.of(Owner::Call, &[name], &shapes, about);
+    let scope = settings.correct(&shapes, scope, None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     tree.prune(name, sink)?;
     dropped.extend(tree.take_dropped());
@@ -111,7 +113,6 @@ pub fn lower(
         sink,
     );
     plain(&mut attributes);
-    let settings = context.rules.of(Owner::Call, &[name], &shapes, about);
     settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
     if let Some(about) = about {

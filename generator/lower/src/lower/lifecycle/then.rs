@@ -251,7 +251,9 @@ impl<'a> Followed<'a> {
         for name in &names {
             // What is in the path already says whose it is, and a deletion sets nothing.
             let is_told = in_path(name) || entry.when.is_of_deletion();
-            if (is_told || name.contains('.')) && attributes.find(name).is_some() {
+            let is_part = name.contains('.')
+                && attributes.contains_key(name.split('.').next().unwrap_or_default());
+            if is_part || is_told && attributes.find(name).is_some() {
                 continue;
             }
             let taken = match entry.when.is_of_deletion() {

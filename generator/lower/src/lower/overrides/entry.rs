@@ -7,14 +7,11 @@ use super::rules::Entries;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::scope::TreeOverrides;
-use crate::lower::attribute::{address, equality, presence, relocated, unordered};
+use crate::lower::attribute::{address, equality, relocated, unordered};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
-use crate::model::{
-    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Reset,
-    Returned, Sent, Validator,
-};
+use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Presence, Sent};
 use crate::source::Position;
 use std::rc::Rc;
 
@@ -44,7 +41,10 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                 .help(format!("change or remove `{key}`")),
             ),
             Err(Refusal::Unknown(known)) => {
-                let message = format!("`{resource}` has no attribute `{address}`");
+                let mut message = format!("`{resource}` has no attribute `{address}`");
+                if entry.stated_type().is_some() && !entry.is_undocumented() && !entry.extra {
+                    message += "; set `undocumented: true` if the API has it anyway";
+                }
                 unmatched(sink, &entry.position, message, address, known);
             }
             Err(Refusal::Property(word, known)) => relocated::report(entry, word, known, sink),
@@ -83,7 +83,8 @@ pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, si
             written: entry
                 .written
                 .iter()
-                .filter(|(key, _)| !matches!(&**key, "to" | "equal"))
+                .filter(|(key, _)| !matches!(&**key, "to" | "equal" | "default"))
+                .filter(|(key, _)| &**key != "type" || entry.reference_key().is_none())
                 .cloned()
                 .collect(),
             validators: Vec::new(),
@@ -130,22 +131,8 @@ fn change(
 ) -> Result<(), Refusal> {
     // Before `const`, whose value has to pass the mapping's checks and not the replaced ones.
     constraints::validate(attribute, entry);
-    set(attribute, entry);
-    if let Some(of) = entry
-        .of
-        .filter(|_| !super::wire_form::convert(attribute, entry))
-    {
-        match retype(attribute, of, around) {
-            Ok(()) => {}
-            Err(_) if !entry.typed_by_rule && retype::convert(attribute, of) => {}
-            Err(why) if entry.typed_by_rule => attribute.reasons.push(infer::reason(
-                "kind.kept",
-                format!("the rule's `type` is skipped: {why}"),
-            )),
-            Err(why) => return Err(Refusal::NoType(why)),
-        }
-        attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
-    }
+    super::settings::set(attribute, entry);
+    change_type(attribute, entry, around)?;
     if entry.of.is_some() && !entry.validators.is_empty() {
         constraints::validate(attribute, entry);
     }
@@ -169,6 +156,39 @@ fn change(
     }
     constraints::misfit(attribute, &entry.validators)
         .map_or(Ok(()), |why| Err(Refusal::Misfit("validate", why)))
+}
+
+fn change_type(
+    attribute: &mut Attribute,
+    entry: &AttributeMapping,
+    around: Around,
+) -> Result<(), Refusal> {
+    if entry.reference_key().is_some() && !attribute.is(Fact::MappedReference) {
+        return Err(Refusal::Misfit(
+            "type",
+            "a reference needs an object in requests, and its key in the schema of a response or a request",
+        ));
+    }
+    let converted = match entry.of {
+        None if attribute.is(Fact::MappedSchema) => return Ok(()),
+        None => Err(""),
+        Some(_) if super::wire_form::convert(attribute, entry) => return Ok(()),
+        Some(of) => retype(attribute, of, around),
+    };
+    match (converted, entry.of, entry.stated_type()) {
+        (Ok(()), ..) | (_, None, None) => {}
+        (_, Some(of), _) if !entry.typed_by_rule && retype::convert(attribute, of) => {}
+        (Err(why), Some(_), _) if entry.typed_by_rule => attribute.reasons.push(infer::reason(
+            "kind.kept",
+            format!("the rule's `type` is skipped: {why}"),
+        )),
+        (_, of, Some(stated)) if of.is_none() || attribute.presence != Presence::Computed => {
+            retype::replace(attribute, &stated)
+        }
+        (Err(why), ..) => return Err(Refusal::NoType(why)),
+    }
+    attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
+    Ok(())
 }
 
 /// What the entries say that has to be known before there are attributes.
@@ -246,7 +266,10 @@ fn at(
         let mut attribute = found.ok_or_else(|| unknown(attributes))?;
         let never_sent = attribute.presence == Presence::Computed;
         let words = [
-            ("default", entry.default.is_some()),
+            (
+                "default",
+                entry.default.is_some() || entry.defaults_to_null(),
+            ),
             ("to", entry.to.is_some()),
             ("const", entry.constant.is_some()),
             ("clear", entry.clear.is_some()),
@@ -300,157 +323,6 @@ fn at(
     match found.and_then(Kind::object_mut) {
         Some(inner) => at(inner, rest, entry, around).map_err(|refusal| refusal.below(name)),
         None => Err(unknown(attributes)),
-    }
-}
-
-/// Gives an attribute the one value that it has.
-fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
-    attribute.default = Some(value.clone());
-    attribute.example = None;
-    attribute.replaces = false;
-    // What it breaks is told.
-    attribute
-        .validators
-        .retain(|check| check.refuses(value).is_some());
-    if hide {
-        attribute.presence = Presence::Constant;
-        attribute.plan = PlanRule::AsConfigured;
-        return;
-    }
-    attribute.presence = Presence::OptionalComputed;
-    attribute.plan = PlanRule::KeepsPriorValue;
-    if let (Kind::String, Literal::String(only)) = (&attribute.kind, value) {
-        attribute
-            .validators
-            .push(Validator::OneOf(vec![only.clone()]));
-    }
-}
-
-fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
-    let is_servers = entry.server_default
-        || entry.stable.is_some()
-        || entry.presence == Some(Presence::OptionalComputed);
-    if is_servers
-        || entry.clear.is_some()
-        || entry.sensitive == Some(true)
-        || entry.replace == Some(true)
-    {
-        attribute.keep_when_removed();
-    }
-    if entry.presence == Some(Presence::Computed) {
-        make_computed(attribute);
-    }
-    if let Some(presence) = entry.presence {
-        attribute.presence = presence;
-        if presence != Presence::OptionalComputed {
-            attribute.default = None;
-        }
-        attribute.plan = match presence {
-            Presence::Required | Presence::Optional | Presence::Constant => PlanRule::AsConfigured,
-            Presence::Computed | Presence::OptionalComputed => PlanRule::KeepsPriorValue,
-        };
-    }
-    if entry.server_default {
-        attribute.default = None;
-        attribute.presence = Presence::OptionalComputed;
-        attribute.plan = PlanRule::KeepsPriorValue;
-    }
-    if let Some(default) = &entry.default {
-        attribute.presence = Presence::OptionalComputed;
-        attribute.plan = PlanRule::KeepsPriorValue;
-        attribute.default = Some(default.clone());
-    }
-    if let Some(value) = &entry.constant {
-        fix(attribute, value, entry.hide);
-    }
-    attribute.clear = entry.clear.unwrap_or(attribute.clear);
-    attribute.replaces_when.clone_from(&entry.replace_when);
-    // What is to happen when it is removed says that removing it means something.
-    let resets = entry.clear == Some(Clear::ByBody);
-    let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit) && !resets
-        || entry.replace_when.contains(&Change::Unset);
-    let kept = attribute.presence == Presence::OptionalComputed && attribute.default.is_none();
-    if kept && removable && entry.presence.is_none() {
-        attribute.presence = Presence::Optional;
-        attribute.plan = PlanRule::AsConfigured;
-    }
-    if resets
-        && matches!(
-            attribute.presence,
-            Presence::Optional | Presence::OptionalComputed
-        )
-    {
-        attribute.presence = Presence::OptionalComputed;
-        attribute.plan = PlanRule::KeepsPriorValue;
-        (attribute.default, attribute.reset) = (None, Some(Reset::Server));
-    }
-    match entry.stable {
-        Some(true) => presence::keep_as_mapped(attribute),
-        Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
-        None => {}
-    }
-    attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
-    if attribute.sensitive {
-        attribute.example = None;
-        forget_default(attribute, entry);
-    }
-    attribute.replaces = entry.replace.unwrap_or(attribute.replaces);
-    attribute.write_only = entry.write_only.unwrap_or(attribute.write_only);
-    if attribute.write_only {
-        // What is not stored is neither chosen by the API nor by a default of the document.
-        if attribute.presence == Presence::OptionalComputed {
-            attribute.presence = Presence::Optional;
-            attribute.default = None;
-        }
-        attribute.returned = Returned::Never;
-        // A write-only value is not stored, so there is no prior value to keep or compare.
-        attribute.plan = PlanRule::AsConfigured;
-        attribute.replaces = false;
-    }
-    if let Some(returned) = entry.returned {
-        attribute.returned = if returned {
-            Returned::Always
-        } else {
-            Returned::Never
-        };
-    }
-    if let Some(description) = &entry.description {
-        attribute.description.clone_from(description);
-    }
-    if let Some(message) = &entry.deprecated {
-        attribute.deprecated.clone_from(message);
-    }
-    attribute.reasons.extend(entry.reasons.iter().cloned());
-}
-
-/// Leaves an attribute, and all that is in it, to the API.
-pub fn make_computed(attribute: &mut Attribute) {
-    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
-        return;
-    }
-    attribute.presence = Presence::Computed;
-    attribute.plan = PlanRule::KeepsPriorValue;
-    (attribute.replaces, attribute.default, attribute.example) = (false, None, None);
-    attribute.validators.clear();
-    if attribute.sent == Sent::OnUpdate {
-        attribute.sent = Sent::Never;
-    }
-    attribute
-        .kind
-        .object_mut()
-        .into_iter()
-        .flat_map(|members| members.values_mut())
-        .for_each(make_computed);
-}
-
-/// Leaves out the default that the document shows of what requests must have: a secret has to be chosen.
-pub fn forget_default(attribute: &mut Attribute, entry: &AttributeMapping) {
-    let sent = attribute.presence == Presence::OptionalComputed && attribute.default.is_some();
-    let stated = entry.default.is_some() || entry.constant.is_some() || entry.presence.is_some();
-    if sent && !stated {
-        attribute.default = None;
-        attribute.presence = Presence::Required;
-        attribute.plan = PlanRule::AsConfigured;
     }
 }
 

@@ -11,5 +11,6 @@ pub mod renaming;
 mod retype;
 pub mod rules;
 pub mod secrets;
+pub mod settings;
 mod wire_form;
 pub mod write_only_version;

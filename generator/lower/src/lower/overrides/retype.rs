@@ -1,10 +1,12 @@
 //! `type` of the mapping: another type than the document gives.
 
 use super::constraints;
-use crate::mapping::{Container, Primitive, Typed};
+use crate::mapping::{AttributeMapping, Container, Primitive, StatedType, Typed};
 use crate::model::{
-    Attribute, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
+    Attribute, AttributeMap, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar,
+    Sent, Validator,
 };
+use crate::naming;
 
 /// What an attribute is part of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,6 +126,51 @@ pub fn fits(attribute: &Attribute, of: Typed) -> bool {
     retype(&mut attribute.clone(), of, Around::Object).is_ok()
 }
 
+/// Whether the attribute can be converted to the type that its own entry has.
+pub fn converts(attribute: &Attribute, entry: &AttributeMapping) -> bool {
+    entry.of.is_some_and(|of| {
+        fits(attribute, of)
+            || super::wire_form::convert(&mut attribute.clone(), entry)
+            || convert(&mut attribute.clone(), of)
+    })
+}
+
+/// Gives the type to an attribute that has no schema in a body, such as a parameter.
+pub fn replace(attribute: &mut Attribute, of: &StatedType) {
+    narrow(
+        attribute,
+        kind(of, attribute.presence == Presence::Computed),
+    );
+    attribute.validators.clear();
+    attribute.example = None;
+}
+
+fn kind(of: &StatedType, is_computed: bool) -> Kind {
+    match of {
+        StatedType::Scalar(scalar) => scalar_kind(*scalar),
+        StatedType::Json => Kind::Json,
+        StatedType::Collection(container, element) => {
+            contained(*container, kind(element, is_computed))
+        }
+        StatedType::Object(members) => {
+            let members = members.iter().filter_map(|one| {
+                let member = Attribute {
+                    wire: one.property.clone(),
+                    kind: kind(&one.of, is_computed),
+                    presence: match (is_computed, one.is_optional) {
+                        (true, _) => Presence::Computed,
+                        (false, true) => Presence::Optional,
+                        (false, false) => Presence::Required,
+                    },
+                    ..Attribute::default()
+                };
+                Some((naming::property(&one.property).ok()?, member))
+            });
+            Kind::Object(AttributeMap::from_iter(members).into())
+        }
+    }
+}
+
 /// An attribute that the API does not have, ready to be given the type `of`.
 pub fn extra(name: &str, of: Option<Typed>) -> Attribute {
     Attribute {
@@ -140,13 +187,17 @@ pub fn extra(name: &str, of: Option<Typed>) -> Attribute {
 
 const OTHER: &str = "the document gives its values another type";
 
-fn single(from: &Kind, to: Primitive) -> Result<Kind, &'static str> {
-    let to = match to {
+fn scalar_kind(scalar: Primitive) -> Kind {
+    match scalar {
         Primitive::String => Kind::String,
         Primitive::Number => Kind::Number,
         Primitive::Integer => Kind::Integer,
         Primitive::Boolean => Kind::Boolean,
-    };
+    }
+}
+
+fn single(from: &Kind, to: Primitive) -> Result<Kind, &'static str> {
+    let to = scalar_kind(to);
     match (from, &to) {
         (Kind::Json | Kind::Scalar(_), _)
         | (Kind::Integer | Kind::Number, Kind::Integer | Kind::Number) => Ok(to),
@@ -191,11 +242,15 @@ fn collection(
             "its elements have computed or write-only values; `order: ignore` works for those",
         );
     }
-    Ok(match container {
+    Ok(contained(container, element))
+}
+
+fn contained(container: Container, element: Kind) -> Kind {
+    match container {
         Container::List => Kind::List(Box::new(element)),
         Container::Set => Kind::Set(Box::new(element)),
         Container::Map => Kind::Map(Box::new(element)),
-    })
+    }
 }
 
 /// Whether the attribute or one in it is sensitive.

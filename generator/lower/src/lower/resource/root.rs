@@ -13,7 +13,10 @@ use crate::lower::identity::parent_name;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::rules::{Owner, Settings};
+use crate::mapping::OperationMapping;
 use crate::model::{AttributeMap, Reason};
+use std::rc::Rc;
+use tfsdk_conventions::placeholder;
 
 pub struct Root<'a> {
     pub attributes: AttributeMap,
@@ -51,8 +54,16 @@ impl<'a> Root<'a> {
         settings.is_followed = true;
         let mut scope = settings.reshape(&bodies.shapes, scope);
         if bodies.is_assumed {
-            std::rc::Rc::make_mut(&mut scope.wishes).is_open = true;
+            Rc::make_mut(&mut scope.wishes).is_open = true;
         }
+        if let Some(own) = own {
+            let is_spelled_out = [&own.create, &own.update].map(|step| {
+                let template = step.as_ref().and_then(OperationMapping::template);
+                template.is_some_and(|text| !placeholder::has_others(text))
+            });
+            Rc::make_mut(&mut scope.wishes).corrections.is_spelled_out = is_spelled_out;
+        }
+        let scope = settings.correct(&bodies.shapes, scope, None);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);

@@ -1,7 +1,9 @@
 //! The mapping outranks the lock.
 
-use super::bar::{Api, LIMITED, Run, SIZE, with};
+use super::bar::{Api, LIMITED, Run, SIZE, document, lower, with};
 use crate::model::{Kind, Presence, Validator};
+use gen_lower::evolve::Lock;
+use gen_model::diagnostic::Code;
 
 #[test]
 fn the_mapping_outranks_the_lock_and_takes_no_other_offer() {
@@ -216,5 +218,83 @@ fn an_unrelated_line_leaves_a_held_type_alone() {
             );
         }
         assert_eq!(back.drink().waiting, kept.drink().waiting);
+    }
+}
+
+#[test]
+fn a_correction_of_a_schema_comes_changes_and_goes_as_without_a_lock() {
+    let site = "type: object, required: [slug], properties: {slug: {type: string}";
+    let (sent, returned) = (
+        format!("site: {{{site}}}}}"),
+        format!("site: {{{site}, id: {{type: integer}}}}}}"),
+    );
+    let api = |(entry, mapping)| Api {
+        sent: &sent,
+        returned: &returned,
+        entry,
+        mapping,
+        ..with(SIZE)
+    };
+    let attributes = |run: &Run| {
+        let all = run.drink().attributes.iter();
+        let all = all.map(|(name, one)| {
+            let members = one
+                .kind
+                .object()
+                .map(|all| Vec::from_iter(all.keys().cloned()));
+            let places = (one.wire.clone(), one.sent_at.clone());
+            (
+                name.clone(),
+                places,
+                one.presence,
+                one.clear,
+                std::mem::discriminant(&one.kind),
+                members,
+            )
+        });
+        Vec::from_iter(all)
+    };
+    let lines = [
+        ("", ""),
+        ("attributes: {size: {type: 'object({a = string})'}}", ""),
+        (
+            "attributes: {size: {type: 'object({a = string, b = bool})'}}",
+            "",
+        ),
+        ("attributes: {size: {type: list(string)}}", ""),
+        ("attributes: {size: {default: null}}", ""),
+        ("attributes: {ice: {undocumented: true, type: bool}}", ""),
+        ("attributes: {site.zone: {undocumented: true}}", ""),
+        ("attributes: {site_slug: {type: reference(slug)}}", ""),
+        ("", "rules: [{match: '*:site', type: reference}]"),
+    ];
+    for before in lines {
+        let first = Run::first(api(before));
+        for after in lines {
+            let wanted = attributes(&Run::first(api(after)));
+            // A stored value of another type needs a step that the user writes.
+            let (_, sink) = lower(
+                &document(api(after)),
+                api(after),
+                Lock::of(first.model.clone()),
+            );
+            let stuck = sink
+                .diagnostics()
+                .iter()
+                .filter(|one| one.code == Code::UpgradeUnderivable);
+            let stuck =
+                Vec::from_iter(stuck.flat_map(|one| one.message.split('`').skip(3).step_by(2)));
+            let step = format!(
+                "upgrades: {{'0': {{drop: [{}]}}}}, {}",
+                stuck.join(", "),
+                after.0
+            );
+            let entry = if stuck.is_empty() { after.0 } else { &step };
+            let locked = first.then(Api {
+                entry,
+                ..api(after)
+            });
+            assert_eq!(attributes(&locked), wanted, "{before:?}, then {after:?}");
+        }
     }
 }

@@ -15,6 +15,7 @@ mod jwt;
 mod parameters;
 mod schemes;
 mod token;
+mod unsent;
 
 pub(crate) use parameters::{Parameter, Secrecy, Shape, hook_parameters, parameters};
 pub(crate) use schemes::{Authenticator, Choice};

@@ -3,7 +3,7 @@
 use super::given::{self, Given, Place};
 use super::hook::Hook;
 use super::parameters::{Need, Parameter, parameters};
-use super::{Credentials, Environment, TokenSource, fixed};
+use super::{Credentials, Environment, TokenSource, fixed, unsent};
 use crate::client::servers::Servers;
 use crate::declaration::{Authentication, Extensions, Placement, Provider, Signing};
 use crate::failure::Failure;
@@ -146,6 +146,24 @@ impl Authenticator {
             Err(failure) => Some(failure),
             Ok(choice) => choice.tokens.iter().find_map(|source| source.fault()),
         }
+    }
+
+    /// That the only credentials which are set would never be sent. Beside a usable one, they do no harm.
+    pub(crate) fn unsent(&self, declaration: &Provider) -> Option<Failure> {
+        let given = self
+            .schemes
+            .iter()
+            .filter(|one| !matches!(one.standing, Standing::Missing));
+        let first = given.clone().next()?.parameters.first()?.source.0;
+        let mut names = given.map(|one| one.declared.name());
+        (!names.any(|name| unsent::is_ever_sent(declaration, name))).then(|| {
+            let message = format!(
+                "`{first}` is set, but no request of this provider sends it, so the API would get \
+                 no credentials. Set {} instead.",
+                self.ways()
+            );
+            Failure::of_attribute(first, message)
+        })
     }
 
     /// What can be set to authenticate with; empty when the API wants nothing.

@@ -1,11 +1,11 @@
 //! Encodes path, query, header and cookie parameters.
 
 use super::styled::{self, Pairs};
-use super::{Phase, Source, encode};
+use super::{Phase, Source, encode, part};
 use crate::declaration::{Argument, Attribute, Operation, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
-use crate::value::{declared, wire_form};
+use crate::value::{at, declared, wire_form};
 use http::header::{COOKIE, HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -120,6 +120,12 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         Argument::Attribute(name) => (*name, None),
         Argument::Styled(name, style) => (*name, Some(*style)),
     };
+    if let Some((address, steps)) = part::split(source.attributes, name)
+        && let Some(attribute) = declared(source.attributes, address)
+    {
+        let json = part::select(attribute, at(source.arguments, address), steps)?;
+        return Ok(json.map(|json| (json, style)));
+    }
     let value = match look_up(source.arguments, name) {
         None | Some(Value::Null | Value::Unknown(_)) => return Ok(None),
         Some(value) => value,

@@ -11,6 +11,7 @@ pub(crate) mod kept;
 mod key;
 mod mask;
 mod multipart;
+mod part;
 pub(crate) mod path;
 mod removed;
 mod sent;

@@ -1,7 +1,7 @@
 //! Bodies that the declaration spells out: a list of attributes, or fixed JSON.
 
 use super::body::Step;
-use super::{cleared, encode};
+use super::{cleared, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::{changed, configured};
@@ -138,6 +138,11 @@ impl Values<'_> {
     }
 
     fn key(&self, name: String) -> Result<String, Failure> {
+        if let Some(selected) = self.part(&name) {
+            return selected?
+                .and_then(|key| key.scalar_text())
+                .ok_or_else(|| keyed::unnamed(name.trim_matches(['{', '}'])));
+        }
         match placeholder::address(&name)
             .filter(|one| named(one, self.attributes, self.step).is_some())
         {
@@ -146,7 +151,17 @@ impl Values<'_> {
         }
     }
 
+    /// The value of `text`, if it is a placeholder for a part of a collection.
+    fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
+        let (address, steps) = part::split(self.attributes, placeholder::address(text)?)?;
+        let (attribute, change) = named(address, self.attributes, self.step)?;
+        Some(part::select(attribute, known(change), steps))
+    }
+
     fn value(&self, text: String) -> Result<Option<Json>, Failure> {
+        if let Some(selected) = self.part(&text) {
+            return selected;
+        }
         let Self {
             attributes, step, ..
         } = *self;
@@ -217,7 +232,10 @@ fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> 
 /// Whether the fixed body in `text` has the value of `attribute`, or of an attribute in it.
 pub(super) fn mentions(text: &str, attribute: &Attribute) -> bool {
     placeholder::in_template(text).any(|address| match address.split_once('.') {
-        Some((outer, _)) => outer == attribute.name && matches!(attribute.kind, Kind::Object(_)),
+        Some((outer, _)) => {
+            let is_part = || part::split(std::slice::from_ref(attribute), address).is_some();
+            outer == attribute.name && (matches!(attribute.kind, Kind::Object(_)) || is_part())
+        }
         None => address == attribute.name,
     })
 }

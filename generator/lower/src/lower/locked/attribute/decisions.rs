@@ -4,7 +4,7 @@ use super::stated::Stated;
 use super::{Usage, limits};
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
-use crate::lower::overrides::entry::make_computed;
+use crate::lower::overrides::settings::make_computed;
 use crate::model::{
     Attribute, AttributeMap, Equality, Fact, Kind, PlanRule, Presence, Reset, Returned, Sent, Topic,
 };

@@ -57,7 +57,14 @@ impl Stated {
         // A vendor extension that comes or goes is a statement of the API.
         let [then, now] = [locked, inferred]
             .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| extensions::is_reason(one))));
-        if then == now { stated } else { Self::ALL }
+        let is_corrected = [locked, inferred]
+            .iter()
+            .any(|one| one.is(Fact::MappedSchema) || one.is(Fact::MappedReference));
+        if then == now && !is_corrected {
+            stated
+        } else {
+            Self::ALL
+        }
     }
 
     fn of_key(key: &str) -> Self {

@@ -4,6 +4,7 @@
 //! resources share changes only where a rule matches.
 
 mod condition;
+mod corrections;
 mod fit;
 mod structure;
 
@@ -11,6 +12,7 @@ use super::retype::Around;
 use super::{constraints, entry};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
+use crate::lower::attribute::corrections::reference;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine, version};
@@ -387,12 +389,17 @@ impl Settings<'_> {
         (attribute, around): (&Attribute, Around),
         places: &[Position],
     ) -> Option<AttributeMapping> {
+        let prefix = &address[..address.rfind('.').map_or(0, |dot| dot + 1)];
+        let former = reference::origin(attribute).map(|(name, _)| format!("{prefix}{name}"));
         let matching = self.rules.iter().filter(|one| {
-            one.passes(Reach::Attribute, one.rule.matches_attribute(address))
-                && one.passes(
-                    Reach::Conditions,
-                    condition::holds(self.api, one.rule, places),
-                )
+            let mut names = former.as_deref().into_iter().chain([address]);
+            one.passes(
+                Reach::Attribute,
+                names.any(|name| one.rule.matches_attribute(name)),
+            ) && one.passes(
+                Reach::Conditions,
+                condition::holds(self.api, one.rule, places),
+            )
         });
         let matching: Vec<_> = matching.collect();
         let own = self.entry(address);

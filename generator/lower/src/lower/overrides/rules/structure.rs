@@ -1,7 +1,7 @@
 //! Keys of rules that act before attributes exist (`from`, `to`, `variants`, `max_depth`), add one (`extra`), or
 //! concern the whole resource (`rename`, `own`, `version`).
 
-use super::{Entries, Owner, Reach, Settings};
+use super::{Entries, Owner, Reach, Settings, condition};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::attribute::scope::{Scope, TreeOverrides};
@@ -32,7 +32,9 @@ impl Settings<'_> {
         let mut wishes = TreeOverrides::clone(&scope.wishes);
         for rule in rules {
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
-            let matched = matched.filter(|one| self.holds_at(rule, &plain.attributes, one));
+            let matched = matched.filter(|one| {
+                condition::holds_at(self.api, rule, &self.schemas, &plain.attributes, one)
+            });
             let new = rule.literal_addresses().filter(|one| !known.contains(one));
             for address in matched.chain(new) {
                 wishes.add(address, &rule.settings);
@@ -43,30 +45,6 @@ impl Settings<'_> {
         }
         scope.wishes = wishes.into();
         scope
-    }
-
-    /// Whether the conditions of `rule` hold for the attribute at `address`.
-    fn holds_at(
-        &self,
-        rule: &crate::mapping::Rule,
-        attributes: &AttributeMap,
-        address: &str,
-    ) -> bool {
-        let (mut schemas, mut places) = (self.schemas.clone(), Vec::new());
-        let mut object = Some(attributes);
-        for name in address.split('.') {
-            let Some(attribute) = object.and_then(|all| all.get(name)) else {
-                return false;
-            };
-            let objects = super::condition::objects(self.api, &schemas);
-            places = super::condition::places(self.api, &objects, attribute);
-            schemas = match attribute.inline {
-                true => objects,
-                false => places.iter().map(|place| self.api.schema(place)).collect(),
-            };
-            object = attribute.kind.object().map(|all| &**all);
-        }
-        super::condition::holds(self.api, rule, &places)
     }
 
     /// Adds the entries of attributes that only a rule's `extra` creates.

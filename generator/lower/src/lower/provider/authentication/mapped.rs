@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{json_pointer, login};
 use crate::lower::reference::lookup::{ambiguous, is_called, lacks, unmatched};
 use crate::lower::reference::response_property::{self, Wanted};
-use crate::mapping::{AuthMapping, Mapping, Placed, Variables};
+use crate::mapping::{AuthMapping, Carrier, Mapping, Placed, Variables};
 use crate::model::{self, Authentication, Client, Grant, Placement, SchemeExtension, Source};
 use crate::openapi::{self, Api, Mechanism, Operation, SecurityScheme};
 use std::collections::BTreeSet;
@@ -57,6 +57,16 @@ pub fn ways(
     if stated.ignore {
         return Vec::new();
     }
+    let carried = entry.carrier().map(|carrier| match carrier {
+        Carrier::Bearer => SecurityScheme::Bearer,
+        Carrier::Basic => SecurityScheme::Basic,
+        Carrier::Named(location, name) => SecurityScheme::ApiKey {
+            location: scheme::location_name(*location).to_owned(),
+            name: name.clone(),
+        },
+    });
+    // A token from a flow of the document needs that flow, wherever it is sent.
+    let scheme = carried.as_ref().filter(|_| !entry.names_flow()).or(scheme);
     let schemes = entry.schemes();
     let Some((rank, authentication)) = entry.first(scheme, sink) else {
         return Vec::new();
@@ -81,6 +91,7 @@ pub fn ways(
         rank,
         label: format!("{key} {index}"),
         schemes: schemes.clone(),
+        entry: Some(stated.position.clone()),
         scoped: stated.scopes.is_some(),
         extension: entry.extension(&authentication),
         authentication,
@@ -89,7 +100,22 @@ pub fn ways(
 }
 
 impl Entry<'_> {
-    /// The schemes that it stands for: of a token without one, all that want a bearer token.
+    fn carrier(&self) -> Option<&Carrier> {
+        self.mapping.provider.carrier(self.key)
+    }
+
+    /// Whether the entry asks for a token from an OAuth 2 flow.
+    fn names_flow(&self) -> bool {
+        let stated = self.stated;
+        let has_several = matches!(stated.environment, Variables::Several(_));
+        stated.flow.is_some()
+            || stated.scopes.is_some()
+            || stated.token_url.is_some()
+            || has_several && self.carrier() != Some(&Carrier::Basic)
+    }
+
+    /// The schemes that it stands for. Without one, that is all if it says how it is sent, and otherwise all that want a
+    /// bearer token.
     fn schemes(&self) -> Vec<String> {
         if let Some(scheme) = &self.stated.scheme {
             return vec![scheme.value.clone()];
@@ -97,6 +123,7 @@ impl Entry<'_> {
         let all = self.api.security_schemes.iter();
         let all = all.filter(|(name, _)| !self.api.scheme_origins.contains_key(*name));
         all.filter(|(name, scheme)| match self.stated.digest {
+            _ if self.carrier().is_some() => true,
             true => {
                 **scheme == SecurityScheme::Basic
                     || self.api.mechanism(name) == Some(Mechanism::Digest)
@@ -349,7 +376,14 @@ impl Entry<'_> {
     /// Where a token travels that is no bearer token.
     fn placement(&self, scheme: Option<&SecurityScheme>) -> Option<Placement> {
         let prefix = self.stated.prefix.clone();
-        match scheme {
+        if let Some(Carrier::Named(location, name)) = self.carrier() {
+            return Some(Placement {
+                location: *location,
+                name: name.clone(),
+                prefix: prefix.unwrap_or_default(),
+            });
+        }
+        match scheme.filter(|_| self.carrier().is_none()) {
             Some(SecurityScheme::ApiKey { location, name }) => Some(Placement {
                 location: scheme::location(location),
                 name: name.clone(),

@@ -15,6 +15,7 @@ use crate::lower::reference::lookup::is_called;
 use crate::mapping::Mapping;
 use crate::model::{Authentication, SchemeExtension};
 use crate::openapi::Api;
+use crate::source::Position;
 use std::collections::BTreeMap;
 
 pub use requirements::Access;
@@ -29,6 +30,8 @@ pub struct Way {
     schemes: Vec<String>,
     authentication: Authentication,
     extension: SchemeExtension,
+    /// The entry of the mapping that gives it.
+    entry: Option<Position>,
     /// Whether the mapping says which scopes are asked for.
     scoped: bool,
 }
@@ -42,9 +45,16 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         .filter_map(|entry| entry.scheme.as_ref())
         .map(|scheme| &scheme.value)
         .collect();
+    let replaces_all = stated
+        .iter()
+        .any(|(key, entry)| entry.scheme.is_none() && mapping.provider.carrier(key).is_some());
     let mut ways = Vec::new();
     for (name, scheme) in &api.security_schemes {
-        if !decided.contains(&name) && !mechanism::is_left_to_hook(api, mapping, name) {
+        let is_replaced = replaces_all && !api.scheme_origins.contains_key(name);
+        if !decided.contains(&name)
+            && !is_replaced
+            && !mechanism::is_left_to_hook(api, mapping, name)
+        {
             let names = names.of(api, name);
             ways.extend(scheme::ways(&names, name, scheme));
             ways.extend(scheme::extended(api, mapping, &names, name));
@@ -86,7 +96,9 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         }
     }
     unmet::report(api, mapping, sink);
-    Access::new(api, mapping, united)
+    let access = Access::new(api, mapping, united);
+    unmet::never_sent(api, &access, sink);
+    access
 }
 
 /// Tells `decided` which operations sign in and are therefore no part of a resource.

@@ -94,6 +94,18 @@ impl Access {
         operation.anonymous || elsewhere && self.spelled(own).is_empty()
     }
 
+    /// Whether any request would have the credential of `way`.
+    pub(super) fn sends(&self, api: &Api, way: &Way) -> bool {
+        let has_it = |signing: Signing| {
+            signing
+                .iter()
+                .flatten()
+                .any(|name| name == way.authentication.name())
+        };
+        let usual = self.usual();
+        usual.is_empty() || has_it(usual) || api.operations.iter().any(|one| has_it(self.of(one)))
+    }
+
     fn usual_in_full(&self) -> Signing {
         match &self.usual {
             Some(usual) => self.spelled(usual),

@@ -146,6 +146,7 @@ fn way(scheme: &str, rank: u8, label: &str, authentication: Authentication) -> W
         rank,
         label: label.to_owned(),
         schemes: vec![scheme.to_owned()],
+        entry: None,
         scoped: false,
         authentication,
         extension: model::SchemeExtension::default(),
@@ -183,6 +184,14 @@ pub fn location(text: &str) -> KeyLocation {
         "query" => KeyLocation::Query,
         "cookie" => KeyLocation::Cookie,
         _ => KeyLocation::Header,
+    }
+}
+
+pub fn location_name(location: KeyLocation) -> &'static str {
+    match location {
+        KeyLocation::Query => "query",
+        KeyLocation::Cookie => "cookie",
+        KeyLocation::Header => "header",
     }
 }
 

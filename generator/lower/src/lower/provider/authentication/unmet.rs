@@ -1,7 +1,7 @@
 //! What a document wants of those who call it and nothing here can give: told, so that nobody takes the
 //! provider for one that signs in.
 
-use super::{Way, mechanism};
+use super::{Access, Way, mechanism};
 use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::mapping::Mapping;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
@@ -138,6 +138,24 @@ fn undefined(api: &Api, name: &str, place: &Position) -> Diagnostic {
     Diagnostic::warning(Code::Malformed, message)
         .at(place, "not used for authentication")
         .help(help)
+}
+
+/// Warns of the entries whose credential no operation asks for. The provider refuses it when it is configured.
+pub fn never_sent(api: &Api, access: &Access, sink: &mut Sink) {
+    for way in &access.ways {
+        let Some(entry) = way.entry.as_ref().filter(|_| !access.sends(api, way)) else {
+            continue;
+        };
+        let message = format!(
+            "`{}` is never sent: no operation of the document accepts such a credential",
+            way.authentication.name()
+        );
+        sink.push(
+            Diagnostic::warning(Code::MappingContradiction, message)
+                .at(entry, "the provider refuses it")
+                .help("say how it is sent with `to`, and leave out `scheme`; or name the `scheme` that the operations require"),
+        );
+    }
 }
 
 /// Tells that one way to get tokens stands for another that differs.

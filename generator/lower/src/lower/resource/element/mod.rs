@@ -44,11 +44,12 @@ pub fn lower(
         objects: Rc::default(),
         ..subject.scope(&parent.element.position, Updatable::Yes)
     };
-    let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
-    tree.prune_resource(name, Some(own), sink)?;
     let settings = context
         .rules
         .of(Owner::Resource, &[name], &parent.shapes, Some(own));
+    let scope = settings.correct(&parent.shapes, scope, None);
+    let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
+    tree.prune_resource(name, Some(own), sink)?;
     settings.settle_secrets(&tree.attributes, &tree.scope);
     likely_secrets::report(&tree.scope, name, Some(own), sink);
     max_depth::report(&tree.scope, &tree.attributes, name, Some(own), sink);

@@ -53,6 +53,7 @@ impl Entry<'_> {
     /// Whether the entry asks for one token, whatever its scheme is.
     fn is_plain_token(&self) -> bool {
         self.key == "token"
+            || self.carrier().is_some() && !self.names_flow()
             || matches!(self.stated.environment, Variables::One(_))
             || self.stated.prefix.is_some()
             || !self.stated.from.is_empty()

@@ -1,0 +1,31 @@
+//! The spellings of a path in a placeholder: `{values[0].scope}` and `{/values/0/scope}` are `{values.0.scope}`.
+
+use crate::source::{Tree, property_path};
+use tfsdk_conventions::placeholder;
+
+/// An operation whose placeholders all have dots.
+pub(super) fn with_dots(operation: &Tree) -> Tree {
+    match operation {
+        Tree::String(text) => Tree::String(respelled(text).into()),
+        Tree::Array(elements) => Tree::Array(elements.iter().map(with_dots).collect()),
+        Tree::Object(members) => {
+            let members = members.iter();
+            let members = members.map(|(key, value)| (respelled(key).into(), with_dots(value)));
+            Tree::Object(members.collect())
+        }
+        other => other.clone(),
+    }
+}
+
+/// A whole string, or each segment of a path.
+fn respelled(text: &str) -> String {
+    let dotted = |text: &str| {
+        let steps = property_path::steps(text.strip_prefix('{')?.strip_suffix('}')?);
+        let dotted = format!("{{{}}}", steps.join("."));
+        let is_same = steps.iter().all(|step| !step.contains('.'));
+        (is_same && placeholder::address(&dotted).is_some()).then_some(dotted)
+    };
+    let segments = text.split('/');
+    let segments = segments.map(|one| dotted(one).unwrap_or_else(|| one.to_owned()));
+    dotted(text).unwrap_or_else(|| Vec::from_iter(segments).join("/"))
+}

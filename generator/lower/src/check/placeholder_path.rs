@@ -1,0 +1,58 @@
+//! What the path in a placeholder selects: an attribute, or a part of its value.
+
+use super::findings::type_words;
+use crate::model::{AttributeMap, Kind};
+use std::fmt;
+
+/// Why a path selects nothing.
+pub(crate) enum Unresolved {
+    NoAttribute,
+    /// The step, and what it would have to be.
+    Step(String, String),
+}
+
+impl fmt::Display for Unresolved {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoAttribute => f.write_str("which is not an attribute"),
+            Self::Step(step, why) => write!(f, "but `{step}` selects nothing: {why}"),
+        }
+    }
+}
+
+/// The type of the value at the dotted `path`.
+pub(crate) fn selected(path: &str, attributes: &AttributeMap) -> Result<Kind, Unresolved> {
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    match &attributes.get(name).ok_or(Unresolved::NoAttribute)?.kind {
+        Kind::Object(members) if !rest.is_empty() => selected(rest, members),
+        kind => inside(kind, rest),
+    }
+}
+
+fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
+    let (step, rest) = path.split_once('.').unwrap_or((path, ""));
+    let why = match kind {
+        _ if path.is_empty() => return Ok(kind.clone()),
+        // Only the value shows what it has.
+        Kind::Json | Kind::Dynamic if !path.contains('*') => return Ok(Kind::String),
+        Kind::List(element) | Kind::Set(element) if step == "*" => {
+            return Ok(Kind::List(Box::new(inside(element, rest)?)));
+        }
+        Kind::List(element) if step.parse::<usize>().is_ok() => return inside(element, rest),
+        Kind::Map(value) if step != "*" => return inside(value, rest),
+        Kind::Object(members) => match members.get(step) {
+            Some(member) => return inside(&member.kind, rest),
+            None => {
+                let names = Vec::from_iter(members.keys().map(String::as_str));
+                format!("the object has `{}`", names.join("`, `"))
+            }
+        },
+        Kind::List(_) => "a list takes an index or `*`".to_owned(),
+        Kind::Set(_) => {
+            "a set has no order, so it takes `*`, or `type: list` for an index".to_owned()
+        }
+        Kind::Map(_) | Kind::Json | Kind::Dynamic => "`*` needs a list or a set".to_owned(),
+        scalar => format!("{} has no parts", type_words(scalar)),
+    };
+    Err(Unresolved::Step(step.to_owned(), why))
+}

@@ -1,0 +1,153 @@
+//! `type: reference`: requests take the id of an object that the document spells out, and responses return the object.
+
+use crate::infer::{self, json_pointer};
+use crate::lower::attribute::scope::Scope;
+use crate::lower::field::projection::{self, EACH};
+use crate::lower::field::{Field, Occurrence, conventions};
+use crate::model::{Attribute, Fact};
+use crate::naming;
+use crate::openapi::{Api, Schema, Shape};
+use std::borrow::Cow;
+use tfsdk_conventions::id;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reference {
+    /// The object's place in responses.
+    pub wire: String,
+    /// The property that identifies the object; empty for its id.
+    pub key: String,
+    /// The name that the attribute's own entry gives it.
+    pub name: Option<String>,
+}
+
+/// `site_id` for `site`, and `tag_slugs` for the list `tags` with the key `slug`.
+pub fn name(object: &str, key: &str, is_list: bool) -> String {
+    match naming::property(key) {
+        Ok(key) if is_list => format!("{}_{}", naming::singular(object), naming::plural(&key)),
+        Ok(key) => format!("{object}_{key}"),
+        Err(_) => conventions::id_name(object, is_list),
+    }
+}
+
+/// The name and the place in responses of the object for which `attribute` stands.
+pub fn origin(attribute: &Attribute) -> Option<(&str, &str)> {
+    let reason = attribute
+        .reasons
+        .iter()
+        .find(|one| one.is(Fact::MappedReference))?;
+    let mut names = reason.names();
+    names.next().zip(names.next())
+}
+
+/// The fields of an object, with each stated reference as its key. A response's own copy of that key gives way.
+pub fn apply<'f>(
+    api: &Api,
+    fields: impl Iterator<Item = &'f Field>,
+    scope: &Scope,
+) -> Vec<Cow<'f, Field>> {
+    let mut fields = Vec::from_iter(fields.map(Cow::Borrowed));
+    for (object, stated) in super::members(&scope.wishes.corrections.references, &scope.address) {
+        let found = fields.iter().position(|one| one.wire == stated.wire);
+        let Some((at, key)) =
+            found.and_then(|at| Some((at, stated.field(api, &fields[at], object)?)))
+        else {
+            continue;
+        };
+        let is_twin = |one: &Field| {
+            let name = one
+                .name
+                .clone()
+                .or_else(|| naming::property(&one.wire).ok());
+            one.wire != stated.wire && name == key.name
+        };
+        let is_argument = |one: &Field| {
+            let request = one.bodies.request();
+            request.is_some_and(|one| !api.schema(&one.schema).read_only)
+        };
+        if !fields.iter().any(|one| is_twin(one) && is_argument(one)) {
+            fields.remove(at);
+            fields.retain(|one| !is_twin(one));
+            fields.push(Cow::Owned(key));
+        }
+    }
+    fields
+}
+
+impl Reference {
+    /// The field of the key, if a response or a request has an object with one.
+    fn field(&self, api: &Api, whole: &Field, object: &str) -> Option<Field> {
+        let is_list = matches!(
+            api.schema(&whole.bodies.request()?.schema).shape,
+            Shape::Array(_)
+        );
+        let keys = match self.key.as_str() {
+            "" => &id::OF_REFERENCES[..],
+            key => &[key],
+        };
+        let key_in = |body: &Occurrence| {
+            keys.iter().find_map(|key| {
+                let steps = Vec::from_iter(
+                    is_list
+                        .then_some(EACH)
+                        .into_iter()
+                        .chain([*key])
+                        .map(str::to_owned),
+                );
+                let found = projection::follow(api, body, &steps)?;
+                is_key(api, &found).then_some((steps, found))
+            })
+        };
+        let bodies = &whole.bodies;
+        let (steps, key) = bodies
+            .read
+            .iter()
+            .chain(bodies.request())
+            .find_map(key_in)?;
+        let key = api.schema(&key.schema);
+        let sent = |one: &Occurrence| {
+            Some(one.changed(api, &json_pointer::of(&steps), |outer| {
+                *outer = Schema {
+                    position: key.position.clone(),
+                    shape: key.shape.clone(),
+                    format: key.format.clone(),
+                    nullable: outer.nullable,
+                    read_only: outer.read_only,
+                    create_only: outer.create_only,
+                    deprecated: outer.deprecated,
+                    ..Schema::default()
+                }
+            }))
+        };
+        // The key is read-only in its own object, but not as a reference.
+        let read = |one: &Occurrence| {
+            let key = projection::follow(api, one, &steps)?;
+            Some(key.changed(api, "reference", |key| key.read_only = false))
+        };
+        let place = json_pointer::normalize(&whole.wire);
+        let mut field = Field {
+            wire: place.clone() + &json_pointer::of(&steps),
+            sent_at: Some(whole.sent_at.clone().unwrap_or(place)),
+            bodies: bodies.by_direction(sent, read),
+            name: Some(
+                self.name
+                    .clone()
+                    .unwrap_or_else(|| name(object, &self.key, is_list)),
+            ),
+            reasons: whole.reasons.clone(),
+        };
+        field.reasons.retain(|one| !one.is(Fact::Noise));
+        field.reasons.push(Fact::MappedReference.because(format!(
+            "the mapping makes a reference of `{object}`, which responses have at `{}`",
+            whole.wire
+        )));
+        Some(field)
+    }
+}
+
+/// Whether it is a scalar, or a list of scalars.
+fn is_key(api: &Api, found: &Occurrence) -> bool {
+    match &api.schema(&found.schema).shape {
+        Shape::Array(Some(element)) => infer::is_single(&api.schema(element).shape),
+        shape => infer::is_single(shape),
+    }
+}

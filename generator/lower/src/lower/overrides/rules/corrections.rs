@@ -1,0 +1,134 @@
+//! Which entries and rules correct a schema. That shows in the attributes as they are without any correction.
+
+use super::{Owner, Settings, condition};
+use crate::diagnostic::Sink;
+use crate::lower::attribute::address;
+use crate::lower::attribute::corrections::Corrections;
+use crate::lower::attribute::corrections::reference::{self, Reference};
+use crate::lower::attribute::corrections::retyped::Retyped;
+use crate::lower::attribute::scope::Scope;
+use crate::lower::attribute::tree::AttributeTree;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::overrides::{renaming, retype};
+use crate::mapping::{AttributeMapping, Rule, combine};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence};
+use std::rc::Rc;
+
+fn may_correct(entry: &AttributeMapping) -> bool {
+    entry.is_undocumented() || entry.reference_key().is_some() || entry.stated_type().is_some()
+}
+
+/// A rule skips the attributes that a simple type does not fit.
+fn may_correct_all(rule: &Rule) -> bool {
+    may_correct(&rule.settings) && (rule.settings.of.is_none() || rule.settings.is_undocumented())
+}
+
+impl Settings<'_> {
+    /// `scope` with the corrections. For the list of a resource, `resource` has that resource's attributes.
+    pub fn correct(
+        &self,
+        shapes: &Shapes,
+        mut scope: Scope,
+        resource: Option<&AttributeMap>,
+    ) -> Scope {
+        let rules = self.rules.iter().map(|one| one.rule);
+        let rules = Vec::from_iter(rules.filter(|rule| may_correct_all(rule)));
+        let entries = self.own.iter().flat_map(|own| &own.attributes);
+        let entries = Vec::from_iter(entries.filter(|(_, entry)| may_correct(entry)));
+        if rules.is_empty() && entries.is_empty() {
+            return scope;
+        }
+        let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
+        let (plain, known) = (&plain.attributes, address::all(&plain.attributes));
+        let corrections = &mut Rc::make_mut(&mut scope.wishes).corrections;
+        for rule in rules {
+            let matched = known.iter().filter(|one| rule.matches_attribute(one));
+            let matched = matched
+                .filter(|one| condition::holds_at(self.api, rule, &self.schemas, plain, one));
+            let is_new = |one: &&String| !known.contains(one) && rule.settings.is_undocumented();
+            for address in matched.chain(rule.literal_addresses().filter(is_new)) {
+                let keys = rule.settings.written.iter().map(|(key, _)| &**key);
+                let combined = combine(self.entry(address), &[(rule, keys.collect())]);
+                let entry = combined.as_ref().unwrap_or(&rule.settings);
+                self.add(corrections, plain, (address, entry), resource);
+            }
+        }
+        for (address, entry) in entries {
+            self.add(corrections, plain, (address, entry), resource);
+        }
+        scope
+    }
+
+    fn add(
+        &self,
+        corrections: &mut Corrections,
+        plain: &AttributeMap,
+        (address, entry): (&String, &AttributeMapping),
+        resource: Option<&AttributeMap>,
+    ) {
+        if let Some(key) = entry.reference_key() {
+            let is_named = self.entry(address).is_some();
+            corrections
+                .references
+                .extend(referred(plain, address, key, is_named));
+            return;
+        }
+        if entry.is_undocumented() {
+            corrections
+                .undocumented
+                .insert(address.clone(), entry.into());
+        }
+        let found = plain.find(address);
+        let is_replaced = entry.of.is_none()
+            || entry.is_undocumented()
+            || match (resource, self.own) {
+                // A list may well have another type than the resource.
+                (Some(resource), Some(own)) => resource
+                    .find(&renaming::followed(address, own))
+                    .is_some_and(|one| one.is(Fact::MappedSchema)),
+                _ if self.owner == Owner::DataSource
+                    && self.own.is_none_or(|own| !own.is_data_source) =>
+                {
+                    false
+                }
+                _ => found.is_some_and(|one| !retype::converts(one, entry)),
+            };
+        if let Some(of) = entry.stated_type().filter(|_| is_replaced) {
+            let retyped = Retyped {
+                of,
+                position: entry.position.child("type"),
+                has_secret: found.is_some_and(retype::holds_secret),
+            };
+            corrections.types.insert(address.clone(), retyped);
+        }
+    }
+}
+
+/// The object that `address` means, by its own name or by that of its key. An attribute that `is_named` keeps that name.
+fn referred(
+    plain: &AttributeMap,
+    address: &str,
+    key: &str,
+    is_named: bool,
+) -> Option<(String, Reference)> {
+    let (prefix, name) = address.split_at(address.rfind('.').map_or(0, |dot| dot + 1));
+    let siblings = match prefix.strip_suffix('.') {
+        Some(outer) => &**plain.find(outer)?.kind.object()?,
+        None => plain,
+    };
+    let is_meant = |(own, one): &(&String, &Attribute)| {
+        let is_list = matches!(one.kind, Kind::List(_) | Kind::Set(_));
+        let is_object = matches!(one.kind.innermost(), Kind::Object(_) | Kind::Json);
+        (*own == name || reference::name(own, key, is_list) == name)
+            && is_object
+            && one.presence != Presence::Computed
+            && !one.inline
+    };
+    let (own, object) = siblings.iter().find(is_meant)?;
+    let reference = Reference {
+        wire: object.wire.clone(),
+        key: key.to_owned(),
+        name: is_named.then(|| name.to_owned()),
+    };
+    Some((format!("{prefix}{own}"), reference))
+}

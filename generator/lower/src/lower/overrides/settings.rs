@@ -1,0 +1,171 @@
+//! The keys of an entry that decide who sets an attribute, and what plans and requests do with it.
+
+use crate::lower::attribute::presence;
+use crate::mapping::AttributeMapping;
+use crate::model::{
+    Attribute, Change, Clear, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent, Validator,
+};
+
+/// Gives an attribute the one value that it has.
+fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
+    attribute.default = Some(value.clone());
+    attribute.example = None;
+    attribute.replaces = false;
+    // What it breaks is told.
+    attribute
+        .validators
+        .retain(|check| check.refuses(value).is_some());
+    if hide {
+        attribute.presence = Presence::Constant;
+        attribute.plan = PlanRule::AsConfigured;
+        return;
+    }
+    attribute.presence = Presence::OptionalComputed;
+    attribute.plan = PlanRule::KeepsPriorValue;
+    if let (Kind::String, Literal::String(only)) = (&attribute.kind, value) {
+        attribute
+            .validators
+            .push(Validator::OneOf(vec![only.clone()]));
+    }
+}
+
+pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
+    let is_servers = entry.server_default
+        || entry.stable.is_some()
+        || entry.presence == Some(Presence::OptionalComputed);
+    if is_servers
+        || entry.clear.is_some()
+        || entry.defaults_to_null()
+        || entry.sensitive == Some(true)
+        || entry.replace == Some(true)
+    {
+        attribute.keep_when_removed();
+    }
+    if entry.presence == Some(Presence::Computed) {
+        make_computed(attribute);
+    }
+    // Inference has seen an undocumented attribute as computed already, and knows whether an update changes it.
+    let is_inferred = entry.is_undocumented() && attribute.presence == Presence::Computed;
+    if let Some(presence) = entry
+        .presence
+        .filter(|one| !(is_inferred && *one == Presence::Computed))
+    {
+        attribute.presence = presence;
+        if presence != Presence::OptionalComputed {
+            attribute.default = None;
+        }
+        attribute.plan = match presence {
+            Presence::Required | Presence::Optional | Presence::Constant => PlanRule::AsConfigured,
+            Presence::Computed | Presence::OptionalComputed => PlanRule::KeepsPriorValue,
+        };
+    }
+    if entry.server_default {
+        attribute.default = None;
+        attribute.presence = Presence::OptionalComputed;
+        attribute.plan = PlanRule::KeepsPriorValue;
+    }
+    if let Some(default) = &entry.default {
+        attribute.presence = Presence::OptionalComputed;
+        attribute.plan = PlanRule::KeepsPriorValue;
+        attribute.default = Some(default.clone());
+    }
+    if entry.defaults_to_null() {
+        attribute.presence = entry.presence.unwrap_or(Presence::Optional);
+        if attribute.presence == Presence::Optional {
+            attribute.plan = PlanRule::AsConfigured;
+        }
+        (attribute.default, attribute.clear) = (None, Clear::AlwaysNull);
+    }
+    if let Some(value) = &entry.constant {
+        fix(attribute, value, entry.hide);
+    }
+    attribute.clear = entry.clear.unwrap_or(attribute.clear);
+    attribute.replaces_when.clone_from(&entry.replace_when);
+    // What is to happen when it is removed says that removing it means something.
+    let resets = entry.clear == Some(Clear::ByBody);
+    let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit) && !resets
+        || entry.replace_when.contains(&Change::Unset);
+    let kept = attribute.presence == Presence::OptionalComputed && attribute.default.is_none();
+    if kept && removable && entry.presence.is_none() {
+        attribute.presence = Presence::Optional;
+        attribute.plan = PlanRule::AsConfigured;
+    }
+    if resets
+        && matches!(
+            attribute.presence,
+            Presence::Optional | Presence::OptionalComputed
+        )
+    {
+        attribute.presence = Presence::OptionalComputed;
+        attribute.plan = PlanRule::KeepsPriorValue;
+        (attribute.default, attribute.reset) = (None, Some(Reset::Server));
+    }
+    match entry.stable {
+        Some(true) => presence::keep_as_mapped(attribute),
+        Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
+        None => {}
+    }
+    attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
+    if attribute.sensitive {
+        attribute.example = None;
+        forget_default(attribute, entry);
+    }
+    attribute.replaces = entry.replace.unwrap_or(attribute.replaces);
+    attribute.write_only = entry.write_only.unwrap_or(attribute.write_only);
+    if attribute.write_only {
+        // What is not stored is neither chosen by the API nor by a default of the document.
+        if attribute.presence == Presence::OptionalComputed {
+            attribute.presence = Presence::Optional;
+            attribute.default = None;
+        }
+        attribute.returned = Returned::Never;
+        // A write-only value is not stored, so there is no prior value to keep or compare.
+        attribute.plan = PlanRule::AsConfigured;
+        attribute.replaces = false;
+    }
+    if let Some(returned) = entry.returned {
+        attribute.returned = if returned {
+            Returned::Always
+        } else {
+            Returned::Never
+        };
+    }
+    if let Some(description) = &entry.description {
+        attribute.description.clone_from(description);
+    }
+    if let Some(message) = &entry.deprecated {
+        attribute.deprecated.clone_from(message);
+    }
+    attribute.reasons.extend(entry.reasons.iter().cloned());
+}
+
+/// Leaves an attribute, and all that is in it, to the API.
+pub fn make_computed(attribute: &mut Attribute) {
+    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+        return;
+    }
+    attribute.presence = Presence::Computed;
+    attribute.plan = PlanRule::KeepsPriorValue;
+    (attribute.replaces, attribute.default, attribute.example) = (false, None, None);
+    attribute.validators.clear();
+    if attribute.sent == Sent::OnUpdate {
+        attribute.sent = Sent::Never;
+    }
+    attribute
+        .kind
+        .object_mut()
+        .into_iter()
+        .flat_map(|members| members.values_mut())
+        .for_each(make_computed);
+}
+
+/// Leaves out the default that the document shows of what requests must have: a secret has to be chosen.
+fn forget_default(attribute: &mut Attribute, entry: &AttributeMapping) {
+    let sent = attribute.presence == Presence::OptionalComputed && attribute.default.is_some();
+    let stated = entry.default.is_some() || entry.constant.is_some() || entry.presence.is_some();
+    if sent && !stated {
+        attribute.default = None;
+        attribute.presence = Presence::Required;
+        attribute.plan = PlanRule::AsConfigured;
+    }
+}

@@ -1,0 +1,83 @@
+//! The part of a list, a map or a JSON value that a placeholder such as `{values.0.scope}` selects.
+
+use super::{Phase, encode};
+use crate::declaration::{Attribute, Kind};
+use crate::failure::Failure;
+use crate::value::{member, wire_form};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// Splits `path` into the address of an attribute and the steps into its value, if it has such steps.
+pub(super) fn split<'a>(attributes: &[Attribute], path: &'a str) -> Option<(&'a str, &'a str)> {
+    let (name, rest) = path.split_once('.')?;
+    match attributes.iter().find(|one| one.name == name)?.kind {
+        Kind::Object(members) => {
+            let (inner, steps) = split(members, rest)?;
+            Some((&path[..name.len() + 1 + inner.len()], steps))
+        }
+        // The element that a request adds or removes.
+        Kind::List(_) | Kind::Set(_) if matches!(rest, "added" | "removed") => None,
+        _ => Some((name, rest)),
+    }
+}
+
+/// What `steps` select in the `value` of `attribute`; `None` where something on the way is null or not known.
+///
+/// # Errors
+/// If the value lacks an element or a key: a request without it could address another object, or none.
+pub(super) fn select(
+    attribute: &Attribute,
+    value: &Value,
+    steps: &str,
+) -> Result<Option<Json>, Failure> {
+    inside(attribute, &attribute.kind, value, steps).map_err(|what| {
+        let name = attribute.name;
+        Failure::new(format!(
+            "The request needs `{name}.{steps}`, but the value of `{name}` {what}."
+        ))
+        .or_advise("Add it in the configuration, and apply that first.")
+    })
+}
+
+fn inside(
+    owner: &Attribute,
+    kind: &Kind,
+    value: &Value,
+    steps: &str,
+) -> Result<Option<Json>, String> {
+    let (step, rest) = steps.split_once('.').unwrap_or((steps, ""));
+    let missing = || format!("has nothing at `{step}`");
+    match (kind, value.undynamic()) {
+        (_, Value::Null | Value::Unknown(_)) => Ok(None),
+        _ if steps.is_empty() => Ok(wire_form::encode(
+            owner,
+            encode::json(kind, value, Phase::Create)?,
+        )),
+        (Kind::Json | Kind::Dynamic, _) => {
+            let whole = encode::json(kind, value, Phase::Create)?;
+            let found = whole.pointer(&format!("/{}", steps.replace('.', "/")));
+            found.cloned().map(Some).ok_or_else(missing)
+        }
+        (Kind::List(element) | Kind::Set(element), Value::List(all) | Value::Set(all)) => {
+            match step.parse::<usize>() {
+                Ok(index) => inside(owner, element, all.get(index).ok_or_else(missing)?, rest),
+                Err(_) => {
+                    let each = all.iter().map(|one| inside(owner, element, one, rest));
+                    let each = each.collect::<Result<Vec<_>, _>>()?;
+                    Ok(Some(Json::Array(each.into_iter().flatten().collect())))
+                }
+            }
+        }
+        (Kind::Map(element), Value::Map(all)) => {
+            inside(owner, element, all.get(step).ok_or_else(missing)?, rest)
+        }
+        (Kind::Object(members), _) => {
+            let inner = members
+                .iter()
+                .find(|one| one.name == step)
+                .ok_or_else(missing)?;
+            inside(inner, &inner.kind, member(value, step), rest)
+        }
+        _ => Err(missing()),
+    }
+}

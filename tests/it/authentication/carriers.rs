@@ -1,0 +1,108 @@
+//! `to` says how a credential is sent, and one that is never sent is refused.
+
+use super::*;
+
+fn schemes() -> [Json; 4] {
+    let flow = json!({"tokenUrl": "/token", "scopes": {}});
+    [
+        json!({"type": "apiKey", "in": "header", "name": "X-Old"}),
+        json!({"type": "http", "scheme": "basic"}),
+        json!({"type": "http", "scheme": "bearer"}),
+        json!({"type": "oauth2", "flows": {"clientCredentials": flow}}),
+    ]
+}
+
+fn auth(entries: &str) -> String {
+    format!("version: 4\nprovider: {{auth: {{{entries}}}}}")
+}
+
+/// All that the last request of a create has of a credential.
+async fn sent(document: &Json, mapping: &str, mut block: Json) -> String {
+    let (recorder, url) = Recorder::start(one_widget).await;
+    block["endpoint"] = json!(url);
+    let mut core = core(document, mapping, None).await;
+    create(&mut core, block).await.unwrap();
+    let request = recorder.take().pop().unwrap();
+    let names = ["authorization", "cookie", "x-new", "x-old"].into_iter();
+    let headers = names.filter(|name| !request.header(name).is_empty());
+    let headers = headers.map(|name| format!("{name}: {}", request.header(name)));
+    let query = request
+        .line
+        .split_once('?')
+        .map(|(_, query)| query.to_owned());
+    Vec::from_iter(headers.chain(query)).join(", ")
+}
+
+#[tokio::test]
+async fn to_replaces_any_scheme_and_needs_none() {
+    let mut without = document(Json::Null);
+    without
+        .as_object_mut()
+        .unwrap()
+        .retain(|key, _| key != "security" && key != "components");
+    let documents = schemes().map(document);
+    let named = documents.iter().map(|one| (one, "scheme: main, "));
+    let unnamed = documents.iter().chain([&without]).map(|one| (one, ""));
+    let key = json!({"api_key": "k3y-value"});
+    let user = json!({"username": "a", "password": "b"});
+    for (document, scheme) in named.chain(unnamed) {
+        for (to, block, expected) in [
+            ("to: 'cookie:session'", &key, "cookie: session=k3y-value"),
+            (
+                "to: 'header:X-New', prefix: 'Key '",
+                &key,
+                "x-new: Key k3y-value",
+            ),
+            ("to: 'query:key'", &key, "key=k3y-value"),
+            ("to: bearer", &key, "authorization: Bearer k3y-value"),
+            ("to: basic", &user, "authorization: Basic YTpi"),
+        ] {
+            let mapping = auth(&format!("api_key: {{{scheme}{to}}}"));
+            assert_eq!(model(document, &mapping).1, "[]");
+            assert_eq!(
+                sent(document, &mapping, block.clone()).await,
+                expected,
+                "{mapping}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_fetched_token_goes_where_to_says() {
+    let [.., oauth] = schemes().map(document);
+    let mapping = auth("oauth: {scheme: main, flow: client_credentials, to: 'cookie:session'}");
+    let client = json!({"client_id": "a", "client_secret": "b"});
+    assert_eq!(
+        sent(&oauth, &mapping, client).await,
+        "cookie: session=issued"
+    );
+}
+
+#[tokio::test]
+async fn a_credential_that_no_request_sends_is_an_error_unless_another_is_set() {
+    let [document, ..] = schemes().map(document);
+    let mapping = auth("token: {}");
+    assert!(
+        model(&document, &mapping)
+            .1
+            .contains("`token` is never sent")
+    );
+    let (recorder, url) = Recorder::start(one_widget).await;
+    let mut core = core(&document, &mapping, None).await;
+    let result = create(&mut core, json!({"endpoint": url, "token": "t0ken-value"})).await;
+    let text = assert_fails(result, &["`token` is set, but no request", "Set `api_key`"]);
+    assert!(!text.contains("t0ken-value") && recorder.take().is_empty());
+    let both = json!({"token": "t0ken-value", "api_key": "k3y-value"});
+    assert_eq!(sent(&document, &mapping, both).await, "x-old: k3y-value");
+}
+
+#[tokio::test]
+async fn a_credential_that_one_operation_takes_is_accepted() {
+    let [mut document, ..] = schemes().map(document);
+    document["components"]["securitySchemes"]["admin"] =
+        json!({"type": "http", "scheme": "bearer"});
+    document["paths"]["/widgets"]["post"]["security"] = json!([{"admin": []}]);
+    let found = sent(&document, "version: 4", json!({"token": "t0ken-value"})).await;
+    assert_eq!(found, "authorization: Bearer t0ken-value");
+}
