@@ -3,7 +3,7 @@ resources:
   lamp:
     attributes:
       watts: {validate: {min_length: 1}}
-      autoscale: {type: list(string)}
+      autoscale: {type: list}
       id: {extra: true}
     relations: [{exactly_one: [name, nmae]}]
 data_sources:

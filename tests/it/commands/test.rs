@@ -184,6 +184,24 @@ fn defects_found_in_real_documents_stay_fixed() {
 }
 
 #[test]
+fn a_corrected_schema_needs_a_live_test_and_a_converted_type_does_not() {
+    let project = Project::new(&format!("{FARM}        rights: {{type: string}}\n"));
+    let barn = |entry: &str| {
+        project.write(
+            "mapping.yaml",
+            &format!("resources: {{barn: {{attributes: {{{entry}}}}}}}"),
+        );
+    };
+    barn("rights: {type: map(set(string)), required: true}");
+    super::assert_has(
+        &project.text("test barn"),
+        &["needs a live test", "1 skipped"],
+    );
+    barn("rights: {type: integer, required: true}");
+    project.output("test barn", 1);
+}
+
+#[test]
 fn only_a_failure_that_a_statement_about_the_server_explains_needs_a_live_test() {
     let project = Project::new(&format!("{FARM}        from: {{type: string}}\n"));
     project.write(

@@ -80,6 +80,8 @@ facts! {
     MappedTo = "mapping.to",
     /// The mapping has replaced or supplied its schema.
     MappedSchema = "mapping.schema",
+    /// The mapping sets `default: null`.
+    MappedNull = "mapping.null",
     /// The explanation quotes the name and the property of the object for whose id it stands.
     MappedReference = "mapping.reference",
     /// The explanation is the [`WireForm`](super::WireForm) in responses.

@@ -1,6 +1,7 @@
 //! Mappings that contradict the document on purpose, which a mock of that document cannot judge.
 
 use super::Reports;
+use crate::model::{AttributeMap, Fact, Resource};
 use crate::report::Analysis;
 use crate::source::Tree;
 use openapi_mock::Lack;
@@ -10,6 +11,9 @@ use tfsdk_acceptance::{Cause, Failure, Report};
 /// The keys that the mapping sets for each resource, by type name.
 pub type Statements = BTreeMap<String, BTreeSet<String>>;
 
+/// The statement of a resource in which an entry or a rule has corrected the schema of an attribute.
+const CORRECTIONS: &str = "attributes";
+
 pub fn of(analysis: &Analysis) -> Statements {
     let sources = &analysis.api.sources;
     let mut shared = BTreeSet::new();
@@ -18,8 +22,9 @@ pub fn of(analysis: &Analysis) -> Statements {
             collect(defaults, &mut shared);
         }
     }
-    let of_resource = |name: &String| {
+    let of_resource = |(name, resource): (&String, &Resource)| {
         let mut keys = shared.clone();
+        keys.extend(has_corrected_schema(&resource.attributes).then(|| CORRECTIONS.to_owned()));
         if let Some(own) = analysis.mapping.resources.get(analysis.short(name))
             && let Some(entry) = sources.file(own.position.file).at(&own.position.pointer)
         {
@@ -27,7 +32,19 @@ pub fn of(analysis: &Analysis) -> Statements {
         }
         (name.clone(), keys)
     };
-    analysis.model.resources.keys().map(of_resource).collect()
+    analysis.model.resources.iter().map(of_resource).collect()
+}
+
+fn has_corrected_schema(attributes: &AttributeMap) -> bool {
+    attributes.values().any(|one| {
+        one.is(Fact::MappedSchema)
+            || one.is(Fact::MappedReference)
+            || one.is(Fact::MappedNull)
+            || one
+                .kind
+                .object()
+                .is_some_and(|members| has_corrected_schema(members))
+    })
 }
 
 fn collect(entry: &Tree, keys: &mut BTreeSet<String>) {
@@ -36,6 +53,7 @@ fn collect(entry: &Tree, keys: &mut BTreeSet<String>) {
         let is_statement = match key.as_ref() {
             "id" => text.starts_with("header:"),
             "body" => matches!(text, "changed" | "full"),
+            CORRECTIONS => false,
             _ => text != "none" && value.as_bool() != Some(false),
         };
         keys.extend(is_statement.then(|| key.to_string()));
@@ -57,6 +75,7 @@ fn explains(key: &str, step: &str, failure: &Failure, lacks: &[Lack]) -> bool {
     );
     match key {
         "undocumented" | "soft_delete" | "from" | "id" => is_behaviour,
+        CORRECTIONS => is_behaviour || is_violation,
         "gone" => is_behaviour && matches!(step, "disappears" | "destroy"),
         "wait" => matches!(failure.cause, Cause::ProviderError | Cause::Timeout),
         "clear" | "default" => (is_behaviour || is_violation) && step == "remove",

@@ -3,7 +3,8 @@
 use crate::lower::attribute::presence;
 use crate::mapping::AttributeMapping;
 use crate::model::{
-    Attribute, Change, Clear, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent, Validator,
+    Attribute, Change, Clear, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent,
+    Validator,
 };
 
 /// Gives an attribute the one value that it has.
@@ -75,6 +76,8 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
             attribute.plan = PlanRule::AsConfigured;
         }
         (attribute.default, attribute.clear) = (None, Clear::AlwaysNull);
+        let because = "requests have it as null while it is unset";
+        attribute.reasons.push(Fact::MappedNull.because(because));
     }
     if let Some(value) = &entry.constant {
         fix(attribute, value, entry.hide);
