@@ -132,7 +132,7 @@ impl Reader<'_> {
     pub(crate) fn attribute_type(&mut self, tree: &Tree, at: &Position) -> Option<Typed> {
         let text = tree.as_str().unwrap_or_default();
         // Terraform's own names for values that only a dynamic attribute can hold.
-        let is_dynamic = text == "any" || text.starts_with("tuple(");
+        let is_dynamic = text == "any" || text.starts_with("tuple([") && text.ends_with("])");
         let simple = Typed::parse(text).or(is_dynamic.then_some(Typed::Dynamic));
         if simple.is_none() && StatedType::parse(text).is_none() && reference_key(text).is_none() {
             self.wrong(at, tree, WANTED);
