@@ -1,21 +1,28 @@
-//! The attributes by which a provider block adds entries to a map or a set of its resources, such as `labels`.
+//! The attributes by which a provider block adds entries to a collection of its resources, such as `labels`.
+//!
+//! Each function takes the collection's name, or its dotted address, as in `metadata.labels`.
+
+fn last(address: &str) -> &str {
+    address.rsplit_once('.').map_or(address, |(_, last)| last)
+}
 
 /// The provider's argument.
 pub fn default_name(name: &str) -> String {
-    format!("default_{name}")
+    format!("default_{}", last(name))
 }
 
 /// The description of the provider's argument.
 pub fn default_description(name: &str) -> String {
     format!(
-        "Entries that are added to the `{name}` of each resource that has `{}`. The resource's own entries win.",
+        "Entries that are added to the `{}` of each resource that has `{}`. The resource's own entries win.",
+        last(name),
         all_name(name)
     )
 }
 
-/// The resource's computed attribute with all entries.
+/// The computed attribute with all entries, at the top level of the resource.
 pub fn all_name(name: &str) -> String {
-    format!("{name}_all")
+    format!("{}_all", last(name))
 }
 
 /// The description of that attribute.
@@ -24,4 +31,13 @@ pub fn all_description(name: &str) -> String {
         "The entries of `{name}`, together with those of the provider's `{}`.",
         default_name(name)
     )
+}
+
+/// The key and the value, if objects with these `members` are the entries of a map.
+pub fn key_and_value<'a>(members: &[&'a str]) -> Option<[&'a str; 2]> {
+    let is_value = |name: &str| name == "value" || name.ends_with("_value");
+    match *members {
+        [key, value] | [value, key] if is_value(value) && !is_value(key) => Some([key, value]),
+        _ => None,
+    }
 }

@@ -5,6 +5,7 @@ mod addressing;
 pub(crate) mod api;
 mod coincidences;
 mod controls;
+mod default_shapes;
 mod default_values;
 mod denials;
 mod followers;

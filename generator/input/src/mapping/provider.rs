@@ -4,6 +4,7 @@ pub(super) mod auth;
 pub(super) mod beside;
 mod connection;
 pub(super) mod custom;
+mod default_values;
 pub(super) mod defaults;
 mod generate;
 pub(super) mod hooks;
@@ -42,10 +43,7 @@ impl Reader<'_> {
                 }
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
-                "default_values" => {
-                    provider.hooks.default_values =
-                        self.places(value, &place, "the name of an attribute")
-                }
+                "default_values" => self.default_values(value, &place, &mut provider.hooks),
                 "beside" => provider.hooks.beside = Some(self.beside(value, &place)),
                 "tls" => self.tls(value, &place, &mut provider.connection),
                 "http" => self.http(value, &place, &mut provider.connection),

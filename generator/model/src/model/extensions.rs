@@ -23,7 +23,7 @@ pub struct Extensions {
     /// What the document says of how a credential is written, by its attribute.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub formats: BTreeMap<String, String>,
-    /// The resource types whose attribute of this name takes the entries of the provider's `default_NAME`.
+    /// The resource types whose attribute at this dotted address takes the entries of the provider's `default_NAME`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub default_values: BTreeMap<String, Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]

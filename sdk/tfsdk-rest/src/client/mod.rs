@@ -80,7 +80,7 @@ pub struct Client {
     pub(crate) recent: recent::Recent,
     /// Until the next request that is no `GET`.
     pub(crate) unwritten: unwritten::Unwritten,
-    /// The provider block's `default_NAME`, by `NAME`.
+    /// The provider block's `default_NAME`, by the address of each attribute that takes it.
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
     /// Until the next create, update or delete.
     pub(crate) unchanged: unwritten::Unwritten,

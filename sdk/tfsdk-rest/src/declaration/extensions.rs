@@ -54,8 +54,9 @@ impl Extensions {
         self
     }
 
-    /// Adds `default_NAME` to the provider block, and `NAME_all` to resources. Each entry has the name of a map or a
-    /// set of strings, and the resource types that have it and update it in place.
+    /// Adds `default_NAME` to the provider block, and `NAME_all` to resources. Each entry has the dotted address
+    /// of an attribute, which ends in `NAME`, and the resource types that have it and update it in place. It is a map, a
+    /// list or a set of strings, or a list or a set of objects with a key and a `value`.
     pub const fn default_values(
         mut self,
         attributes: &'static [(&'static str, &'static [&'static str])],

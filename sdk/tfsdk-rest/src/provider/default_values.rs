@@ -1,6 +1,8 @@
-//! The arguments that add entries to the maps and sets of all resources, such as `default_labels`.
+//! The arguments that add entries to the collections of all resources, such as `default_labels`.
 
-use crate::declaration::{Extensions, Kind, Provider};
+use crate::declaration::{Extensions, Provider};
+use crate::resource::default_values::Entries;
+use crate::value::declared;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use tfsdk::schema::{Attribute, AttributeKind, Presence};
@@ -12,16 +14,14 @@ pub(super) fn attributes(
     extensions: &Extensions,
 ) -> Vec<(Cow<'static, str>, Attribute)> {
     let attribute = |(name, types): &(&str, &[&str])| {
-        let resources = provider
+        let mut resources = provider
             .resources
             .iter()
             .filter(|one| types.contains(&one.type_name));
-        let own = resources
-            .flat_map(|one| one.attributes)
-            .find(|one| one.name == *name)?;
-        let kind = match own.kind {
-            Kind::Set(_) => Type::set(Type::String),
-            _ => Type::map(Type::String),
+        let own = resources.find_map(|one| declared(one.attributes, name))?;
+        let kind = match Entries::of(own.kind).has_keys() {
+            true => Type::map(Type::String),
+            false => Type::set(Type::String),
         };
         let attribute = Attribute::new(AttributeKind::Type(kind), Presence::Optional);
         Some((
@@ -36,7 +36,7 @@ pub(super) fn attributes(
         .collect()
 }
 
-/// By the name of the resources' attribute. A null entry is none.
+/// By the address of the resources' attribute. A null entry is none.
 pub(super) fn configured(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
     let value = |name: &str| match config.attribute(&default_name(name)).cloned() {
         _ if config.is_unknown() => Value::unknown(),

@@ -342,7 +342,7 @@ impl Provider for RestProvider {
                     };
                 let defaulted = self.extensions.defaulted(resource.type_name);
                 defaulted.fold(laid_out, |inner, name| {
-                    Box::new(WithDefaultsType::new(inner, name))
+                    Box::new(WithDefaultsType::new(inner, resource.attributes, name))
                 })
             })
             .chain(self.own(|custom| custom.resources).iter().map(|own| own()))

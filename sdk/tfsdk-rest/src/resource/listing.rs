@@ -97,7 +97,7 @@ impl ListResourceType<Client> for RestListResourceType {
         let defaulted = self.extensions.defaulted(type_name);
         Box::new(RestListResource {
             splits: defaulted
-                .map(|name| Split::new(name, data.as_deref()))
+                .map(|name| Split::new(self.declaration.attributes, name, data.as_deref()))
                 .collect(),
             resource: RestResource::new(self.declaration, data),
             list: self.list,

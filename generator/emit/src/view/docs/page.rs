@@ -10,6 +10,35 @@ use std::collections::BTreeSet;
 use tfsdk_conventions::control::{self, EXISTS, IGNORE_NOT_FOUND};
 use tfsdk_conventions::default_values;
 
+/// The computed attribute with the entries of the one at `address`, and the provider's defaults.
+fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attribute> {
+    let own = resource.attributes.find(address)?;
+    let mut outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);
+    let is_inside_secret = outer.any(|one| {
+        resource
+            .attributes
+            .find(one)
+            .is_some_and(|one| one.sensitive)
+    });
+    let mut all = model::Attribute {
+        kind: own.kind.clone(),
+        sensitive: own.sensitive || is_inside_secret,
+        presence: model::Presence::Computed,
+        description: default_values::all_description(address),
+        ..Default::default()
+    };
+    let members = all
+        .kind
+        .object_mut()
+        .into_iter()
+        .flat_map(|all| all.values_mut());
+    for member in members.filter(|one| one.presence != model::Presence::Constant) {
+        all.sensitive |= member.sensitive;
+        member.presence = model::Presence::Computed;
+    }
+    Some(all)
+}
+
 /// The page of a resource.
 pub fn resource(
     provider: &model::Provider,
@@ -20,13 +49,7 @@ pub fn resource(
 ) -> PageView {
     let mut all = timeouts::shown(resource);
     for name in provider.extensions.defaulted(type_name) {
-        let with_defaults = resource.attributes.get(name).map(|own| model::Attribute {
-            kind: own.kind.clone(),
-            sensitive: own.sensitive,
-            presence: model::Presence::Computed,
-            description: default_values::all_description(name),
-            ..Default::default()
-        });
+        let with_defaults = all_entries(resource, name);
         all.extend(with_defaults.map(|one| (default_values::all_name(name), one)));
     }
     let all = schema::shelf(&all, Shown::Configured);
@@ -308,11 +331,16 @@ pub fn index(provider: &model::Provider) -> IndexView {
         let (name, environment) = argument.source;
         arguments.push(item(name, argument.options, &argument.text, environment));
     }
+    let mut named = BTreeSet::new();
     for (name, types) in &provider.extensions.default_values {
+        if !named.insert(default_values::default_name(name)) {
+            continue;
+        }
         let mut own = types
             .iter()
-            .filter_map(|one| provider.resources.get(one)?.attributes.get(name));
-        let is_set = own.any(|one| matches!(one.kind, model::Kind::Set(_)));
+            .filter_map(|one| provider.resources.get(one)?.attributes.find(name));
+        let is_set =
+            own.any(|one| !matches!(one.kind, model::Kind::Map(_)) && one.kind.object().is_none());
         let kind = if is_set {
             "Set of String"
         } else {

@@ -384,6 +384,9 @@ provider:
 # The provider block gets `default_tags`.
 provider: {default_values: [tags]}
 ---
+# `default_labels` reaches maps, lists of keys and values, and nested labels.
+provider: {default_values: [{at: labels, lists: true}, metadata.labels]}
+---
 # Your own Rust signs each request with a secret of the provider block.
 provider:
   hooks: [before_request]

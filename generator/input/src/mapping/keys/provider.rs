@@ -40,10 +40,14 @@ blocks! {
         "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
         "http": Object(&HTTP) => "Retries and limits of requests.";
         "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
-        "default_values": TEXTS => "Maps or sets of strings, such as `labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result.";
+        "default_values": List(&Either(&[Text, Object(&DEFAULT_VALUES)])) => "Attributes, such as `labels` or `metadata.labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result. A string is short for `at`.";
         "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
         "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
         "beside": Either(&[Text, Object(&BESIDE)]) => "An old provider that keeps its provider block, and each of its types until that has `takes_over`. A string is short for `executable`.";
+    }
+    DEFAULT_VALUES ["at"]: "An attribute that takes entries from the provider block." {
+        "at": Text => "Its dotted address. It is a map, a list or a set of strings, or a list or a set of objects with a key and a `value`.";
+        "lists": Flag => "Whether lists of strings, and objects with a key and a `value`, take the entries too. Default: `true`, unless a resource has a map or a set of strings of this name at its top level.";
     }
     BESIDE: "An old provider that runs beside the generated one. Paths are relative to this file." {
         "executable": Text => "Its executable for this machine, which `gen` runs to read the schema. Default: this machine's entry of `platforms`.";

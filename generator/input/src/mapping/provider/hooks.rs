@@ -13,6 +13,8 @@ pub struct HooksMapping {
     pub arguments: BTreeMap<String, ArgumentMapping>,
     /// It belongs into `ProviderMapping`, which is released and cannot grow.
     pub default_values: Vec<crate::mapping::Placed<String>>,
+    /// Their `lists`, by address.
+    pub defaults_in_lists: BTreeMap<String, bool>,
     /// So does this.
     pub beside: Option<super::beside::BesideMapping>,
     /// By the name of the `AuthMapping` that it belongs into.

@@ -3,6 +3,7 @@
 use super::{Log, Rule, attribute, code, validation};
 use crate::evolve::pairs::Pairs;
 use crate::model::{Provider, Validator};
+use std::collections::BTreeMap;
 use tfsdk_conventions::default_values::default_name;
 
 pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
@@ -61,16 +62,22 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
 }
 
 fn default_values(old: &Provider, new: &Provider, log: &mut Log) {
-    let (before, now) = (
-        &old.extensions.default_values,
-        &new.extensions.default_values,
-    );
+    let takers = |provider: &Provider| {
+        let mut all = BTreeMap::<_, Vec<String>>::new();
+        for (address, types) in &provider.extensions.default_values {
+            all.entry(default_name(address))
+                .or_default()
+                .extend(types.clone());
+        }
+        all
+    };
+    let (before, now) = (takers(old), takers(new));
     for name in now.keys().filter(|name| !before.contains_key(*name)) {
-        log.added(&default_name(name));
+        log.added(name);
     }
-    for (name, types) in before {
+    for (name, types) in &before {
         let Some(kept) = now.get(name) else {
-            log.removed(&default_name(name));
+            log.removed(name);
             continue;
         };
         for lost in types
@@ -79,7 +86,7 @@ fn default_values(old: &Provider, new: &Provider, log: &mut Log) {
         {
             let what = format!("no longer applies to {}", code(lost));
             log.breaking(
-                &default_name(name),
+                name,
                 Rule::Removed,
                 &what,
                 "Add the entries to the resource.",

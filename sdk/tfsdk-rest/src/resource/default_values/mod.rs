@@ -1,14 +1,18 @@
-//! A resource with a map or a set to which the provider block adds entries, as `default_labels` does to `labels`.
+//! A resource with a collection to which the provider block adds entries, as `default_labels` does to `labels`.
 //!
 //! The interpreter sees all entries in `labels`. Terraform sees the resource's own there, and all in `labels_all`.
 
 mod entries;
+mod split;
+
+pub(crate) use self::entries::Entries;
+pub(crate) use self::split::Split;
 
 use crate::client::Client;
-use crate::value::member;
+use crate::declaration;
 use async_trait::async_trait;
 use std::mem::take;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
@@ -18,25 +22,47 @@ use tfsdk::resource::{
     UpgradeIdentityRequest, UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
     ValidateRequest,
 };
-use tfsdk::schema::{Attribute, Presence, Schema};
+use tfsdk::schema::{Attribute, AttributeKind, Presence, Schema};
 use tfsdk::timeouts::Operation;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::default_values::{all_description, all_name};
 
 pub(crate) struct WithDefaultsType {
     inner: Box<dyn ResourceType<Client>>,
-    name: &'static str,
-    is_computed: OnceLock<bool>,
+    attributes: &'static [declaration::Attribute],
+    address: &'static str,
 }
 
 impl WithDefaultsType {
-    pub(crate) fn new(inner: Box<dyn ResourceType<Client>>, name: &'static str) -> Self {
+    pub(crate) fn new(
+        inner: Box<dyn ResourceType<Client>>,
+        attributes: &'static [declaration::Attribute],
+        address: &'static str,
+    ) -> Self {
         Self {
             inner,
-            name,
-            is_computed: OnceLock::new(),
+            attributes,
+            address,
         }
     }
+}
+
+/// The attribute for all entries of the one at `address`. It is sensitive if anything around or inside that is.
+fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
+    let (mut members, mut own, mut sensitive) = (Some(&schema.block.attributes), None, false);
+    for name in address.split('.') {
+        let found = members?.get(name)?;
+        members = match &found.kind {
+            AttributeKind::Nested(_, members) => Some(members),
+            AttributeKind::Type(_) => None,
+        };
+        sensitive |= found.sensitive;
+        own = Some(found);
+    }
+    let kind = AttributeKind::Type(own?.value_type());
+    let mut all = Attribute::new(kind, Presence::Computed).keeps_prior_value();
+    all.sensitive = sensitive || members.is_some_and(|all| all.values().any(|one| one.sensitive));
+    Some(all.description(all_description(address)))
 }
 
 impl ResourceType<Client> for WithDefaultsType {
@@ -50,14 +76,9 @@ impl ResourceType<Client> for WithDefaultsType {
 
     fn schema(&self) -> Schema {
         let mut schema = self.inner.schema();
-        if let Some(own) = schema.block.attributes.get(self.name) {
-            let mut all = Attribute::new(own.kind.clone(), Presence::Computed).keeps_prior_value();
-            all.sensitive = own.sensitive;
-            let all = all.description(all_description(self.name));
-            schema
-                .block
-                .attributes
-                .insert(all_name(self.name).into(), all);
+        if let Some(all) = computed_copy(&schema, self.address) {
+            let name = all_name(self.address);
+            schema.block.attributes.insert(name.into(), all);
         }
         schema
     }
@@ -67,95 +88,16 @@ impl ResourceType<Client> for WithDefaultsType {
     }
 
     fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
-        let is_computed = *self.is_computed.get_or_init(|| {
-            let schema = self.inner.schema();
-            let own = schema.block.attributes.get(self.name);
-            own.is_some_and(|own| !matches!(own.presence, Presence::Optional | Presence::Required))
-        });
         Box::new(WithDefaults {
-            split: Split::new(self.name, data.as_deref()),
+            split: Split::new(self.attributes, self.address, data.as_deref()),
             inner: self.inner.resource(data),
-            is_computed,
         })
-    }
-}
-
-/// Converts between the two views of an object.
-#[derive(Debug)]
-pub(crate) struct Split {
-    own: &'static str,
-    all: String,
-    defaults: Value,
-}
-
-impl Split {
-    pub(crate) fn new(name: &'static str, client: Option<&Client>) -> Self {
-        let defaults = client.and_then(|client| client.default_values.get(name));
-        Self {
-            own: name,
-            all: all_name(name),
-            defaults: defaults.cloned().unwrap_or_default(),
-        }
-    }
-
-    /// A state from before the provider had defaults has only the resource's own entries.
-    fn all_of<'a>(&self, object: &'a Value) -> &'a Value {
-        Some(member(object, &self.all))
-            .filter(|all| !all.is_null())
-            .unwrap_or(member(object, self.own))
-    }
-
-    fn with(&self, mut object: Value, own: Value, all: Option<Value>) -> Value {
-        if let Some(members) = object.as_object_mut() {
-            members.insert(self.own.to_owned(), own);
-            members.remove(&self.all);
-            members.extend(all.map(|all| (self.all.clone(), all)));
-        }
-        object
-    }
-
-    fn declared_config(&self, config: &Value) -> Value {
-        self.with(
-            config.clone(),
-            entries::merged(&self.defaults, member(config, self.own)),
-            None,
-        )
-    }
-
-    fn declared_state(&self, state: &Value) -> Value {
-        self.with(state.clone(), self.all_of(state).clone(), None)
-    }
-
-    fn declared_plan(&self, plan: &Value) -> Value {
-        self.with(plan.clone(), member(plan, &self.all).clone(), None)
-    }
-
-    /// Terraform's view of an object that was `known` before.
-    pub(crate) fn presented(&self, declared: Value, known: &Value) -> Value {
-        let all = member(&declared, self.own).clone();
-        let own = entries::own(
-            &all,
-            &self.defaults,
-            (member(known, self.own), self.all_of(known)),
-        );
-        self.with(declared, own, Some(all))
-    }
-
-    /// The same for the result of a write, which must match its `plan`.
-    fn as_planned(&self, declared: Value, plan: &Value) -> Value {
-        let (own, all) = (member(plan, self.own), member(&declared, self.own).clone());
-        match own.is_wholly_known() {
-            true => self.with(declared, own.clone(), Some(all)),
-            false => self.presented(declared, plan),
-        }
     }
 }
 
 struct WithDefaults {
     inner: Box<dyn Resource>,
     split: Split,
-    /// Whether the resource's own entries are the server's while they are not configured.
-    is_computed: bool,
 }
 
 /// Converts the recorded state also if the create is dropped after a timeout, or panics.
@@ -177,7 +119,7 @@ impl Drop for Creating<'_> {
 #[async_trait]
 impl Resource for WithDefaults {
     async fn validate(&self, request: ValidateRequest<'_>) -> Diagnostics {
-        let config = self.split.declared_config(request.config);
+        let config = self.split.declared_config(request.config, &Value::Null);
         self.inner
             .validate(ValidateRequest {
                 config: &config,
@@ -188,34 +130,20 @@ impl Resource for WithDefaults {
 
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         let split = &self.split;
+        let presented = [request.config, request.prior];
         let (config, prior) = (
-            split.declared_config(request.config),
+            split.declared_config(request.config, request.prior),
             split.declared_state(request.prior),
         );
-        let proposed = member(&response.plan, split.own).clone();
-        let is_open = self.is_computed && member(request.config, split.own).is_null();
-        let all = match member(&config, split.own) {
-            _ if !is_open => entries::merged(&split.defaults, &proposed),
-            Value::Null if proposed == *member(request.prior, split.own) => {
-                member(&prior, split.own).clone()
-            }
-            Value::Null => proposed.clone(),
-            defaults => defaults.clone(),
-        };
-        response.plan = split.with(take(&mut response.plan), all, None);
+        let proposed = take(&mut response.plan);
+        response.plan = split.declared_proposal(&proposed, presented);
         let declared = ModifyPlanRequest {
             config: &config,
             prior: &prior,
             ..request
         };
         self.inner.modify_plan(declared, response).await;
-
-        let all = member(&response.plan, split.own).clone();
-        let own = match is_open && (prior.is_null() || all != *member(&prior, split.own)) {
-            true => entries::own(&all, &split.defaults, (&Value::Null, &Value::Null)),
-            false => proposed,
-        };
-        response.plan = split.with(take(&mut response.plan), own, Some(all));
+        response.plan = split.presented_plan(take(&mut response.plan), &proposed, presented);
     }
 
     fn time_limit(&self, operation: Operation) -> Option<Duration> {
@@ -225,7 +153,7 @@ impl Resource for WithDefaults {
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
         let split = &self.split;
         let (config, plan) = (
-            split.declared_config(request.config),
+            split.declared_config(request.config, &Value::Null),
             split.declared_plan(request.plan),
         );
         let creating = Creating {
@@ -263,7 +191,7 @@ impl Resource for WithDefaults {
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let split = &self.split;
         let (config, plan) = (
-            split.declared_config(request.config),
+            split.declared_config(request.config, request.prior),
             split.declared_plan(request.plan),
         );
         let prior = split.declared_state(request.prior);

@@ -1,0 +1,41 @@
+//! The provider's `default_values`.
+
+use super::hooks::HooksMapping;
+use crate::mapping::read::Reader;
+use crate::mapping::{Placed, keys};
+use crate::source::{Position, Tree};
+
+impl Reader<'_> {
+    /// `[labels, metadata.labels, {at: tags, lists: true}]`
+    pub(super) fn default_values(&mut self, tree: &Tree, at: &Position, into: &mut HooksMapping) {
+        const WANTED: &str = "the name of an attribute";
+        let list = format!("a list in which each element is {WANTED}");
+        for (index, element) in self.elements_of(tree, at, &list).iter().enumerate() {
+            let position = at.child(&index.to_string());
+            let (mut address, mut lists) = (Some((element, position.clone())), None);
+            if matches!(element, Tree::Object(_)) {
+                address = None;
+                for (key, value, place) in self.members(element, &position, &keys::DEFAULT_VALUES) {
+                    match key {
+                        "at" => address = Some((value, place)),
+                        _ => lists = Some(self.flag(value, &place)),
+                    }
+                }
+            }
+            let Some((address, position)) = address else {
+                self.wrong(
+                    &position,
+                    element,
+                    "the name of an attribute, or an object with `at`",
+                );
+                continue;
+            };
+            let Some(value) = address.as_str().map(str::to_owned) else {
+                self.wrong(&position, address, WANTED);
+                continue;
+            };
+            (into.defaults_in_lists).extend(lists.map(|lists| (value.clone(), lists)));
+            into.default_values.push(Placed { value, position });
+        }
+    }
+}
