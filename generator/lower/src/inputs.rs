@@ -80,7 +80,7 @@ pub fn load(
         infer::credentials::make_schemes(&mut api);
     }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
-    lower::restate(&mut api, &mut mapping, sink);
+    lower::restate(&mut api, &mut mapping, &name, sink);
     match sink.has_errors() {
         true => Err(Box::new(api.into_sources())),
         false => Ok((api, mapping)),

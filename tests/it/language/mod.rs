@@ -1,6 +1,9 @@
 //! The mapping language is regular: one grammar for paths and one for requests, wire forms, and no line without effect.
 
+mod constants;
+mod further_keys;
 mod lines;
+mod mistyped_lists;
 mod outranking;
 mod paths;
 mod placeholders;
@@ -11,8 +14,9 @@ mod wire_forms;
 
 use crate::convergence::api::{Api, Response, api};
 use generator::diagnostic::{Diagnostic, Sink};
+use generator::evolve::Lock;
 use generator::model::Provider;
-use generator::source::Sources;
+use generator::source::{Sources, to_yaml};
 use generator::{Inputs, understand};
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -32,11 +36,30 @@ fn mapping(version: u8, entry: &str) -> String {
 }
 
 fn lowered(document: &Json, mapping: &str) -> (Option<Provider>, Vec<Diagnostic>) {
+    lowered_after(None, document, mapping)
+}
+
+/// The model that follows `previous`. A second run must not change it.
+#[track_caller]
+pub(crate) fn regenerated(previous: Option<&Provider>, document: &Json, mapping: &str) -> Provider {
+    let (model, messages) = lowered_after(previous, document, mapping);
+    let model = model.unwrap_or_else(|| panic!("{mapping}{messages:#?}"));
+    let again = lowered_after(Some(&model), document, mapping).0;
+    assert_eq!(again.as_ref().map(to_yaml), Some(to_yaml(&model)));
+    model
+}
+
+pub(crate) fn lowered_after(
+    previous: Option<&Provider>,
+    document: &Json,
+    mapping: &str,
+) -> (Option<Provider>, Vec<Diagnostic>) {
     let (sources, mut sink) = (Sources::default(), Sink::default());
     let add = |name, text| sources.add(Path::new(name), text).unwrap();
     let inputs = Inputs {
         document: add("openapi.json", document.to_string()),
         mapping: Some(add("mapping.yaml", mapping.to_owned())),
+        lock: previous.cloned().map(Lock::of).unwrap_or_default(),
         ..Inputs::default()
     };
     let model = understand(sources, &inputs, &mut sink).1.ok();

@@ -65,6 +65,10 @@ pub struct Api {
     pub security: Option<Vec<Vec<String>>>,
     /// Sorted by path and method.
     pub operations: Vec<Operation>,
+    /// The document's path, for each one in which the mapping has put a constant in place of a parameter.
+    pub narrowed: BTreeMap<String, String>,
+    /// How many of the last operations have such a path, and are therefore no source of further types.
+    pub withheld: usize,
     /// Calls by methods that show no object and change none: `HEAD /beds`.
     pub bodiless: Vec<String>,
     /// What the mapping says is around the objects of all responses.
@@ -139,6 +143,8 @@ impl Api {
             heirs: OnceCell::new(),
             extended: RefCell::default(),
             assumed: RefCell::default(),
+            narrowed: BTreeMap::new(),
+            withheld: 0,
             found: RefCell::default(),
         }
     }

@@ -114,6 +114,11 @@ pub(crate) struct Conventions {
     pub evidence: bool,
 }
 
+/// The operations of which types are proposed.
+pub(crate) fn proposable(api: &Api) -> &[crate::openapi::Operation] {
+    &api.operations[..api.operations.len() - api.withheld]
+}
+
 /// All proposals by the rules of mapping version 1, sorted by name. One that lacks create or read is only
 /// good for data sources.
 pub fn propose(api: &Api) -> Vec<Proposal> {

@@ -49,7 +49,7 @@ impl<'a> Paths<'a> {
 
     fn group(&mut self) {
         let api = self.api;
-        for (index, operation) in api.operations.iter().enumerate() {
+        for (index, operation) in super::proposable(api).iter().enumerate() {
             let key = self.key(&operation.path);
             if self.is_conventional && fragment(&operation.path).is_some() {
                 self.fragments.entry(key.clone()).or_default().push(index);

@@ -76,8 +76,9 @@ pub(crate) use self::selection::opt_in::entries as opt_in_data_sources;
 
 /// Adds the operations that only the mapping has, and resolves the property paths of all types but resources, whose
 /// operations are not known yet.
-pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, sink: &mut Sink) {
+pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, provider: &str, sink: &mut Sink) {
     reference::stated_path::add_operations(api, mapping);
+    selection::constants::settle(api, mapping, provider);
     body::restated::other_types(api, mapping, sink);
 }
 
@@ -153,7 +154,8 @@ pub(crate) fn lower_part(
     access.add_scopes(api, &mut provider);
     (provider.variables, provider.servers) = servers.found();
     custom::add(&mut provider, mapping, sink);
-    default_values::add(&mut provider, &mapping.provider, sink);
+    let locked_model = previous.map(|previous| previous.model);
+    default_values::add(&mut provider, &mapping.provider, locked_model, sink);
     block::report(&provider, &mapping.provider, sink);
     undeleted.report(&provider, sink);
     provider.skipped.sort();
@@ -264,7 +266,7 @@ pub(crate) fn name_in(
                 "no provider name can be derived from the title or the file name",
             )
             .at_value(&title, "the title")
-            .help("give one: `--name acme`, or `provider: {name: acme}` in the mapping"),
+            .help("pass `--name`, or set `name` under `provider` in the mapping"),
         );
         "provider".to_owned()
     })

@@ -46,6 +46,7 @@ impl<'a> Families<'a> {
     /// The operations that none of the `resources` has.
     pub fn beside<'p>(api: &'a Api, resources: impl Iterator<Item = &'p Proposal>) -> Self {
         let (mut is_free, mut occupied) = (vec![true; api.operations.len()], HashSet::new());
+        is_free[crate::infer::proposable(api).len()..].fill(false);
         for resource in resources {
             resource
                 .operations()

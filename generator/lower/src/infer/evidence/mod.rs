@@ -119,7 +119,7 @@ fn assemble_all(families: &mut Families<'_>, proposals: &[Proposal]) -> Vec<Prop
         .filter(|one| one.read.is_some() && one.form == Form::Item);
     let doubted: HashSet<usize> = doubted.filter_map(|one| one.create).collect();
     let mut order =
-        Vec::from_iter((0..api.operations.len()).filter(|index| !doubted.contains(index)));
+        Vec::from_iter((0..super::proposable(api).len()).filter(|index| !doubted.contains(index)));
     // The plainest create gets the operations that several could have.
     order.sort_by_cached_key(|index| {
         let (meaning, operation) = (families.meaning(*index), &api.operations[*index]);
@@ -209,7 +209,7 @@ impl CollectionDeletes {
 
 fn writes_by_collection(api: &Api) -> HashMap<String, Vec<usize>> {
     let mut all = HashMap::<_, Vec<_>>::new();
-    for (index, operation) in api.operations.iter().enumerate() {
+    for (index, operation) in super::proposable(api).iter().enumerate() {
         if operation.method == Method::Get || operation.path.ends_with('}') {
             continue;
         }

@@ -6,10 +6,11 @@ use crate::infer::Proposal;
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::overrides::documentation;
-use crate::lower::reference::{lookup, methods};
+use crate::lower::reference::{lookup, methods, stated_path};
 use crate::lower::selection::mapped_resources;
 use crate::mapping::ResourceMapping;
 use crate::model::Provider;
+use crate::naming;
 use crate::openapi::Shape;
 
 /// An entry with the operation that it names, as `read` or as `list`.
@@ -22,7 +23,7 @@ pub fn claim<'a>(
     sink: &mut Sink,
 ) -> Vec<Named<'a>> {
     let Context { api, mapping, .. } = context;
-    let mut named = Vec::new();
+    let (mut named, mut claimed) = (Vec::new(), Vec::new());
     for (name, own) in &mapping.data_sources {
         let Some(call) = &own.read else { continue };
         let Some(index) = lookup::find(api, call, sink) else {
@@ -33,8 +34,10 @@ pub fn claim<'a>(
         let is_array = operation
             .success()
             .is_some_and(|one| matches!(api.schema(one).shape, Shape::Array(_)));
+        let origin = stated_path::origin(api, index);
+        let is_it = |own: usize| own == index || Some(own) == origin;
         let is_list =
-            (is_stated || is_array || proposals.iter().all(|one| one.read != Some(index)))
+            (is_stated || is_array || !proposals.iter().any(|one| one.read.is_some_and(is_it)))
                 && list_response::elements(api, operation, Some(call))
                     .or_else(|| list_response::values(api, operation, Some(call)))
                     .is_some();
@@ -45,15 +48,15 @@ pub fn claim<'a>(
         };
         *slot = Some(index);
         methods::report(verb, operation, &call.position, sink);
-        if let Some(inferred) = proposals
-            .iter()
-            .find(|one| one.operations().any(|own| own == index))
-        {
+        claimed.push(index);
+        if let Some(inferred) = proposals.iter().find(|one| one.operations().any(is_it)) {
             proposal.noun.clone_from(&inferred.noun);
+            // Under another name, the one with constants is an addition.
+            let names = [inferred.name.clone(), naming::plural(&inferred.name)];
+            claimed.extend(origin.filter(|_| names.contains(name)));
         }
         named.push((proposal, own));
     }
-    let claimed: Vec<usize> = named.iter().flat_map(|(one, _)| one.operations()).collect();
     proposals.retain_mut(|one| {
         if one.create.is_some() || mapping.resources.contains_key(&one.name) {
             return true;
@@ -80,7 +83,7 @@ pub fn add(
             sink.push(
                 Diagnostic::error(Code::NameCollision, format!("data source `{name}` already exists"))
                     .at(&own.position, "")
-                    .help("choose another name, or drop the other with `data_sources: false` at its resource"),
+                    .help("choose another name, or turn off `data_sources` in the entry of the other one's resource"),
             );
             continue;
         }

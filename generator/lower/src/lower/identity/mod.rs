@@ -3,10 +3,12 @@
 //! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source`
 //! decides where its value comes from after a create.
 
+pub mod aliases;
 mod find;
 mod id_attribute;
 pub mod id_evidence;
 pub mod id_source;
+pub mod key_changes;
 pub mod list_match;
 mod mapped_id;
 pub mod missing_id;

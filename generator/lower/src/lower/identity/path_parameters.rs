@@ -1,6 +1,8 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use super::{Identity, id_attribute, id_evidence, parent_in_response, parent_name, path_example};
+use super::{
+    Identity, aliases, id_attribute, id_evidence, parent_in_response, parent_name, path_example,
+};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
 use crate::lower::attribute::{address, construct, extensions};
@@ -12,7 +14,7 @@ use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Clear, Fact, PlanRule, Presence, Sent, Topic};
 use crate::naming;
-use crate::openapi::{Api, Method, Operation};
+use crate::openapi::{Method, Operation};
 use crate::source::Position;
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
@@ -57,17 +59,25 @@ impl Paths<'_> {
         let foreign = self.foreign();
         let mut of_create = infer::parameters(&self.create.path);
         of_create.retain(|parameter| !foreign.contains(parameter));
+        let mixed = match stated_path::are_mixed(api, &self.item.path, &self.create.path) {
+            true => stated_path::counterparts(api, &self.item.path, &self.create.path),
+            false => Vec::new(),
+        };
         let (mut bound, mut is_id_picked) = (BTreeMap::new(), false);
         for (position, parameter) in parameters.iter().enumerate() {
             // At the position of another parameter, the same name is a coincidence.
             let is_same = |(at, own): (usize, &String)| {
                 own == parameter && parameters.get(at).is_none_or(|known| known == own)
             };
+            let in_create = match mixed.get(position) {
+                Some((_, own)) => own.as_ref().is_some_and(|own| of_create.contains(own)),
+                None => of_create.len() > position || of_create.iter().enumerate().any(is_same),
+            };
             let slot = Slot {
                 parameter,
                 position,
                 is_id: position + 1 == parameters.len() && proposal.form == Form::Item,
-                in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
+                in_create,
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
             is_id_picked |= self.stated(parameter).is_none()
@@ -115,14 +125,14 @@ impl Paths<'_> {
                     parent_in_response::read_back(self, &parameter, attribute);
                 }
                 let key = match is_namesake {
-                    true => scoped(self.create, &parameter),
+                    true => aliases::scoped(self.create, &parameter),
                     false => parameter,
                 };
                 bound.insert(key, name);
             }
         }
         for other in self.beside_item() {
-            bind_aliases(api, other, &parameters, attributes, &mut bound);
+            aliases::bind(api, (other, self.item), attributes, &mut bound);
         }
         Identity {
             parameters,
@@ -153,6 +163,11 @@ impl Paths<'_> {
     /// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
     fn foreign(&self) -> Vec<String> {
         let (create, read) = (self.create, self.item);
+        let api = self.subject.context.api;
+        if stated_path::are_mixed(api, &create.path, &read.path) {
+            let all = stated_path::counterparts(api, &create.path, &read.path).into_iter();
+            return all.filter(|one| one.1.is_none()).map(|one| one.0).collect();
+        }
         if infer::key(&create.path).ends_with("{}") || self.shares_owner() {
             return Vec::new();
         }
@@ -315,27 +330,6 @@ impl Paths<'_> {
     }
 }
 
-/// Another operation may have other names for the item's `parameters`.
-fn bind_aliases(
-    api: &Api,
-    other: &Operation,
-    parameters: &[String],
-    attributes: &AttributeMap,
-    bound: &mut BTreeMap<String, String>,
-) {
-    for (position, parameter) in infer::parameters(&other.path).into_iter().enumerate() {
-        let own = extensions::matched_by(api, other, &parameter);
-        if let Some((name, _)) = own.filter(|(name, _)| scalar(attributes, name)) {
-            bound.entry(parameter).or_insert(name);
-            continue;
-        }
-        let same = parameters.get(position).and_then(|own| bound.get(own));
-        if let Some(name) = same.cloned() {
-            bound.entry(parameter).or_insert(name);
-        }
-    }
-}
-
 /// Adds or requires the attribute for a parent that only the create has, and returns its name.
 fn parent_of_create(
     attributes: &mut AttributeMap,
@@ -409,36 +403,6 @@ fn in_body(
         (_, tail) => tail,
     };
     (scalar(attributes, name) && attributes.get(name)?.sent != Sent::Never).then(|| name.to_owned())
-}
-
-/// The same for one call, which may use a name of the read path for what stands there under another one:
-/// `/barns/{id}/cows` beside `/barns/{barn_id}/cows/{id}`.
-pub fn of_call(
-    call: &Operation,
-    read: &Operation,
-    bound: &BTreeMap<String, String>,
-) -> BTreeMap<String, String> {
-    let mut own = bound.clone();
-    let known = infer::parameters(&read.path);
-    for (parameter, place) in infer::parameters(&call.path).into_iter().zip(&known) {
-        if parameter != *place
-            && known.contains(&parameter)
-            && let Some(attribute) = bound.get(place)
-        {
-            own.insert(parameter, attribute.clone());
-        }
-    }
-    for parameter in infer::parameters(&call.path) {
-        if let Some(attribute) = bound.get(&scoped(call, &parameter)) {
-            own.insert(parameter, attribute.clone());
-        }
-    }
-    own
-}
-
-/// The key in [`Identity::bound`] of a parameter that means something else in `call` than in the item's path.
-fn scoped(call: &Operation, parameter: &str) -> String {
-    format!("{parameter} of {}", call.path)
 }
 
 /// Whether the root attribute `name` can be part of a path.

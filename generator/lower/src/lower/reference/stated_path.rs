@@ -51,7 +51,8 @@ pub fn bound(own: Option<&OperationMapping>, operation: &Operation) -> BTreeMap<
         .unwrap_or_default()
 }
 
-/// Adds the operations that the mapping calls with a constant in the path, or marks as `undocumented`.
+/// Adds the operations that the mapping calls with a constant in the path, or marks as `undocumented`. The former come
+/// last, and are withheld from inference.
 pub fn add_operations(api: &mut Api, mapping: &Mapping) {
     for own in mapping.calls() {
         let Some(call) = own
@@ -61,21 +62,82 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
             continue;
         };
         let narrowed = |is_confirmed| {
-            api.operations
-                .iter()
-                .find_map(|one| with_constants(call, one, is_confirmed))
+            let mut all = api.operations.iter();
+            all.find_map(|one| Some((with_constants(call, one, is_confirmed)?, one.path.clone())))
         };
         let confirmed = || {
-            Some(Operation {
-                position: own.position.child("undocumented"),
-                ..narrowed(own.undocumented)?
-            })
+            let (operation, origin) = narrowed(own.undocumented)?;
+            let position = own.position.child("undocumented");
+            Some((
+                Operation {
+                    position,
+                    ..operation
+                },
+                origin,
+            ))
         };
-        let added = narrowed(false)
-            .or_else(confirmed)
-            .or_else(|| undocumented(api, call, own));
-        api.operations.extend(added);
+        if let Some((operation, origin)) = narrowed(false).or_else(confirmed) {
+            withhold(api, operation, &origin);
+        } else if let Some(operation) = undocumented(api, call, own) {
+            (api.operations).insert(infer::proposable(api).len(), operation);
+        }
     }
+}
+
+/// Adds `call`, which has constants for parameters of the operation at `origin`, unless it exists.
+pub fn narrow(api: &mut Api, origin: usize, call: &str) {
+    let origin = &api.operations[origin];
+    if let Some(operation) = with_constants(call, origin, false)
+        && super::lookup::index(api, call).is_none()
+    {
+        withhold(api, operation, &origin.path.clone());
+    }
+}
+
+fn withhold(api: &mut Api, operation: Operation, origin: &str) {
+    let origin = documented(api, origin);
+    api.narrowed.insert(operation.path.clone(), origin);
+    api.operations.push(operation);
+    api.withheld += 1;
+}
+
+/// `path` with the document's parameters in place of the mapping's constants. It may have grown by a resource's keys.
+pub fn documented(api: &Api, path: &str) -> String {
+    let found = api.narrowed.get(path).cloned().or_else(|| {
+        let (own, keys) = path.split_once("/-/{")?;
+        Some(format!("{}/-/{{{keys}", api.narrowed.get(own)?))
+    });
+    found.unwrap_or_else(|| path.to_owned())
+}
+
+/// The document's operation of which the one at `index` is a copy with constants.
+pub fn origin(api: &Api, index: usize) -> Option<usize> {
+    let own = &api.operations[index];
+    let path = api.narrowed.get(&own.path)?;
+    let mut all = api.operations.iter();
+    all.position(|one| one.method == own.method && one.path == *path)
+}
+
+/// Each parameter of `path`, with the one at its position in `other`. Constants of the mapping keep their positions.
+pub fn counterparts(api: &Api, path: &str, other: &str) -> Vec<(String, Option<String>)> {
+    let slots = |path: &str| {
+        let left = infer::parameters(path);
+        let all = infer::parameters(&documented(api, path)).into_iter();
+        Vec::from_iter(all.map(|one| left.contains(&one).then_some(one)))
+    };
+    let others = slots(other).into_iter().chain(std::iter::repeat(None));
+    let pairs = slots(path).into_iter().zip(others);
+    pairs
+        .filter_map(|(own, other)| Some((own?, other)))
+        .collect()
+}
+
+/// Whether one of the paths has a constant of the mapping where the other has a parameter.
+pub fn are_mixed(api: &Api, one: &str, other: &str) -> bool {
+    let mut segments = one.split('/').zip(other.split('/'));
+    let is_narrowed = |path: &str| documented(api, path) != path;
+    (is_narrowed(one) || is_narrowed(other))
+        && segments.any(|(own, other)| own.contains('{') != other.contains('{'))
 }
 
 /// A misspelled last segment would address another object, so a constant there needs `is_confirmed`.

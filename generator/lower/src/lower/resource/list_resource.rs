@@ -7,6 +7,7 @@ use crate::lower::context::Context;
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
 use crate::lower::provider::server::Servers;
+use crate::lower::reference::stated_path;
 use crate::mapping::version::Version;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
@@ -89,7 +90,7 @@ pub fn bind(
     } = binder;
     let own_list = own.and_then(|own| own.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
-    let bound = parents(&list.path, resource)?;
+    let bound = parents(api, &list.path, resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
     searches(list, own_list, &mut call);
@@ -184,12 +185,11 @@ pub fn searches(
 }
 
 /// The attributes of the resource in the path of a list: those at the same places of its own path.
-fn parents(path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
+fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
     let read = resource_path(resource)?;
-    let own = infer::parameters(&read.path);
-    let parameters = infer::parameters(path).into_iter().enumerate();
-    let bound = parameters.map(|(position, parameter)| {
-        let name = read.path_parameters.get(own.get(position)?)?.clone();
+    let parameters = stated_path::counterparts(api, path, &read.path).into_iter();
+    let bound = parameters.map(|(parameter, own)| {
+        let name = read.path_parameters.get(&own?)?.clone();
         resource
             .attributes
             .find(&name)

@@ -82,7 +82,7 @@ pub fn apply(
 
 fn entities(api: &Api, sink: &mut Sink) -> Entities {
     let mut entities = Entities::new();
-    for (index, operation) in api.operations.iter().enumerate() {
+    for (index, operation) in crate::infer::proposable(api).iter().enumerate() {
         let Some(stated) = api.stated(&operation.position, OPERATION) else {
             continue;
         };

@@ -2,6 +2,7 @@
 
 pub mod additions;
 mod bare_list;
+pub mod constants;
 pub mod entities;
 pub mod extent;
 pub mod former_names;
@@ -68,6 +69,7 @@ pub fn select(
             bare_list::make_singleton(api, proposal, resource);
         }
         replace_operations(api, proposal, resource, decided, sink);
+        constants::inherit(api, proposal, resource, decided);
         refuse_deleting_then(api, proposal, resource, sink);
         for step in &resource.skip {
             match step {
@@ -232,7 +234,7 @@ fn replace_operations(
                     Diagnostic::error(Code::MappingUnmatched, message)
                         .at(&own.position, "described here")
                         .help(format!(
-                            "name it: `{verb}: {{call: …}}`, or remove the entry"
+                            "name it as the `call` of `{verb}`, or remove `{verb}`"
                         )),
                 );
             }

@@ -20,6 +20,7 @@ pub fn open_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
         .collect();
     let is_twin = |index: usize| creates.get(&shape(index)).is_some_and(|own| *own != index);
     let mut open = Vec::from_iter((0..api.operations.len()).map(|index| !is_twin(index)));
+    open[crate::infer::proposable(api).len()..].fill(false);
     for proposal in proposals
         .iter()
         .filter(|one| is_whole(api, one).unwrap_or(false))

@@ -19,7 +19,7 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
                 .trim_end_matches('/')
                 .ends_with('}')
     };
-    let (reads, mut writes): (Vec<_>, Vec<_>) = (0..api.operations.len())
+    let (reads, mut writes): (Vec<_>, Vec<_>) = (0..crate::infer::proposable(api).len())
         .filter(is_free)
         .partition(|index| api.operations[*index].method == Method::Get);
     writes.retain(|index| may_set(api, &api.operations[*index]));

@@ -1,0 +1,51 @@
+//! The path parameters of a resource's other operations, which may have other names than those of its item.
+
+use super::path_parameters::scalar;
+use crate::infer;
+use crate::lower::attribute::extensions;
+use crate::lower::reference::stated_path::counterparts;
+use crate::model::AttributeMap;
+use crate::openapi::{Api, Operation};
+use std::collections::BTreeMap;
+
+/// Binds each parameter of `other` to the attribute of the one at its position in `item`.
+pub fn bind(
+    api: &Api,
+    (other, item): (&Operation, &Operation),
+    attributes: &AttributeMap,
+    bound: &mut BTreeMap<String, String>,
+) {
+    for (parameter, place) in counterparts(api, &other.path, &item.path) {
+        let own = extensions::matched_by(api, other, &parameter);
+        if let Some((name, _)) = own.filter(|(name, _)| scalar(attributes, name)) {
+            bound.entry(parameter).or_insert(name);
+        } else if let Some(name) = place.and_then(|own| bound.get(&own)).cloned() {
+            bound.entry(parameter).or_insert(name);
+        }
+    }
+}
+
+/// The same for one call, which may use a name of the read path for what stands there under another one:
+/// `/barns/{id}/cows` beside `/barns/{barn_id}/cows/{id}`.
+pub fn of_call(
+    api: &Api,
+    (call, read): (&Operation, &Operation),
+    bound: &BTreeMap<String, String>,
+) -> BTreeMap<String, String> {
+    let mut own = bound.clone();
+    let known = infer::parameters(&read.path);
+    for (parameter, place) in counterparts(api, &call.path, &read.path) {
+        let place = place.filter(|place| *place != parameter && known.contains(&parameter));
+        let attribute = bound.get(&scoped(call, &parameter));
+        if let Some(attribute) = attribute.or_else(|| bound.get(&place?)) {
+            own.insert(parameter, attribute.clone());
+        }
+    }
+    own
+}
+
+/// The key in [`Identity::bound`](super::Identity::bound) of a parameter that means something else in `call` than in the
+/// item's path.
+pub fn scoped(call: &Operation, parameter: &str) -> String {
+    format!("{parameter} of {}", call.path)
+}
