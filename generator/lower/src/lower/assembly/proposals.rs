@@ -55,6 +55,14 @@ pub fn add(
     {
         envelope::report_list(context.api, list, own, sink);
     }
+    let read_in_list = own.and_then(|own| own.read.as_ref());
+    let read_in_list = read_in_list.filter(|read| read.list.is_some() && proposal.read.is_none());
+    // An association may be in a list of names.
+    if let Some((list, own)) = context.operation(proposal.list).zip(read_in_list)
+        && !infer::roles::is_association(context.api, proposal)
+    {
+        envelope::report_list(context.api, list, own, sink);
+    }
     let subject = Subject {
         context,
         proposal,
@@ -108,7 +116,7 @@ fn add_resource(
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.own, &mut resource);
-    crate::lower::resource::refresh::decide(context, subject.own, &mut resource, sink);
+    crate::lower::resource::refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     data_source::of_list(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);

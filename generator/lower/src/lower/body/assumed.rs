@@ -18,6 +18,13 @@ pub struct Object {
     sent: Vec<Property>,
 }
 
+/// The elements of a list that the document does not have as one.
+enum Listed {
+    /// The document describes one element in place of the list.
+    Documented(Position),
+    Undescribed,
+}
+
 impl Object {
     pub fn of(api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Self {
         let mut sent = Vec::new();
@@ -80,6 +87,49 @@ impl Object {
                 Found::Missing => self.is(api, schema),
             }
         })
+    }
+
+    /// The elements of what the mapping calls a list, unless the document has a list there too.
+    fn listed(&self, api: &Api, list: &Operation, own: &OperationMapping) -> Option<Listed> {
+        let Some(response) = list.success() else {
+            return Some(Listed::Undescribed);
+        };
+        let pointer = json_pointer::normalize(own.unwrap.as_deref().unwrap_or_default());
+        let place = match response_property::find(api, response, &pointer) {
+            Found::At(place) => Some(place),
+            Found::Missing if own.undocumented || self.is(api, response) => Some(response.clone()),
+            Found::Missing => return None,
+            Found::Open => None,
+        };
+        let element = place.clone().filter(|place| self.is(api, place));
+        // A list inside the object is one of its properties.
+        if let Some((_, found)) = list_response::elements(api, list, Some(own)) {
+            return element
+                .filter(|_| !self.is(api, &found))
+                .map(Listed::Documented);
+        }
+        if response_property::find(api, response, &format!("{pointer}/0")) == Found::Open {
+            return Some(Listed::Undescribed);
+        }
+        let has_objects = |one: &Property| match &api.schema(&one.schema).shape {
+            Shape::Array(Some(element)) => !infer::flat(api, element).properties().is_empty(),
+            _ => false,
+        };
+        // The document describes the place, and has a list of objects inside or beside it.
+        let is_other_object = place.is_some_and(|place| {
+            let schema = infer::flat(api, &place);
+            let beside = || infer::elements(api, response).filter(|(_, one)| self.is(api, one));
+            schema.properties().iter().any(has_objects)
+                || !schema.properties().is_empty() && !own.undocumented && beside().is_some()
+        });
+        // Without either key, the entry may be that of a list of names.
+        let is_stated = own.list.is_some() || own.unwrap.is_some();
+        match element {
+            Some(element) => {
+                (is_stated || own.call.is_some()).then_some(Listed::Documented(element))
+            }
+            None => (is_stated && !is_other_object).then_some(Listed::Undescribed),
+        }
     }
 
     /// The arguments that are no secrets, and a string for each key that is none of them.
@@ -234,18 +284,15 @@ pub fn complete(
             .named()
             .and_then(|name| lookup::index(api, name))
             .or(proposal.list));
-        let is_open = |schema: &Position| {
-            let pointer =
-                json_pointer::normalize(call.unwrap.as_deref().unwrap_or_default()) + "/0";
-            response_property::find(api, schema, &pointer) == Found::Open
-        };
-        if list.is_some_and(|list| {
-            is_list
-                && list_response::elements(api, list, Some(call)).is_none()
-                && list.success().is_none_or(is_open)
-        }) {
+        let element =
+            list.filter(|_| is_list)
+                .and_then(|list| match object.listed(api, list, call)? {
+                    Listed::Documented(element) => Some(element),
+                    Listed::Undescribed => Some(Position::clone(&schema)),
+                });
+        if let Some(element) = element {
             let array = Schema {
-                shape: Shape::Array(Some(Position::clone(&schema))),
+                shape: Shape::Array(Some(element)),
                 ..Schema::default()
             };
             assumed.push((

@@ -126,8 +126,8 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
     let call = operation.call();
     let mut lacks = |key: &str, what: &str, name: &str, known: Vec<String>| {
         let message = format!(
-            "the {what} of `{call}` has no property `{name}` (set `undocumented: true` if the API \
-             has it anyway)"
+            "the {what} of `{call}` has no property `{name}` (write {} if the API has it anyway)",
+            Suggestion::at(own.position.pointer.segments()).set("undocumented", true)
         );
         unmatched(sink, &own.position.child(key), message, name, known);
     };
@@ -138,7 +138,12 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
             lacks("wrap", "request", name, known.unwrap_or_default());
         }
     }
-    if let Some(name) = own.unwrap.as_deref().filter(|name| !name.is_empty()) {
+    let is_assumed = api.assumed(&own.position).is_some() && own.list.is_some();
+    if let Some(name) = own
+        .unwrap
+        .as_deref()
+        .filter(|name| !name.is_empty() && !is_assumed)
+    {
         let schema = operation.success();
         if schema.is_none_or(|schema| {
             json_pointer::schema_at(api, schema, &json_pointer::normalize(name)).is_none()

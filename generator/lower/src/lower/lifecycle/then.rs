@@ -10,11 +10,13 @@ use crate::lower::body::envelope;
 use crate::lower::body::template;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::key_changes::Keys;
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
+use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
@@ -42,6 +44,7 @@ pub struct Followed<'a> {
     pub names: &'a Names,
     /// Attributes by parameters of paths.
     pub bound: &'a BTreeMap<String, String>,
+    pub keys: &'a Keys,
 }
 
 /// The operations that the mapping names in `then` and `members`, and as further reads.
@@ -57,29 +60,6 @@ pub fn used(api: &Api, own: Option<&ResourceMapping>) -> Vec<usize> {
     let all = calls.chain(reads).chain(edits);
     all.filter_map(|call| find(api, call, &mut unread))
         .collect()
-}
-
-/// Whether `name` is the key in the read's path, and all that the requests that carry it have to find the object by.
-/// They cannot change it then.
-fn is_only_address(name: &str, operations: &Operations, attributes: &AttributeMap) -> bool {
-    let Some(read) = &operations.read else {
-        return false;
-    };
-    let last = infer::parameters(&read.path).pop();
-    let key = last.map(|own| read.path_parameters.get(&own).cloned().unwrap_or(own));
-    let is_computed =
-        |name: &&str| (attributes.find(name)).is_some_and(|one| one.presence == Presence::Computed);
-    let has_other_key = |then: &Then| {
-        infer::parameters(&then.call.path).len() >= infer::parameters(&read.path).len()
-            || then
-                .call
-                .query
-                .values()
-                .any(|one| one.attribute().is_some())
-            || then.carried().iter().any(is_computed)
-    };
-    let mut carriers = (operations.then.iter()).filter(|then| then.carried().contains(&name));
-    key.as_deref() == Some(name) && !carriers.any(has_other_key)
 }
 
 impl<'a> Followed<'a> {
@@ -113,13 +93,14 @@ impl<'a> Followed<'a> {
             let calls = operations.then.iter();
             let calls = calls.filter(|then| !then.when.is_of_deletion());
             let calls = calls.filter(|then| then.when.is_after_update() == after_update);
-            let names = calls.flat_map(Then::carried).map(str::to_owned);
-            names.collect::<BTreeSet<String>>()
+            let names = calls.flat_map(|then| {
+                let is_set =
+                    |name: &&str| !after_update || !self.only_addresses(name, then, attributes);
+                Vec::from_iter(then.carried().into_iter().filter(is_set))
+            });
+            names.map(str::to_owned).collect::<BTreeSet<String>>()
         };
-        let (mut changed, made) = (carried(true), carried(false));
-        if self.subject.context.mapping.follows(Rule::StatedRequests) {
-            changed.retain(|name| !is_only_address(name, operations, attributes));
-        }
+        let (changed, made) = (carried(true), carried(false));
         for (name, attribute) in &mut *attributes {
             attribute.replaces |= made.contains(name) && attribute.sent == Sent::Never;
         }
@@ -128,6 +109,11 @@ impl<'a> Followed<'a> {
         }
         self.lower_parts(&mut operations.then, attributes, sink);
         self.infer_subpaths(operations, attributes);
+    }
+
+    fn only_addresses(&self, name: &str, then: &Then, attributes: &AttributeMap) -> bool {
+        self.subject.context.mapping.follows(Rule::StatedRequests)
+            && self.keys.only_addresses(name, then, attributes)
     }
 
     /// Members and further reads.
@@ -248,6 +234,14 @@ impl<'a> Followed<'a> {
             Body::Fixed(text) => mentioned(text).into_iter().map(str::to_owned).collect(),
             _ => Vec::new(),
         };
+        let set = |attribute: &mut Attribute| {
+            leave_out(attribute, entry.when, operations.update.is_some());
+            let because = format!("`{}` sets it", call.call());
+            attribute
+                .reasons
+                .push(infer::reason("mapping.then", because));
+        };
+        let mut keys = Vec::new();
         for name in &names {
             // What is in the path already says whose it is, and a deletion sets nothing.
             let is_told = in_path(name) || entry.when.is_of_deletion();
@@ -261,13 +255,8 @@ impl<'a> Followed<'a> {
                 false => take(name, &offered, attributes),
             };
             match taken {
-                Some(attribute) => {
-                    leave_out(attribute, entry.when, operations.update.is_some());
-                    attribute.reasons.push(infer::reason(
-                        "mapping.then",
-                        format!("`{}` sets it", call.call()),
-                    ));
-                }
+                Some(_) if self.keys.is_compared(name) => keys.push(name),
+                Some(attribute) => set(attribute),
                 None => {
                     let known = attributes.keys().chain(offered.keys()).cloned().collect();
                     let message = format!("there is no attribute `{name}`");
@@ -275,10 +264,9 @@ impl<'a> Followed<'a> {
                 }
             }
         }
-        let known = infer::parameters(&self.read.path);
-        let parameters = infer::parameters(&call.path).into_iter().enumerate();
-        let bound = parameters.filter_map(|(position, parameter)| {
-            let same = || self.bound.get(known.get(position)?);
+        let parameters = stated_path::counterparts(api, &call.path, &self.read.path);
+        let bound = parameters.into_iter().filter_map(|(parameter, place)| {
+            let same = || self.bound.get(&place?);
             let attribute = self.bound.get(&parameter).or_else(same)?.clone();
             Some((parameter, attribute))
         });
@@ -293,10 +281,15 @@ impl<'a> Followed<'a> {
         lowered.body = body;
         self.parameters
             .bind(call, &mut lowered, attributes, self.names);
-        Then {
+        let then = Then {
             when: entry.when,
             call: lowered,
+        };
+        keys.retain(|name| !self.only_addresses(name, &then, attributes));
+        for name in keys {
+            attributes.get_mut(name).into_iter().for_each(set);
         }
+        then
     }
 
     /// The attributes of what a call takes, as an update would.

@@ -7,7 +7,8 @@ use crate::infer::{self, responses};
 use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
-use crate::lower::identity::{Identity, list_match, path_parameters, unbound};
+use crate::lower::identity::key_changes::Keys;
+use crate::lower::identity::{Identity, aliases, list_match, unbound};
 use crate::lower::lifecycle::{destroy, then, update};
 use crate::lower::operation::arguments::{self, Parameters};
 use crate::lower::operation::bodies::{Bodies, RequestBody};
@@ -105,8 +106,11 @@ impl<'a> Binder<'a> {
 
     fn request(&self, operation: &Operation, own: Option<&OperationMapping>) -> model::Operation {
         let Context { api, servers, .. } = self.subject.context;
-        let bound =
-            path_parameters::of_call(operation, self.crud.reading.named, &self.identity.bound);
+        let bound = aliases::of_call(
+            api,
+            (operation, self.crud.reading.named),
+            &self.identity.bound,
+        );
         request::lower(api, servers, operation, &bound, own)
     }
 
@@ -235,6 +239,7 @@ impl<'a> Binder<'a> {
             shapes: &self.bodies.shapes,
             names: &names,
             bound: &self.identity.bound,
+            keys: &Keys::of(self.identity, operations.read.as_ref()),
         };
         followed.lower(operations, attributes, sink);
     }

@@ -1,0 +1,62 @@
+//! Whether a request that has a key of the object in its body sets that key, or finds the object by it.
+
+use super::Identity;
+use crate::model::{AttributeMap, Operation, Presence, Then};
+
+/// The attributes by which the object is found again.
+pub struct Keys {
+    /// Its own key, unless it is one of its kind.
+    own: Option<String>,
+    parents: Vec<String>,
+    /// What picks it from a list, beside those.
+    compared: Vec<String>,
+}
+
+impl Keys {
+    pub fn of(identity: &Identity, read: Option<&Operation>) -> Self {
+        let mut parents = identity.import();
+        let own = parents.pop();
+        let compared = read.iter().flat_map(|read| read.among.values());
+        let compared = compared.filter(|name| !identity.bound.values().any(|own| own == *name));
+        Self {
+            own,
+            parents,
+            compared: compared.cloned().collect(),
+        }
+    }
+
+    /// Whether `name` is a key of the read, but of no path.
+    pub fn is_compared(&self, name: &str) -> bool {
+        self.compared.iter().any(|own| own == name)
+    }
+
+    /// Whether `name` is a key without which `then` could not find the object. With a new value, the request would reach
+    /// another object.
+    pub fn only_addresses(&self, name: &str, then: &Then, attributes: &AttributeMap) -> bool {
+        let in_path = then.call.path_parameters.values().map(String::as_str);
+        let in_parameters = then
+            .call
+            .arguments()
+            .filter_map(|one| Some(one.attribute()?.as_str()));
+        let (outside, body) = (Vec::from_iter(in_path.chain(in_parameters)), then.carried());
+        let is_parent = |name: &str| self.parents.iter().any(|own| own == name);
+        // No user can have changed it, so it is the object's address.
+        let is_assigned = |other: &&str| {
+            let found = attributes.find(other).filter(|_| !is_parent(other));
+            found.is_some_and(|one| one.presence == Presence::Computed)
+        };
+        let has_own_key = self
+            .own
+            .as_deref()
+            .is_some_and(|own| outside.contains(&own));
+        let has_assigned = outside.iter().chain(&body).any(is_assigned);
+        if is_parent(name) {
+            // A move has nothing else to set.
+            let mut values = body.iter().filter(|one| !is_assigned(one));
+            !((has_own_key || has_assigned) && values.all(|one| is_parent(one)))
+        } else {
+            let is_key = self.own.as_deref() == Some(name) || self.is_compared(name);
+            is_key && !(has_own_key || has_assigned || outside.contains(&name))
+        }
+    }
+}
