@@ -68,7 +68,7 @@ impl Inventory {
             return Err(obstacle.to_owned());
         }
         if let Some(id) = resource.import.iter().find(|id| is_suspect(resource, id)) {
-            let line = super::sensitivity(type_name, id, false);
+            let line = super::sensitivity(routes.model, type_name, id, false);
             return Err(format!(
                 "its ID looks like a secret; if it is none, add {line} to the mapping"
             ));

@@ -126,7 +126,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                         adoption.note(Severity::Review, &address, doubt);
                     }
                     let suspected = configuration.suspected.iter().map(|path| {
-                        let line = sensitivity(type_name, path, true);
+                        let line = sensitivity(&model, type_name, path, true);
                         let note = format!(
                             "looks like a secret and is replaced by a variable; add {line} to \
                              the mapping, or the first plan shows an update"
@@ -172,8 +172,8 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
 }
 
 /// The line that says whether the attribute at `path` is a secret.
-fn sensitivity(type_name: &str, path: &str, is_secret: bool) -> Suggestion {
-    let resource = type_name.split_once('_').map_or(type_name, |parts| parts.1);
+fn sensitivity(model: &Provider, type_name: &str, path: &str, is_secret: bool) -> Suggestion {
+    let resource = model.entry_of(type_name);
     let address = String::from_iter(path.split(['[', ']']).step_by(2));
     Suggestion::attribute(resource, &address).set("sensitive", is_secret)
 }

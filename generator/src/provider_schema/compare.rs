@@ -6,6 +6,7 @@ use super::{
 use crate::evolve::{Change, Rule};
 use crate::model::{self, AttributeMap, Returned, Sent};
 use std::collections::BTreeSet;
+use tfsdk_conventions::suggestion::{Suggestion, Value as Setting};
 
 const REMOVE: &str = "Remove it from configurations and references.";
 const IMPORT_AGAIN: &str = "Remove its objects from the state and import them again.";
@@ -34,7 +35,7 @@ pub(super) fn compare_served(
     let mut log = Log {
         kind: "provider",
         name: model.name.clone(),
-        changes: Vec::new(),
+        ..Log::default()
     };
     address(&old.address, &new.address, &mut log);
     Pair::of(&old.arguments, &new.arguments, None).compare(&mut log);
@@ -48,9 +49,11 @@ pub(super) fn compare_served(
         &custom(&own.resources),
         |name, [from, to], log| {
             let resource = model.resources.get(name);
+            log.entry = resource.map(|_| model.entry_of(name).to_owned());
             Pair::of(&from.members, &to.members, resource).compare(log);
             state(from, to, resource, log);
             identity(old.identities.get(name), new.identities.get(name), log);
+            log.entry = None;
         },
     );
     for (kind, types, custom) in [
@@ -111,7 +114,7 @@ fn state(old: &TypeSchema, new: &TypeSchema, resource: Option<&model::Resource>,
             Rule::State,
             &what,
             IMPORT_AGAIN,
-            &format!("Set `schema_version: {from}`."),
+            &log.hint("", "schema_version", Setting::Number(from.to_string())),
         );
     }
     let library = match resource.and_then(|one| one.state.takes_over) {
@@ -126,7 +129,7 @@ fn state(old: &TypeSchema, new: &TypeSchema, resource: Option<&model::Resource>,
         Rule::State,
         what,
         IMPORT_AGAIN,
-        &format!("Set `takes_over: {library}`."),
+        &log.hint("", "takes_over", library.into()),
     );
 }
 
@@ -222,7 +225,7 @@ impl<'a> Pair<'a> {
                 Rule::Default,
                 what,
                 advice,
-                "Set `ignore: true` or `default: server`.",
+                "Leave it out with `ignore`, or set its `default` to `server`.",
             );
         } else {
             log.compatible(&at, Rule::Added, "was added");
@@ -305,7 +308,7 @@ impl<'a> Pair<'a> {
             () if was_block && !is_block => (
                 "is an attribute instead of a block",
                 "Write it with `=`, and update references.",
-                "Give the attribute `block: list`, `set` or `single`, as it was.",
+                "Set its `block` to `list`, `set` or `single`, as it was.",
             ),
             () if was_attribute && !is_attribute => (
                 "can only be written as a block",
@@ -358,7 +361,7 @@ impl<'a> Pair<'a> {
                 Rule::Presence,
                 "is no longer computed",
                 advice,
-                "Set `default: server`.",
+                "Set its `default` to `server`.",
             );
         } else if modelled.is_some_and(|one| self.is_inert(at, one)) && new.is_argument() {
             log.compatible(at, Rule::Request, "is accepted, but never sent to the API");
@@ -404,7 +407,7 @@ fn sensitivity(at: &str, [was, is]: [bool; 2], log: &mut Log) {
         Rule::Sensitive,
         what,
         advice,
-        &format!("Set `sensitive: {was}`."),
+        &log.hint(at, "sensitive", was.into()),
     );
 }
 
@@ -412,10 +415,22 @@ fn sensitivity(at: &str, [was, is]: [bool; 2], log: &mut Log) {
 struct Log {
     kind: &'static str,
     name: String,
+    /// The mapping's entry, while a resource is compared.
+    entry: Option<String>,
     changes: Vec<Change>,
 }
 
 impl Log {
+    /// How to set a key of the present type, or of its `attribute`.
+    fn hint(&self, attribute: &str, key: &str, value: Setting) -> String {
+        let line = match (&self.entry, attribute) {
+            (None, _) => return format!("Set `{key}` to `{value}`."),
+            (Some(entry), "") => Suggestion::resource(entry),
+            (Some(entry), _) => Suggestion::attribute(entry, attribute),
+        };
+        format!("Write {}.", line.set(key, value))
+    }
+
     fn breaking(&mut self, attribute: &str, rule: Rule, what: &str, advice: &str, hint: &str) {
         self.changes.push(Change {
             kind: self.kind,

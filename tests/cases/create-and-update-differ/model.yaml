@@ -9,7 +9,7 @@
 # 28 |         signText: {type: string}
 #    |         -------- this one is kept
 #    |
-#    = help: to use the other property, write `sign_text: {from: sign_text}` in the mapping under `resources: bed: attributes:`; to keep both, give one its own name there, as in `sign_text_2: {from: sign_text}`
+#    = help: to use the other property, write `resources: {bed: {attributes: {sign_text: {from: sign_text}}}}` in the mapping; to keep both, write `resources: {bed: {attributes: {sign_text_2: {from: sign_text}}}}`
 # warning[G105]: `ghost` is required but not listed in `properties`, so requests may lack it
 #   --> openapi.yaml:20:5
 #    |

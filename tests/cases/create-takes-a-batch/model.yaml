@@ -4,7 +4,7 @@
 # 6 |     post:
 #   |     ^^^^ its response has no `{id}`
 #   |
-#   = help: set `resources: bed: {id: …}` to an attribute, `header:Location`, or a pointer into the response such as `/data/id`; use `attributes: {NAME: {from: PROPERTY}}` if the property has another name, or `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}` if only a list returns it
+#   = help: set `id` to an attribute, a header or a property path of the response, or name a list that returns the object under `find`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -16,7 +16,7 @@
 #  8 |       - {name: mode, in: query, required: true, schema: {enum: [now, later]}}
 #    |         - keeps the name `mode`
 #    |
-#    = help: give it a descriptive name: `mode_2: {rename: NAME}` in the mapping, under the resource's `attributes`
+#    = help: give `mode_2` a descriptive name with `rename`, under the resource's `attributes` in the mapping
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -9,7 +9,7 @@
 # 27 |         bed_count: {type: integer}
 #    |         --------- this one is kept
 #    |
-#    = help: to use the other property, write `bed_count: {from: count}` in the mapping under `resources: bed: attributes:`; to keep both, give one its own name there, as in `bed_count_2: {from: count}`
+#    = help: to use the other property, write `resources: {bed: {attributes: {bed_count: {from: count}}}}` in the mapping; to keep both, write `resources: {bed: {attributes: {bed_count_2: {from: count}}}}`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -9,7 +9,7 @@
 # 18 |         - {name: on_shelf, in: header, required: true, schema: {type: string}}
 #    |           - keeps the name `on_shelf`
 #    |
-#    = help: give it a descriptive name: `on_shelf_in_query: {rename: NAME}` in the mapping, under the resource's `attributes`
+#    = help: give `on_shelf_in_query` a descriptive name with `rename`, under the resource's `attributes` in the mapping
 # warning[G301]: `hall` is both a path parameter and a query parameter, and both would be the attribute `hall`
 #  --> openapi.yaml:8:11
 #   |

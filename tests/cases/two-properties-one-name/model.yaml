@@ -9,7 +9,7 @@
 # 27 |         watered_at: {type: integer}
 #    |         ---------- this one is kept
 #    |
-#    = help: to use the other property, write `watered_at: {from: wateredAt}` in the mapping under `resources: bed: attributes:`; to keep both, give one its own name there, as in `watered_at_2: {from: wateredAt}`
+#    = help: to use the other property, write `resources: {bed: {attributes: {watered_at: {from: wateredAt}}}}` in the mapping; to keep both, write `resources: {bed: {attributes: {watered_at_2: {from: wateredAt}}}}`
 name: garden
 registry: acme/garden
 version: 0.1.0

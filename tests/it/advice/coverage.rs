@@ -51,10 +51,8 @@ fn each_remedy_of_the_provider_has_a_test_of_its_name() {
     assert_eq!(names, [""; 0]);
 }
 
-#[test]
-fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
-    // These describe what the mapping has or lacks.
-    const QUOTED: [&str; 2] = ["`refresh: list` may", "`refresh: list` was"];
+/// How a line with each key of the mapping starts in a message.
+fn starts() -> Vec<String> {
     let schema = generator::mapping::schema().to_value();
     let blocks = schema["$defs"]
         .as_object()
@@ -67,6 +65,56 @@ fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
             .map(|key| format!("`{key}: ")),
     );
     assert!(starts.contains(&"`replace: ".to_owned()));
+    starts
+}
+
+#[test]
+fn the_generator_spells_no_line_by_hand() {
+    // These quote what the mapping has, give the value for a key that the message marks, or are stored in models.
+    // `gen explain` shows the syntax of each key.
+    const QUOTED: [(&str, &str); 10] = [
+        ("explain/attribute.rs", "attributes: {{{key}"),
+        ("resource/refresh.rs", "`refresh: list`"),
+        ("lint/requests.rs", "with `clear: omit`"),
+        ("operation/conditional_headers.rs", "sets `etag: required`"),
+        ("lifecycle/soft_delete.rs", "`soft_delete: none`"),
+        ("attribute/noise.rs", "{{ignore: false}}` keeps"),
+        ("check/layout.rs", "`block: "),
+        ("draft/inferred.rs", "`sensitive: false`"),
+        ("stainless/config.rs", "`create: post /pets`"),
+        ("replay/nesting.rs", "`kind: json`"),
+    ];
+    const UNCHECKED: [&str; 2] = ["lower/overrides/", "provider/authentication/"];
+    let starts = starts();
+    let mut faults = Vec::new();
+    let folders = [
+        "generator/lower/src",
+        "generator/src",
+        "generator/emit/src/render",
+    ];
+    let files = folders.into_iter().flat_map(sources);
+    for (path, text) in files.filter(|file| !UNCHECKED.iter().any(|one| file.0.contains(one))) {
+        let is_quoted = |line: &str| {
+            (QUOTED.iter()).any(|(file, part)| path.ends_with(file) && line.contains(part))
+        };
+        let code = text
+            .lines()
+            .filter(|line| !line.trim_start().starts_with("//"));
+        for line in code.filter(|line| !is_quoted(line)) {
+            let plain = line.replace("`{{", "`").replace("`{", "`");
+            if starts.iter().any(|start| plain.contains(start)) || line.contains("}: {{") {
+                faults.push(format!("{path}: {}", line.trim()));
+            }
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}
+
+#[test]
+fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
+    // These describe what the mapping has or lacks.
+    const QUOTED: [&str; 2] = ["`refresh: list` may", "`refresh: list` was"];
+    let starts = starts();
     let mut faults = Vec::new();
     let folders = [
         "sdk/tfsdk-rest/src",

@@ -1,7 +1,8 @@
 //! The lines in the help of `gen`'s diagnostics. Those about lines of the user's mapping are in `language::lines`.
 
 use super::*;
-use crate::convergence::api::api;
+use crate::convergence::api::{Store, api};
+use crate::language::regenerated;
 use generator::diagnostic::Code;
 
 /// The mapping with the line that has `part`, in the help of the first diagnostic with `code`. Nothing is reported of it.
@@ -125,6 +126,165 @@ fn a_candidate_is_confirmed() {
     let document = described(&format!("crud /gadgets name id,name\n{UNDELETED}"));
     let mapping = "version: 4\ngenerate: {confidence: high}\nlint: {low_confidence: error}";
     cured(&document, mapping, Code::Lint, "at: /widgets");
+}
+
+/// The help of the first diagnostic with `code` names keys, and has no line.
+#[track_caller]
+fn has_no_line(document: &Json, mapping: &str, code: Code) {
+    let all = diagnostics(document, mapping);
+    let help = all
+        .iter()
+        .find(|one| one.code == code)
+        .and_then(|one| one.help.as_deref());
+    assert_eq!(help.map(suggested), Some(Vec::new()), "{all:#?}");
+}
+
+#[tokio::test]
+async fn a_lookup_is_by_a_unique_argument() {
+    let calls = "crud /widgets name!,size id!,name,size\nget /widgets - *id!,name,size";
+    for entry in ["find: {list: GET /widgets}", "on_conflict: adopt"] {
+        let before = format!("version: 4\nresources: {{widget: {{{entry}}}}}");
+        let mapping = cured(
+            &described(calls),
+            &before,
+            Code::MappingValue,
+            "where: {name: name}",
+        );
+        let respond = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+            (201, _) => (204, Json::Null),
+            other => other,
+        };
+        let mut api = api(&described(calls), &mapping, respond).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.core.destroy("acme_widget.w").await.unwrap();
+        assert_eq!(api.ids(), [""; 0]);
+        has_no_line(
+            &described(&calls.replace("name", "colour")),
+            &before,
+            Code::MappingValue,
+        );
+    }
+}
+
+#[tokio::test]
+async fn the_id_of_a_new_object_is_named_and_that_of_a_request_is_not() {
+    let document = |id: &str| {
+        described(&format!(
+            "post /widgets size {id},message\nget /widgets/{{id}} - id!,size\ndelete /widgets/{{id}} - -"
+        ))
+    };
+    let mapping = cured(
+        &document("insertedId"),
+        "version: 1",
+        Code::IdUntold,
+        "id: /insertedId",
+    );
+    let respond = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+        (201, widget) => (201, json!({"insertedId": widget["id"]})),
+        other => other,
+    };
+    let mut api = api(&document("insertedId"), &mapping, respond).await;
+    api.converges(&json!({"size": "a"})).await;
+    assert_eq!(api.ids(), ["w1"]);
+    has_no_line(&document("request_id"), "version: 1", Code::IdUntold);
+}
+
+#[test]
+fn of_two_properties_with_one_name_the_other_or_both_are_sent() {
+    let document = described("crud /widgets litAt,lit_at id!,litAt,lit_at");
+    for (version, part, count) in [
+        (1, "lit_at: ", 1),
+        (4, "lit_at: ", 1),
+        (1, "lit_at_2", 2),
+        (4, "lit_at_2", 2),
+    ] {
+        let mapping = cured(
+            &document,
+            &format!("version: {version}"),
+            Code::NameCollision,
+            part,
+        );
+        assert_eq!(complaints(&document, &mapping), [""; 0]);
+        let model = regenerated(None, &document, &mapping);
+        let all = model.resources["acme_widget"].attributes.iter();
+        let sent = Vec::from_iter(
+            all.filter(|one| one.0 != "id")
+                .map(|one| one.1.request_property()),
+        );
+        assert!(
+            sent.len() == count && sent.contains(&"litAt".to_owned()),
+            "{mapping}: {sent:?}"
+        );
+    }
+}
+
+#[test]
+fn an_attribute_without_a_possible_value_is_left_out() {
+    let mut document = described("crud /widgets Widget=id,name,size Widget=id,name,size");
+    document["components"]["schemas"]["Widget"]["properties"]["size"] =
+        json!({"allOf": [{"type": "string"}, {"type": "integer"}]});
+    for entries in ["", "widget: {at: /widgets}"] {
+        let before = format!("generate: {{data_sources: none}}\nresources: {{{entries}}}");
+        cured(&document, &before, Code::Conflict, "ignore: true");
+    }
+}
+
+#[test]
+fn an_envelope_that_the_document_lacks_is_confirmed() {
+    let document = described("crud /widgets name,size,colour id!,result");
+    for before in [
+        "resources: {widget: {create: {wrap: spec}}}",
+        "resources: {widget: {unwrap: data}}",
+        "defaults: {unwrap: data}",
+    ] {
+        let message = complaints(&document, before).concat();
+        let after = merged(before, line_with(&message, "undocumented: true"));
+        assert!(
+            !complaints(&document, &after)
+                .concat()
+                .contains("undocumented"),
+            "{after}"
+        );
+    }
+}
+
+#[test]
+fn a_list_that_would_hide_drift_gives_way_to_reads() {
+    let document = described("crud /widgets name,size id!,name,size\nget /widgets - *id!,name");
+    cured(
+        &document,
+        "defaults: {refresh: list}",
+        Code::RuleUnmatched,
+        "refresh: read",
+    );
+}
+
+#[test]
+fn an_attribute_that_loses_its_argument_is_confirmed_as_computed() {
+    let document = described("crud /widgets name,size id!,name,volume");
+    let before = "version: 3\nresources: {widget: {attributes: {size: {from: volume}}}}";
+    cured(
+        &document,
+        before,
+        Code::MappingContradiction,
+        "computed: true",
+    );
+}
+
+#[test]
+fn lines_for_a_variant_name_its_entry() {
+    let variants = "Cat=name!,lives!,routing_key|Dog=name!,breed!";
+    let calls = format!("post /pets {variants} {variants}\nget /pets/{{name}} - {variants}");
+    let before = "version: 4\nresources: {pet: {variants: {split: {}}}}";
+    for (code, part) in [
+        (Code::NoDelete, "pet: {on_destroy"),
+        (Code::LikelySecret, "pet: {attributes"),
+    ] {
+        cured(&described(&calls), before, code, part);
+    }
+    let document = described(&format!("{calls}\ncrud /cats name id!,name"));
+    let before = "version: 4\nresources: {pet: {variants: {split: {cat: cat}}}}";
+    cured(&document, before, Code::NameCollision, "pet: {variants");
 }
 
 #[test]

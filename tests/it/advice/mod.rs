@@ -3,6 +3,8 @@
 
 mod coverage;
 mod diagnostics;
+mod doubts;
+mod evolution;
 pub(crate) mod live;
 mod runtime;
 
@@ -13,7 +15,8 @@ use serde_json::{Value as Json, json};
 use std::path::Path;
 
 /// The keys at the root of a mapping that a line may start with.
-const ROOTS: [&str; 7] = [
+const ROOTS: [&str; 8] = [
+    "defaults",
     "resources",
     "data_sources",
     "actions",

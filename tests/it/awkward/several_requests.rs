@@ -315,7 +315,7 @@ fn mistakes_are_errors_that_name_the_fix() {
         (
             "GET /teams/{team}/limits",
             "GET /teams/{id}",
-            "add `into: NAME`",
+            "name an attribute for its response under `into`",
         ),
         (
             "into: usage",

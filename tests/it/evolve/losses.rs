@@ -25,8 +25,12 @@ async fn both_lines_in_the_message_do_what_it_says() {
         .expect_err("refused")
         .replace('\\', "");
     let mut stored = Vec::new();
-    for line in error.split('`').filter(|part| part.starts_with("upgrades")) {
-        let new = next(Some(&old), &later, &format!("drink: {{{line}}}"));
+    for line in error
+        .split('`')
+        .filter(|part| part.starts_with("resources: "))
+    {
+        let entries = &line["resources: {".len()..line.len() - 1];
+        let new = next(Some(&old), &later, entries);
         let state = upgraded(&new, &json!({"id": "1", "receipt": "r"})).await;
         stored.push(state.expect("upgraded")["receipt_code"].clone());
     }

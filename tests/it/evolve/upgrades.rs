@@ -190,7 +190,10 @@ fn what_cannot_be_derived_is_settled_by_the_line_in_the_message() {
     let error = attempt(Some(&old), &api(&["/drinks"], size), "").expect_err("refused");
     let line = error
         .split('`')
-        .find(|part| part.starts_with("upgrades"))
+        .find_map(|part| {
+            part.strip_prefix("resources: {drink: {")?
+                .strip_suffix("}}")
+        })
         .expect("a line");
     drinks(Some(&old), size, &line.replace('\\', ""));
     drinks(

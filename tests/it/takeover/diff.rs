@@ -47,6 +47,26 @@ fn an_inferred_provider_differs_in_every_way_that_the_draft_repairs() {
 }
 
 #[test]
+fn each_line_of_a_hint_removes_its_change() {
+    let project = Project::new();
+    let before =
+        "provider: {name: depot}\nresources: {door: {attributes: {title: {sensitive: true}}}}";
+    project.write("mapping.yaml", before);
+    let text = String::from_utf8(project.run("diff schema.json", 3).stdout).expect("UTF-8");
+    let count = project.breaking("schema.json").len();
+    for part in [
+        "schema_version",
+        "takes_over",
+        "sensitive: true",
+        "sensitive: false",
+    ] {
+        let line = crate::advice::line_with(&text, part);
+        project.write("mapping.yaml", &crate::advice::merged(before, line));
+        assert_eq!(project.breaking("schema.json").len(), count - 1, "{line}");
+    }
+}
+
+#[test]
 fn nothing_breaks_for_a_schema_that_the_draft_covers() {
     let mut schema = super::schema();
     let provider = &mut schema["provider_schemas"]["registry.terraform.io/acme/depot"];

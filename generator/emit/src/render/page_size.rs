@@ -27,7 +27,7 @@ impl<To: Destination> Destination for PageSizes<'_, To> {
             );
             self.sink
                 .push(Diagnostic::warning(Code::PageTooLarge, message).help(
-                "give its largest nested attributes `type: json` or `ignore: true` in the mapping",
+                "in the mapping, `ignore` its largest nested attributes, or give them the `type` `json`",
             ));
         }
         self.destination.put(path, text)

@@ -37,7 +37,8 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> O
     let facts = Facts::new(table, analysis, recipe);
     if Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
         let why = difference(&facts)?;
-        let line = Suggestion::resource(analysis.short(&recipe.type_name)).set("refresh", "read");
+        let line =
+            Suggestion::resource(analysis.model.entry_of(&recipe.type_name)).set("refresh", "read");
         return Some(format!(
             "`refresh: list` may hide drift, because {why}; set {line}"
         ));

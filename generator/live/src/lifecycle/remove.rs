@@ -57,7 +57,7 @@ impl Lifecycle<'_> {
 
         match result {
             Err(_) if is_rejected && is_given_at_create && !probe.is_text() => {
-                let resource = self.bench.analysis.short(&self.recipe.type_name);
+                let resource = self.bench.analysis.model.entry_of(&self.recipe.type_name);
                 let line = Suggestion::attribute(resource, path).set("required", true);
                 let note = format!(
                     "the server rejects the removal of `{path}`; if the API always needs it, add \

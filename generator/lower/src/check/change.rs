@@ -47,7 +47,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
         Change::Set | Change::Unset => return None,
         Change::Shrinks | Change::Grows => match kind {
             Kind::List(_) | Kind::Set(_) if kind.object().is_some() && !is_keyed => {
-                "its elements need `order: {key: NAME}` to identify them"
+                "its elements need a `key` under `order` to identify them"
             }
             Kind::Integer | Kind::Number | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => {
                 return None;

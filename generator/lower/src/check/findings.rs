@@ -170,10 +170,9 @@ fn typed(name: &str, key: &str) -> String {
             "remove `replace` from the entry of `{name}`; to update it in place, name an \
              operation that accepts it under `update` or `then`"
         ),
-        "default" => format!(
-            "give `{name}` another default, or write `{name}: {{default: server}}` to let the \
-             API choose"
-        ),
+        "default" => {
+            format!("give `{name}` another `default`, or the value `server` to let the API choose")
+        }
         key => format!("remove or change `{key}` in the entry of `{name}`"),
     }
 }
@@ -182,16 +181,14 @@ fn typed(name: &str, key: &str) -> String {
 fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
     match address {
         Some(address) => format!(
-            "set `resources: {resource}: attributes: {address}: {key}:` in the mapping, or omit \
-             the attribute with `ignore: true`"
+            "set `{key}` for `{address}` under the `attributes` of `{resource}` in the mapping, or `ignore` the attribute"
         ),
         None if ["import", "identity", "upgrades", "moved_from"].contains(&key) => {
             format!("correct or remove `{key}`; docs/regeneration.md has examples")
         }
         None if key == "derived" => "correct or remove the entry of `derived`".to_owned(),
         None => format!(
-            "correct it in the mapping under `resources: {resource}:`, or omit the resource with \
-             `ignore: [{resource}]`"
+            "correct the entry of `{resource}` in the mapping, or add the resource to `ignore`"
         ),
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
                 Ok(())
             }
             None if address == TIMEOUTS => Err(fault(
-                "the resource has no timeouts; set one, such as `create: 20m`",
+                "the resource has no timeouts; set one under `timeouts`",
             )),
             None => Err(fault("there is no such attribute")),
         };
@@ -67,7 +67,7 @@ fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
     let (why, fix) = match (&attribute.kind, nesting) {
         _ if attribute.write_only => ("it is write-only", "make its attributes write-only instead"),
         _ if !attribute.replaces_when.is_empty() => {
-            ("it has `replace: {when: …}`", "use a `plan` hook instead")
+            ("its `replace` has `when`", "use a `plan` hook instead")
         }
         (_, Nesting::Single) if attribute.presence == Presence::OptionalComputed => {
             ("a single block cannot be computed", "write `block: list`")

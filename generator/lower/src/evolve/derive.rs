@@ -32,8 +32,15 @@ pub(super) struct Loss {
 #[derive(Debug)]
 pub(super) struct Obstacle {
     pub(super) what: String,
-    /// Steps of the mapping that would settle it.
-    pub(super) remedy: String,
+    /// The step of the mapping that would settle it.
+    pub(super) remedy: Option<Remedy>,
+}
+
+/// A step that only the provider's author can decide on.
+#[derive(Debug)]
+pub(super) enum Remedy {
+    Drop(String),
+    Move { from: String, to: String },
 }
 
 /// The steps from `stored`, which are the attributes of `old` after the stated steps, to `new`.
@@ -68,7 +75,10 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
         );
         derived.obstacles.push(Obstacle {
             what: format!("objects are now read by `{name}`, which old states do not have"),
-            remedy: former.map_or_else(String::new, |former| format!("move: {{{former}: {name}}}")),
+            remedy: former.map(|from| Remedy::Move {
+                from: from.to_string(),
+                to: name.to_string(),
+            }),
         });
     }
     derived
@@ -201,7 +211,7 @@ impl Derived {
         let (from, to) = (type_name(&old.kind), type_name(&new.kind));
         self.obstacles.push(Obstacle {
             what: format!("`{was}` changes from {from} to {to}"),
-            remedy: format!("drop: [{was}]"),
+            remedy: Some(Remedy::Drop(was.to_string())),
         });
     }
 

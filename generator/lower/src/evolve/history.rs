@@ -3,11 +3,12 @@
 //! Upgrades are data that the runtime interprets. The mapping keys them by the version that they start from,
 //! as the plugin framework does.
 
-use super::derive::{Derived, Loss, Obstacle, derive};
+use super::advice::Advice;
+use super::derive::{Derived, derive};
 use super::{AFRESH, Lock, pairs, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
-use crate::model::{Migration, Provider, Resource, Upgrade};
+use crate::model::{Fact, Migration, Provider, Resource, Upgrade};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Completes `model` with what the mapping and the lock say about states.
@@ -64,10 +65,14 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         let Derived {
             obstacles, losses, ..
         } = upgrade(old, resource, stated, version, sink);
-        let obstacles = obstacles
-            .iter()
-            .map(|one| underivable(short, version - 1, one));
-        let losses = losses.iter().map(|one| undecided(short, version - 1, one));
+        let advice = Advice {
+            resource: short,
+            is_variant: Fact::SplitVariant.is_among(&resource.reasons),
+            version: version - 1,
+            stated: stated.upgrades.get(&version).map_or(&[], Vec::as_slice),
+        };
+        let obstacles = obstacles.iter().map(|one| advice.underivable(one));
+        let losses = losses.iter().map(|one| advice.undecided(one));
         for error in obstacles.chain(losses).filter(|_| !lock.is_preview) {
             sink.push(match own {
                 Some(own) => error.at(&own.position, "the upgrade belongs here"),
@@ -165,7 +170,7 @@ fn upgrade(
     // Where nothing could supply a value, writing the version down accepts that.
     derived
         .obstacles
-        .retain(|obstacle| !(is_stated && obstacle.remedy.is_empty()));
+        .retain(|obstacle| !(is_stated && obstacle.remedy.is_none()));
 
     let earlier = old.state.upgrades.iter();
     let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).collect();
@@ -223,38 +228,5 @@ fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
     .at(&step.position, why)
     .help(format!(
         "correct the step or move it, since steps run in the order written; {AFRESH}"
-    ))
-}
-
-fn undecided(resource: &str, version: i64, Loss { path, successor }: &Loss) -> Diagnostic {
-    let message = format!(
-        "upgrading `{resource}` would discard the stored value of `{path}`, which the API may never return again"
-    );
-    let line = |step: String| format!("`upgrades: {{\"{version}\": {{{step}}}}}`");
-    let drop = line(format!("drop: [{path}]"));
-    let choices = match successor {
-        Some(successor) => {
-            let keep = line(format!("move: {{{path}: {successor}}}"));
-            format!("{keep} if both hold the same value, or {drop} to discard it")
-        }
-        None => {
-            format!("{drop} to discard it; a `move` step keeps it if the API has only renamed it")
-        }
-    };
-    Diagnostic::error(Code::UpgradeUnderivable, message).help(format!(
-        "under `resources: {resource}:` write {choices}; {AFRESH}"
-    ))
-}
-
-fn underivable(resource: &str, version: i64, obstacle: &Obstacle) -> Diagnostic {
-    let Obstacle { what, remedy } = obstacle;
-    let effect = match remedy.split(':').next() {
-        Some("drop") => "to discard the stored value, which the next refresh reads again",
-        Some("move") => "if both hold the same value",
-        _ => "to accept that users import their objects again",
-    };
-    let message = format!("no state upgrade can be derived for `{resource}`: {what}");
-    Diagnostic::error(Code::UpgradeUnderivable, message).help(format!(
-        "under `resources: {resource}:` write `upgrades: {{\"{version}\": {{{remedy}}}}}` {effect}; {AFRESH}"
     ))
 }

@@ -1,5 +1,6 @@
 //! From one generation of a provider to the next: the lock, state upgrades, and what changed.
 
+mod advice;
 pub mod changelog;
 mod derive;
 mod diff;

@@ -12,6 +12,7 @@ use crate::diagnostic::{line_and_column, nearest};
 use crate::model::Lookup;
 use crate::source::{Place, Position, Sources};
 use serde::Serialize;
+use tfsdk_conventions::suggestion::Suggestion;
 
 #[derive(Debug, Serialize)]
 pub struct Explanation {
@@ -139,8 +140,8 @@ fn entity<'a>(
         return Err(Unknown {
             message: format!("`{name}` is not generated: {}", doubts.join("; ")),
             help: format!(
-                "to generate it, write `{name}: {}` under `resources`",
-                candidate.at
+                "to generate it, write {} in the mapping",
+                Suggestion::resource(name).set("at", candidate.at.as_str())
             ),
         });
     }

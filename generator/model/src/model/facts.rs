@@ -184,7 +184,30 @@ impl Topic {
     }
 }
 
+impl super::Provider {
+    /// The name of the mapping's entry for a resource type. The variants of a split resource share one.
+    pub fn entry_of<'a>(&'a self, type_name: &'a str) -> &'a str {
+        let mut reasons = self
+            .resources
+            .get(type_name)
+            .into_iter()
+            .flat_map(|one| &one.reasons);
+        let short = type_name
+            .strip_prefix(&self.name)
+            .and_then(|rest| rest.strip_prefix('_'));
+        reasons
+            .find_map(Reason::split_entry)
+            .or(short)
+            .unwrap_or(type_name)
+    }
+}
+
 impl Reason {
+    /// The entry of which it makes its resource a variant.
+    pub fn split_entry(&self) -> Option<&str> {
+        self.names().last().filter(|_| self.is(Fact::SplitVariant))
+    }
+
     pub fn is(&self, fact: Fact) -> bool {
         self.rule == fact.rule() && (fact.wording().is_empty() || self.because == fact.wording())
     }

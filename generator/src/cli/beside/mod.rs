@@ -143,7 +143,7 @@ fn named_executable(mapping: &BesideMapping) -> Result<&Placed<String>> {
         let message = format!("`beside` names no executable for this machine, which is {platform}");
         let error = Diagnostic::error(Code::MappingFile, message).at(&mapping.position, "");
         error
-            .help("add `executable: PATH`, or pass `--beside PATH`")
+            .help("give its path as `executable`, or pass `--beside PATH`")
             .into()
     })
 }

@@ -61,8 +61,8 @@ fn both_places_and_the_line_of_the_mapping_are_told_once() {
         "api.yaml:20:9",
         "this one is left out",
         "this one is kept",
-        "`auth_time: {from: authTime}`",
-        "`inner.a_b: {from: aB}`",
+        "{attributes: {auth_time: {from: authTime}}}}`",
+        "{attributes: {inner.a_b: {from: aB}}}}`",
     ] {
         assert!(text.contains(part), "{part} is not in\n{text}");
     }

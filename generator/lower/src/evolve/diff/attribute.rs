@@ -6,6 +6,7 @@ use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::evolve::{pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Literal, Presence};
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// What users do with attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,7 +45,9 @@ pub(super) fn compare(
             equivalence::kinds(&one.kind, &gone.kind) && usage == Usage::Managed
         });
         let hint = nearest(alike.map(|(name, _)| *name), name).map(|new| {
-            format!("If the API renamed it, `attributes: {{{at}{new}: {{rename: {name}}}}}` keeps its name and value.")
+            let entry = log.entries.get(&log.name).unwrap_or(&log.name);
+            let line = Suggestion::attribute(entry, &format!("{at}{new}")).set("rename", *name);
+            format!("If the API renamed it, {line} keeps its name and value.")
         });
         log.removed(&format!("{at}{name}"));
         if let Some(change) = log.changes.last_mut() {

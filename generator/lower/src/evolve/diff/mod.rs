@@ -76,6 +76,9 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         kind: "provider",
         name: new.name.clone(),
         changes: Vec::new(),
+        entries: (new.resources.keys())
+            .map(|name| (name.clone(), new.entry_of(name).to_owned()))
+            .collect(),
         in_secret: false,
         in_replacing: false,
         had_update: true,
@@ -159,6 +162,8 @@ struct Log {
     kind: &'static str,
     name: String,
     changes: Vec<Change>,
+    /// The names of the mapping's entries, by resource type.
+    entries: std::collections::BTreeMap<String, String>,
     /// Whether an attribute around the present ones is sensitive.
     in_secret: bool,
     /// Whether any change of an attribute around them replaced the object.

@@ -16,6 +16,7 @@ use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::{Fact, Presence, Provider, Resource};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Adds the resources and data sources, and tells their names. `None` when the mapping does not ask
 /// for them.
@@ -76,7 +77,7 @@ pub fn lower(
             own: Some(&own),
         };
         match locked::resource::lower(subject, locked, Some(form), sink) {
-            Ok(resource) => add(subject, provider, &own, resource, sink),
+            Ok(resource) => add(subject, provider, (&own, form), resource, sink),
             Err(because) => sink.push(
                 Diagnostic::error(
                     Code::ResourceIncomplete,
@@ -95,7 +96,7 @@ pub fn lower(
 fn add(
     subject: Subject<'_>,
     provider: &mut Provider,
-    own: &ResourceMapping,
+    (own, form): (&ResourceMapping, &str),
     mut resource: Resource,
     sink: &mut Sink,
 ) {
@@ -103,10 +104,13 @@ fn add(
     let type_name = subject.type_name(provider);
     if provider.resources.contains_key(&type_name) {
         let message = format!("resource `{}` already exists", proposal.name);
+        let split = Value::object([(form, format!("{}_variant", proposal.name).into())]);
+        let line = Suggestion::resource(subject.entry())
+            .set("variants", Value::object([("split", split)]));
         sink.push(
             Diagnostic::error(Code::NameCollision, message)
                 .at(&own.position, "one of its variants has the same name")
-                .help("rename the variant: `variants: {split: {VARIANT: NAME}}`"),
+                .help(format!("give the variant another name, as in {line}")),
         );
         return;
     }
@@ -119,7 +123,7 @@ fn add(
     {
         list_resource::add(context, proposal, Some(own), &mut resource);
     }
-    crate::lower::resource::refresh::decide(context, Some(own), &mut resource, sink);
+    crate::lower::resource::refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
     documentation::add(provider, &proposal.name, own);

@@ -135,11 +135,9 @@ pub fn lower(
                     ),
                 )
                 .at_value(&schema.position, "including all nested objects")
-                .help(format!(
-                    "omit unneeded attributes with `ATTRIBUTE: {{ignore: true}}` in the mapping \
-                     under `resources: {resource}: attributes:`, or make them JSON strings with \
-                     `{{type: json}}`"
-                )),
+                .help(
+                    "in the mapping, `ignore` unneeded attributes, or give them the `type` `json`",
+                ),
             );
         }
     }

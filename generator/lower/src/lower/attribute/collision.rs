@@ -3,8 +3,10 @@
 //! This is a warning, because real documents have such pairs (GitHub's `+1` and `-1`).
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::json_pointer;
 use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::source::Position;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// A property and the place of its name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,13 +33,20 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
     } in collisions
     {
         let help = match resource {
-            Some(resource) => format!(
-                "to use the other property, write `{address}: {{from: {}}}` in the mapping under \
-                 `resources: {resource}: attributes:`; to keep both, give one its own name there, \
-                 as in `{address}_2: {{from: {}}}`",
-                scalar(&left.wire),
-                scalar(&left.wire),
-            ),
+            Some(resource) => {
+                let path = match left.wire.contains('.') && !left.wire.starts_with('/') {
+                    true => json_pointer::of(&[&left.wire]),
+                    false => left.wire.clone(),
+                };
+                let line = |address: &str| {
+                    Suggestion::attribute(resource, address).set("from", path.as_str())
+                };
+                format!(
+                    "to use the other property, write {} in the mapping; to keep both, write {}",
+                    line(&address),
+                    line(&format!("{address}_2"))
+                )
+            }
             None => "if you need the other property, remove the first with an overlay".to_owned(),
         };
         sink.push(
@@ -74,14 +83,4 @@ pub fn timeouts(resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) 
         None => told,
     };
     sink.push(told.help("choose another name"));
-}
-
-/// As it has to be written in YAML's flow style.
-fn scalar(text: &str) -> String {
-    let plain = |character: char| character.is_ascii_alphanumeric() || "_-.".contains(character);
-    let first = text.starts_with(|first: char| first.is_ascii_alphabetic());
-    match first && text.chars().all(plain) {
-        true => text.to_owned(),
-        false => serde_json::Value::from(text).to_string(),
-    }
 }

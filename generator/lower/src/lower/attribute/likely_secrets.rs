@@ -7,13 +7,18 @@ use crate::source::Position;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Asks about likely secrets of a resource or data source: one note with all of them.
-pub fn report(scope: &Scope, resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) {
+pub fn report(
+    scope: &Scope,
+    (resource, entry): (&str, &str),
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
     let section = if own.is_some_and(|own| own.is_data_source) {
         "data_sources"
     } else {
         "resources"
     };
-    report_under(section, scope, resource, own, sink);
+    note(section, scope, (resource, entry), own, sink);
 }
 
 /// The same for what stands under `section` of the mapping.
@@ -21,6 +26,16 @@ pub fn report_under(
     section: &str,
     scope: &Scope,
     resource: &str,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
+    note(section, scope, (resource, resource), own, sink);
+}
+
+fn note(
+    section: &str,
+    scope: &Scope,
+    (resource, entry): (&str, &str),
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
@@ -58,11 +73,11 @@ pub fn report_under(
             .collect();
         note = note.help(format!(
             "{}; also affected: {}",
-            typed(first, section, resource),
+            typed(first, section, entry),
             others.join(", ")
         ));
     } else {
-        note = note.help(typed(first, section, resource));
+        note = note.help(typed(first, section, entry));
     }
     sink.push(note);
 }

@@ -101,7 +101,7 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
             )
             .at(&schema.position, "this value is always sent")
             .at(&changed.position, "this value is ignored")
-            .help("set the update body in the mapping: `update: {body: {NAME: VALUE, …}}`"),
+            .help("write the constant into the `body` of `update` in the mapping"),
         );
     }
     if schema.read_only && schema.write_only {

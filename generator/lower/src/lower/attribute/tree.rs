@@ -29,9 +29,9 @@ impl AttributeTree {
 
     /// Reports collisions and contradictions, and removes attributes that can have no value.
     /// Fails if the object requires one of those.
-    pub fn prune(&mut self, name: &str, sink: &mut Sink) -> Result<(), String> {
+    pub fn prune(&mut self, sink: &mut Sink) -> Result<(), String> {
         collision::report(self.scope.collisions.take(), None, sink);
-        let impossible = contradiction::report(&self.scope, name, None, sink);
+        let impossible = contradiction::report(&self.scope, None, None, sink);
         contradiction::leave_out(&mut self.attributes, &impossible)
     }
 
@@ -43,7 +43,7 @@ impl AttributeTree {
         sink: &mut Sink,
     ) -> Result<Vec<Reason>, String> {
         collision::report(self.scope.collisions.take(), Some(name), sink);
-        let impossible = contradiction::report(&self.scope, name, own, sink);
+        let impossible = contradiction::report(&self.scope, Some(name), own, sink);
         contradiction::leave_out(&mut self.attributes, &impossible)?;
         Ok(impossible
             .iter()

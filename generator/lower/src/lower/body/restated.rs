@@ -146,7 +146,7 @@ fn refuse_others<'a>(calls: impl IntoIterator<Item = &'a OperationMapping>, sink
                 "`\"{*}\"` does not apply to a request that writes no object",
             )
             .at(&own.position.child("body"), "")
-            .help("name each attribute that it takes, as in `{name: \"{name}\"}`"),
+            .help("name each attribute that it takes, in braces"),
         );
     }
 }

@@ -7,6 +7,7 @@ use crate::infer::{Proposal, json_pointer};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{EnvelopeMapping, Mapping, OperationMapping, ResourceMapping};
 use crate::openapi::{Api, Envelope, Operation};
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// `defaults.unwrap`, which inference has to know.
 pub fn default_envelope(api: &Api, mapping: &Mapping, sink: &mut Sink) -> Option<Envelope> {
@@ -112,8 +113,8 @@ fn report<'a>(
     let name = &said.unwrap;
     let schemas = calls.filter_map(Operation::success);
     let known = schemas.flat_map(|schema| json_pointer::suggestions(api, schema, name));
-    let message = format!(
-        "no response has a property `{name}` (set `undocumented: true` if the API has it anyway)"
-    );
+    let line = Suggestion::at(said.position.pointer.parent().segments()).set("undocumented", true);
+    let message =
+        format!("no response has a property `{name}` (write {line} if the API has it anyway)");
     unmatched(sink, &said.position, message, name, known.collect());
 }

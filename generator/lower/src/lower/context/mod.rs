@@ -76,6 +76,16 @@ impl<'a> Subject<'a> {
         }
     }
 
+    /// The name of its entry in the mapping, which need not exist yet.
+    pub fn entry(self) -> &'a str {
+        let split = self
+            .proposal
+            .reasons
+            .iter()
+            .find_map(crate::model::Reason::split_entry);
+        split.unwrap_or(&self.proposal.name)
+    }
+
     /// The mapping of one operation: `subject.step(|own| &own.read)`.
     pub fn step(
         self,

@@ -62,12 +62,17 @@ impl Undeleted {
             warning = warning.at(create, label);
         }
         let deletes = self.deletes.into_inner();
+        let entry = |name: &str| {
+            Suggestion::resource(provider.entry_of(&format!("{}_{name}", provider.name)))
+        };
         let lines = all.iter().filter_map(|(name, _)| {
-            let line = Suggestion::resource(name).set("delete", deletes.get(name)?.clone());
+            let line = entry(name).set("delete", deletes.get(name)?.clone());
             Some(line.to_string())
         });
-        let lines = Vec::from_iter(lines.take(MOST)).join(" and ");
-        let forget = Suggestion::resource(first).set("on_destroy", "forget");
+        let mut lines = Vec::from_iter(lines.take(MOST));
+        lines.dedup();
+        let lines = lines.join(" and ");
+        let forget = entry(first).set("on_destroy", "forget");
         let mut help = match lines.is_empty() {
             true => format!(
                 "if that is intended, write {forget} in the mapping; otherwise name the operation \

@@ -49,7 +49,7 @@ pub fn add(
     let (mut tree, omitted) = elements(subject, &name, &element, resource, sink);
     tree::record_dropped(provider, &type_name, &omitted);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
-    tree.prune(&name, sink)?;
+    tree.prune(sink)?;
     let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
     filters::add_stated(subject, &mut read, &mut arguments);
     if tree.attributes.is_empty() {

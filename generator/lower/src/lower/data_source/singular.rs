@@ -56,7 +56,7 @@ pub fn add(
     settings.settle_secrets(&tree.attributes, &tree.scope);
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
-    tree.prune(name, sink)?;
+    tree.prune(sink)?;
     let variants = unsupported::non_object_variants(api, read, "returns", Some(&answer));
     tree::record_dropped(provider, &type_name, &variants);
     let AttributeTree {

@@ -6,12 +6,14 @@ use crate::infer;
 use crate::lower::body::list_response;
 use crate::lower::operation::{pagination, request};
 use crate::lower::provider::server::Servers;
-use crate::lower::reference::{lookup, methods};
+use crate::lower::reference::{lookup, methods, stated_path};
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence, Reason};
+use crate::model::{AttributeMap, Kind, Operation, Presence, Reason};
 use crate::openapi::{self, Api};
+use crate::source::Position;
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// What finding an object needs.
 #[derive(Clone, Copy, Debug)]
@@ -44,22 +46,9 @@ impl Finding<'_> {
         let (list, need) = self.list.zip(need)?;
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
-        let element = infer::flat(self.api, &element);
-        let nested = id::UNIQUE
-            .iter()
-            .filter_map(|name| Some(format!("{}.{name}", self.holder?)));
-        let mut names = id::UNIQUE.iter().map(ToString::to_string).chain(nested);
-        let name = names.find(|name| {
-            let required = |attribute: &Attribute| {
-                attribute.presence == Presence::Required
-                    && matches!(attribute.kind, Kind::String)
-                    && element.property(&attribute.wire).is_some()
-            };
-            self.attributes.find(name).is_some_and(required)
-        })?;
+        let (wire, name) = self.key(&element)?;
         let mut call = self.call(list, None)?;
         call.unwraps = pointer;
-        let wire = self.attributes.find(&name)?.wire.clone();
         call.among = BTreeMap::from([(wire, name.clone())]);
         reasons.push(infer::reason(
             "identity.find",
@@ -69,6 +58,36 @@ impl Finding<'_> {
             ),
         ));
         Some(call)
+    }
+
+    /// The property of a list's `element` and the required attribute that tell objects apart.
+    fn key(&self, element: &Position) -> Option<(String, String)> {
+        let element = infer::flat(self.api, element);
+        let nested = id::UNIQUE
+            .iter()
+            .filter_map(|name| Some(format!("{}.{name}", self.holder?)));
+        let mut names = id::UNIQUE.iter().map(ToString::to_string).chain(nested);
+        names.find_map(|name| {
+            let attribute = self.attributes.find(&name)?;
+            let is_required = attribute.presence == Presence::Required
+                && matches!(attribute.kind, Kind::String)
+                && element.property(&attribute.wire).is_some();
+            is_required.then(|| (attribute.wire.clone(), name))
+        })
+    }
+
+    /// The `find` by the collection's list, if something tells its elements apart.
+    pub fn entry(&self) -> Option<Value> {
+        let own_list = self.own.and_then(|own| own.list.as_ref());
+        let list = self.list.filter(|list| self.call(list, None).is_some())?;
+        let (pointer, element) = list_response::elements(self.api, list, own_list)?;
+        let (wire, name) = self.key(&element)?;
+        let is_stated = own_list.is_some_and(|own| own.unwrap.is_some());
+        let unwrap = is_stated.then(|| ("unwrap", pointer.into()));
+        let keys = [("list", list.call().into())].into_iter().chain(unwrap);
+        Some(Value::object(
+            keys.chain([("where", Value::object([(wire, name.into())]))]),
+        ))
     }
 
     fn said(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
@@ -85,13 +104,22 @@ impl Finding<'_> {
             return None;
         };
         if own.same.is_empty() {
+            let help = match self.key(&element) {
+                Some((wire, name)) => {
+                    let call = own.list.as_ref().map_or(list.call(), |one| one.value.clone());
+                    let line = Suggestion::at(own.position.pointer.segments()).set("list", call);
+                    let line = line.set("where", Value::object([(wire, name.as_str().into())]));
+                    format!("if no two objects have the same `{name}`, write {line}")
+                }
+                None => "under `where`, pair a unique property of the elements with the argument that it equals".to_owned(),
+            };
             sink.push(
                 Diagnostic::error(
                     Code::MappingValue,
                     "no property is known to identify the object in the list",
                 )
                 .at(&own.position, "")
-                .help("add `where: {PROPERTY: ATTRIBUTE}`"),
+                .help(help),
             );
             return None;
         }
@@ -121,10 +149,10 @@ impl Finding<'_> {
 
     /// The call, if an attribute stands for each parameter of its path.
     fn call(&self, list: &openapi::Operation, own: Option<&OperationMapping>) -> Option<Operation> {
-        let parameters = infer::parameters(&self.named.path);
         let mut bound = self.bound.clone();
-        for (position, parameter) in infer::parameters(&list.path).into_iter().enumerate() {
-            let same = parameters.get(position).and_then(|one| self.bound.get(one));
+        for (parameter, place) in stated_path::counterparts(self.api, &list.path, &self.named.path)
+        {
+            let same = place.and_then(|one| self.bound.get(&one));
             if let Some(name) = same {
                 bound.entry(parameter).or_insert_with(|| name.clone());
             }
@@ -149,7 +177,7 @@ pub fn listed<'a>(
             sink.push(
                 Diagnostic::error(Code::MappingValue, "no operation lists these objects")
                     .at(&own.position, "")
-                    .help("name one: `list: GET /…`"),
+                    .help("name the operation that does under `list`, or remove the entry"),
             );
         }
         return known;

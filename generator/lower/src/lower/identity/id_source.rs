@@ -13,6 +13,7 @@ use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
 use crate::openapi::{self, Api, Schema, Shape};
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 pub fn decide(
     subject: Subject<'_>,
@@ -58,6 +59,8 @@ pub fn decide(
     if resource.find.is_some() {
         return;
     }
+    let on_conflict = own.and_then(|own| own.identity.on_conflict.as_ref());
+    let find = on_conflict.and_then(|_| finding.entry());
     // The server assigns an optional `id`, and a response that the document omits has it.
     let is_assigned = context.mapping.follows(Rule::ConventionalOperations)
         && id.is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
@@ -68,11 +71,11 @@ pub fn decide(
             .id()
             .and_then(|name| resource.attributes.get_mut(name));
         if !id.is_some_and(missing_id::require) {
-            missing_id::report((create, item), &proposal.name, own, sink);
+            missing_id::report(subject, (create, item), sink);
         }
     }
     if server_assigned(identity, &resource.attributes).is_some() {
-        refuse_on_conflict(own, sink);
+        refuse_on_conflict(subject, find, sink);
     }
 }
 
@@ -167,13 +170,24 @@ pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
 }
 
 /// Reports `on_conflict` of a resource whose existing objects cannot be looked up.
-fn refuse_on_conflict(own: Option<&ResourceMapping>, sink: &mut Sink) {
-    if let Some(said) = own.and_then(|own| own.identity.on_conflict.as_ref()) {
+fn refuse_on_conflict(subject: Subject<'_>, find: Option<Value>, sink: &mut Sink) {
+    if let Some(said) = subject
+        .own
+        .and_then(|own| own.identity.on_conflict.as_ref())
+    {
+        let help = match find {
+            Some(find) => format!(
+                "if no two objects agree in what `where` compares, write {}",
+                Suggestion::resource(subject.entry()).set("find", find)
+            ),
+            None => "under `find`, name a list and a unique argument, or remove `on_conflict`"
+                .to_owned(),
+        };
         let message = "an existing object cannot be looked up, because the API assigns its id";
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
                 .at(&said.position, "")
-                .help("add a lookup: `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}`"),
+                .help(help),
         );
     }
 }

@@ -2,20 +2,20 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
+use crate::lower::context::Subject;
 use crate::lower::reference::response_property::{self, Wanted};
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, PlanRule, Presence, Sent, Told};
+use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
+use tfsdk_conventions::id;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// Tells that neither the answer to `create`, nor a header of it, nor the configuration has what
 /// stands for the last parameter of `named`'s path.
-pub fn report(
-    (create, named): (&Operation, &Operation),
-    resource: &str,
-    own: Option<&ResourceMapping>,
-    sink: &mut Sink,
-) {
+pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), sink: &mut Sink) {
+    let (resource, own) = (&subject.proposal.name, subject.own);
     let parameters = infer::parameters(&named.path);
     let Some(parameter) = parameters.last() else {
         return;
@@ -45,12 +45,37 @@ pub fn report(
     if let Some(said) = said {
         diagnostic = diagnostic.at(&said.position, "not found here either");
     }
-    sink.push(diagnostic.help(format!(
-        "set `resources: {resource}: {{id: …}}` to an attribute, `header:Location`, or a pointer \
-         into the response such as `/data/id`; use `attributes: {{NAME: {{from: PROPERTY}}}}` if \
-         the property has another name, or `find: {{list: GET /…, where: {{PROPERTY: \
-         ATTRIBUTE}}}}` if only a list returns it"
-    )));
+    let others = "set `id` to an attribute, a header or a property path of the response, or name a list \
+        that returns the object under `find`";
+    let help = match new_id(subject, create) {
+        Some(name) => {
+            let line =
+                Suggestion::resource(subject.entry()).set("id", infer::json_pointer::of(&[&name]));
+            format!("if `{name}` in the response is that id, write {line}; otherwise {others}")
+        }
+        None => others.to_owned(),
+    };
+    sink.push(diagnostic.help(help));
+}
+
+/// The one property of the response that is named like the id of a new object, and not like that of a request or a task.
+fn new_id(subject: Subject<'_>, create: &Operation) -> Option<String> {
+    let api = subject.context.api;
+    let noun = naming::words(&subject.proposal.noun)?;
+    let is_own =
+        |word: &String| noun.contains(word) || ["new", "created", "inserted"].contains(&&**word);
+    let response = infer::flat(api, create.success()?);
+    let mut ids = response.properties().iter().filter(|one| {
+        let mut words = naming::words(&one.name).unwrap_or_default();
+        words.pop().is_some_and(|last| id::OPAQUE.contains(&&*last))
+            && words.iter().all(is_own)
+            && matches!(
+                infer::flat(api, &one.schema).shape,
+                Shape::String | Shape::Integer
+            )
+    });
+    let only = ids.next().filter(|_| ids.next().is_none())?;
+    Some(only.name.clone())
 }
 
 /// Whether a run may learn the id in a way that no schema shows.

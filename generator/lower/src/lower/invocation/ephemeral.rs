@@ -106,7 +106,7 @@ pub fn lower(
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
                 .at(&own.position.child("renew"), "")
-                .help("name the response attribute that holds it: `expires: ATTRIBUTE`"),
+                .help("name the response attribute that holds it under `expires`"),
         );
     }
     Ok(Some(Ephemeral {

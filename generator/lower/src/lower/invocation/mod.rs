@@ -88,7 +88,7 @@ pub fn lower(
     let settings = context.rules.of(Owner::Call, &[name], &shapes, about);
     let scope = settings.correct(&shapes, scope, None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
-    tree.prune(name, sink)?;
+    tree.prune(sink)?;
     dropped.extend(tree.take_dropped());
     let AttributeTree {
         mut attributes,

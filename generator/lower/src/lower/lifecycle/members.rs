@@ -230,9 +230,7 @@ impl<'a> Followed<'a> {
             }
         }
         if !is_placed {
-            let help = format!(
-                "write `\"{{{name}}}\"` for it in `body` or `query`, such as `body: {{id: \"{{{name}}}\"}}`"
-            );
+            let help = format!("write `\"{{{name}}}\"` for it in `body` or `query`");
             refuse(
                 operation,
                 own,

@@ -11,8 +11,9 @@ use crate::lower::context::Subject;
 use crate::mapping::{Lint, Mapping};
 use crate::model::{Confidence, Fact, Provider, Resource};
 use crate::openapi::Api;
+use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use tfsdk_conventions::suggestion::Suggestion;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Completes the doubts and reasons of a resource.
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
@@ -88,9 +89,12 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
             .iter()
             .filter(|doubt| doubt.confidence == Confidence::Low)
         {
-            let help = match doubt.alternatives.is_empty() {
+            let lines = doubt.alternatives.iter();
+            let lines = lines.filter_map(|one| whole_line(provider.entry_of(name), one));
+            let lines = Vec::from_iter(lines.map(|line| line.to_string()));
+            let help = match lines.is_empty() {
                 true => "list it under `resources`, or add it to `ignore`".to_owned(),
-                false => format!("add `{}` to its entry", doubt.alternatives.join("` or `")),
+                false => format!("if it is right for the API, write {}", lines.join(" or ")),
             };
             push(
                 format!("`{name}` has low confidence: {}", doubt.because),
@@ -98,6 +102,25 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
             );
         }
     }
+}
+
+/// An alternative of a doubt, which the model stores as a line of the resource's entry.
+fn whole_line(entry: &str, alternative: &str) -> Option<Suggestion> {
+    fn value(json: Json) -> Value {
+        match json {
+            Json::Null => Value::Null,
+            Json::Bool(one) => one.into(),
+            Json::Number(one) => Value::Number(one.to_string()),
+            Json::String(one) => one.into(),
+            Json::Array(all) => Value::list(all.into_iter().map(value)),
+            Json::Object(all) => Value::object(all.into_iter().map(|(key, one)| (key, value(one)))),
+        }
+    }
+    let keys: BTreeMap<String, Json> = crate::source::from_yaml(alternative).ok()?;
+    let keys = keys.into_iter();
+    Some(keys.fold(Suggestion::resource(entry), |line, (key, one)| {
+        line.set(&key, value(one))
+    }))
 }
 
 /// Warns of each delete of the mapping that cannot tell one object from its siblings.

@@ -328,12 +328,13 @@ impl Lint<'_> {
                 })
                 .flatten()
             {
-                let line = Suggestion::at(entry.position.pointer.segments()).set("to", property);
+                let own = Suggestion::at(entry.position.pointer.segments());
+                let (line, computed) = (own.clone().set("to", property), own.set("computed", true));
                 let message = format!(
                     "`from` without `to` removes the argument `{name}`: requests no longer have `{property}`"
                 );
                 let help =
-                    format!("to keep it, write {line}; if it is read-only, add `computed: true`");
+                    format!("to keep it, write {line}; if it is read-only, write {computed}");
                 sink.push(
                     Diagnostic::warning(Code::MappingContradiction, message)
                         .at(&entry.position.child("from"), "")

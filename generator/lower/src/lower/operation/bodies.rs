@@ -161,7 +161,7 @@ impl<'a> Bodies<'a> {
         }
 
         if bodies.read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
-            let resource = (proposal.name.as_str(), &bodies.shapes);
+            let resource = (subject.entry(), &bodies.shapes);
             envelope::doubt(
                 api,
                 (read, &bodies.position),

@@ -98,6 +98,8 @@ impl Part<'_> {
     }
 }
 
+const KEEP_OR_REMOVE: &str = "name an attribute for its response under `into`, or remove it";
+
 /// Adds what the mapping's further reads return to the read's schema.
 pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> Vec<Part<'a>> {
     let reads = subject.own.map_or(&[][..], |own| &own.parts.reads);
@@ -141,7 +143,7 @@ fn add<'a>(
             call,
             own,
             "has no response schema, and earlier reads return all arguments",
-            "add `into: NAME` to keep its response in an attribute, or remove it",
+            KEEP_OR_REMOVE,
             sink,
         );
         return None;
@@ -169,8 +171,7 @@ fn add<'a>(
     match &place {
         Place::Merged(names) if names.is_empty() => {
             let problem = "returns only properties that an earlier read has";
-            let help = "add `into: NAME` to keep its response in an attribute, or remove it";
-            refuse(call, own, problem, help, sink);
+            refuse(call, own, problem, KEEP_OR_REMOVE, sink);
             return None;
         }
         Place::Merged(_) => {}
@@ -218,7 +219,7 @@ pub fn get<'a>(
         }
         (Method::Get | Method::Post, _) => (
             "reads, so its `body` must be a template",
-            "write it as in `{name: \"{name}\"}`",
+            "write the JSON that it takes, with attribute names in braces for their values",
         ),
         _ => (
             "is neither a `GET` nor a `POST`",

@@ -224,8 +224,8 @@ fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sin
         Diagnostic::warning(Code::NameCollision, message)
             .at(&parameter.position, format!("becomes `{own}`"))
             .help(format!(
-                "nothing needs doing if the generated name suits you; otherwise write \
-                 `{own}: {{rename: NAME}}` under `attributes` in the mapping"
+                "nothing needs doing if the generated name suits you; otherwise `rename` `{own}` under \
+                 `attributes` in the mapping"
             )),
     );
 }
@@ -238,8 +238,7 @@ fn tell(
 ) {
     let help = match owner {
         Owner::Resource => format!(
-            "give it a descriptive name: `{own}: {{rename: NAME}}` in the mapping, under the \
-             resource's `attributes`"
+            "give `{own}` a descriptive name with `rename`, under the resource's `attributes` in the mapping"
         ),
         Owner::DataSource => {
             format!("nothing needs doing: configurations set this parameter as `{own}`")

@@ -45,9 +45,7 @@ fn makers(api: &Api, proposal: &Proposal) -> [(Method, String); 2] {
 pub fn help(context: Context<'_>, proposal: &Proposal) -> &'static str {
     match proposal.create.is_none() && candidate(context, proposal).is_some() {
         true => "describe its body as an object with an overlay, or remove the entry",
-        false => {
-            "name the missing operation in the entry, as in `{at: /pets, create: POST /pets/new}`, or remove the entry"
-        }
+        false => "name the missing operation under `create` or `read`, or remove the entry",
     }
 }
 

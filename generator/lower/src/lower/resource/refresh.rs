@@ -2,12 +2,13 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::json_pointer::{names, normalize, schema_at};
-use crate::lower::context::Context;
+use crate::lower::context::Subject;
 use crate::lower::reference::operation_index::spelled;
 use crate::mapping::{Extent, Mapping, Refresh, ResourceMapping};
 use crate::model::{Attribute, Fact, Kind, Operation, Presence, Resource};
 use crate::openapi::Api;
 use crate::source::Position;
+use tfsdk_conventions::suggestion::Suggestion;
 
 pub fn is_wanted(mapping: &Mapping, own: Option<&ResourceMapping>) -> bool {
     let own = own.and_then(|own| own.parts.refresh.as_ref());
@@ -16,12 +17,8 @@ pub fn is_wanted(mapping: &Mapping, own: Option<&ResourceMapping>) -> bool {
 
 /// Follows the resource's list. The default applies only where it can; the resource's own key warns. A list that would
 /// hide drift warns in both cases.
-pub fn decide(
-    context: Context<'_>,
-    own: Option<&ResourceMapping>,
-    resource: &mut Resource,
-    sink: &mut Sink,
-) {
+pub fn decide(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
+    let (context, own) = (subject.context, subject.own);
     let mapping = context.mapping;
     if !is_wanted(mapping, own) {
         return;
@@ -45,7 +42,10 @@ pub fn decide(
             key.map_or(&element, |key| &key.position),
             "each object gets its own read",
         );
-        sink.push(warning.help("set `refresh: read` for this resource, or add the property to the list with an overlay"));
+        let line = Suggestion::resource(subject.entry()).set("refresh", "read");
+        sink.push(warning.help(format!(
+            "write {line}, or add the property to the list with an overlay"
+        )));
     } else {
         (resource.reasons).push(Fact::RefreshesFromList.because("the mapping has `refresh: list`"));
     }

@@ -45,12 +45,10 @@ impl<'a> Root<'a> {
         parameters.item.splice(..0, parents);
         scope.parameters = parameters.into();
         // Rules also match a split variant by the name of its entry.
-        let entry = variant
-            .and(own)
-            .map_or(name.clone(), |own| own.position.pointer.last());
+        let entry = subject.entry();
         let mut settings = context
             .rules
-            .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
+            .of(Owner::Resource, &[name, entry], &bodies.shapes, own);
         settings.is_followed = true;
         let mut scope = settings.reshape(&bodies.shapes, scope);
         if bodies.is_assumed {
@@ -66,7 +64,7 @@ impl<'a> Root<'a> {
         let scope = settings.correct(&bodies.shapes, scope, None);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
-        reasons.extend(tree.prune_resource(name, own, sink)?);
+        reasons.extend(tree.prune_resource(entry, own, sink)?);
         reasons.extend_from_slice(&bodies.reasons);
         reasons.extend(tree.take_dropped());
         let AttributeTree {
@@ -88,7 +86,7 @@ impl<'a> Root<'a> {
         }
         bodies.adjust(&mut attributes);
         settings.settle_secrets(&attributes, &scope);
-        likely_secrets::report(&scope, name, own, sink);
+        likely_secrets::report(&scope, (name, entry), own, sink);
         if attributes.is_empty() {
             return Err("its schemas declare no properties".to_owned());
         }

@@ -75,9 +75,9 @@ fn report(subject: Subject<'_>, create: &Operation, sink: &mut Sink) {
     sink.push(
         Diagnostic::warning(Code::NoRead, message)
             .at(position, "the object created here cannot be read")
-            .help(format!(
-                "if a list returns it, name that operation: `resources: {name}: {{read: {{list: \
-                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`; otherwise nothing can be done"
-            )),
+            .help(
+                "if a list returns it, name that operation as the `list` of the entry's `read`, with the properties \
+                 that identify it under `where`; otherwise nothing can be done",
+            ),
     );
 }

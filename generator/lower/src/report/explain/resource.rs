@@ -73,8 +73,7 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     name = owner.map_or(name, |owner| analysis.short(owner));
     // Variants are described by the entry that is split.
     let mut reasons = resource.into_iter().flat_map(|one| &one.reasons);
-    let split = reasons.find(|reason| reason.is(Fact::SplitVariant));
-    if let Some(whole) = split.and_then(|reason| reason.names().last()) {
+    if let Some(whole) = reasons.find_map(Reason::split_entry) {
         name = whole;
     }
     let (section, found) = match entity.mode {

@@ -8,12 +8,13 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::schema::relations;
 use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Presence};
+use tfsdk_conventions::suggestion::Suggestion;
 
-/// Tells of what was found while the attributes of `resource` were lowered, notes included. The
+/// Tells of what was found while the attributes were lowered, notes included. Only a resource has an `entry`. The
 /// addresses are those of attributes that have to be left out.
 pub fn report(
     scope: &Scope,
-    resource: &str,
+    entry: Option<&str>,
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> Vec<String> {
@@ -33,6 +34,7 @@ pub fn report(
         if ignored {
             continue;
         }
+        let line = entry.map(|entry| Suggestion::attribute(entry, &address).set("ignore", true));
         let (diagnostic, help) = match by {
             _ if found.is_meant() => {
                 left_out.push(address.clone());
@@ -41,21 +43,20 @@ pub fn report(
             }
             Contradicted::Request if own.is_none() => {
                 left_out.push(address.clone());
+                let accepted = line.map(|line| format!(", which {line} in the mapping accepts"));
                 let help = format!(
-                    "{}; until then it is left out, as with `{address}: {{ignore: true}}` in the \
-                     mapping under `resources: {resource}: attributes:`",
-                    found.help
+                    "{}; until then it is left out{}",
+                    found.help,
+                    accepted.unwrap_or_default()
                 );
                 (Diagnostic::warning(Code::Conflict, found.message), help)
             }
-            Contradicted::Request => (
-                Diagnostic::error(Code::Conflict, found.message),
-                format!(
-                    "{}; or leave it out: write `{address}: {{ignore: true}}` in the mapping under \
-                     `resources: {resource}: attributes:`",
-                    found.help
-                ),
-            ),
+            Contradicted::Request => {
+                let other =
+                    line.map(|line| format!("; or leave it out: write {line} in the mapping"));
+                let help = format!("{}{}", found.help, other.unwrap_or_default());
+                (Diagnostic::error(Code::Conflict, found.message), help)
+            }
             Contradicted::Answer => (
                 Diagnostic::warning(Code::Conflict, found.message),
                 format!(

@@ -51,7 +51,7 @@ pub fn lower(
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
     tree.prune_resource(name, Some(own), sink)?;
     settings.settle_secrets(&tree.attributes, &tree.scope);
-    likely_secrets::report(&tree.scope, name, Some(own), sink);
+    likely_secrets::report(&tree.scope, (name, name), Some(own), sink);
     max_depth::report(&tree.scope, &tree.attributes, name, Some(own), sink);
     let mut resource = parent.bind(subject, element, tree.attributes, sink)?;
     settings.apply(&mut resource.attributes, sink);
