@@ -72,7 +72,8 @@ fn starts() -> Vec<String> {
 fn the_generator_spells_no_line_by_hand() {
     // These quote what the mapping has, give the value for a key that the message marks, or are stored in models.
     // `gen explain` shows the syntax of each key.
-    const QUOTED: [(&str, &str); 10] = [
+    const QUOTED: [(&str, &str); 11] = [
+        ("rules/fit.rs", "`type: set` gives"),
         ("explain/attribute.rs", "attributes: {{{key}"),
         ("resource/refresh.rs", "`refresh: list`"),
         ("lint/requests.rs", "with `clear: omit`"),
@@ -84,7 +85,6 @@ fn the_generator_spells_no_line_by_hand() {
         ("stainless/config.rs", "`create: post /pets`"),
         ("replay/nesting.rs", "`kind: json`"),
     ];
-    const UNCHECKED: [&str; 2] = ["lower/overrides/", "provider/authentication/"];
     let starts = starts();
     let mut faults = Vec::new();
     let folders = [
@@ -93,7 +93,7 @@ fn the_generator_spells_no_line_by_hand() {
         "generator/emit/src/render",
     ];
     let files = folders.into_iter().flat_map(sources);
-    for (path, text) in files.filter(|file| !UNCHECKED.iter().any(|one| file.0.contains(one))) {
+    for (path, text) in files {
         let is_quoted = |line: &str| {
             (QUOTED.iter()).any(|(file, part)| path.ends_with(file) && line.contains(part))
         };

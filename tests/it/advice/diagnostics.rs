@@ -315,3 +315,12 @@ fn a_security_scheme_that_is_not_used_gets_an_entry_or_a_hook() {
         assert_eq!(complaints(&document, &mapping), [""; 0]);
     }
 }
+
+#[test]
+fn two_schemes_that_share_an_attribute_are_separated() {
+    let mut document = described("crud /widgets name id,name");
+    let scheme = |url| json!({"type": "oauth2", "flows": {"clientCredentials": {"tokenUrl": url, "scopes": {}}}});
+    document["components"]["securitySchemes"] =
+        json!({"main": scheme("/a"), "partnerLogin": scheme("/b")});
+    cured(&document, "version: 4", Code::Conflict, "partner_login");
+}

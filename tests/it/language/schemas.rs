@@ -327,7 +327,7 @@ async fn an_unset_argument_is_sent_as_null_and_a_configured_one_wins() {
 fn a_correction_that_cannot_hold_is_an_error_with_its_fix() {
     let document = widgets("put", json!({"size": {"type": "string"}}));
     for (entry, part) in [
-        ("k: {type: integer}", "set `undocumented: true`"),
+        ("k: {type: integer}", "set `undocumented`"),
         (
             "k: {extra: true, from: k}",
             "`undocumented: true` in place of `extra`",

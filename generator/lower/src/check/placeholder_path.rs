@@ -49,7 +49,8 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
         },
         Kind::List(_) => "a list takes an index or `*`".to_owned(),
         Kind::Set(_) => {
-            "a set has no order, so it takes `*`, or `type: list` for an index".to_owned()
+            "a set has no order, so it takes only `*`; for an index, make its `type` a list"
+                .to_owned()
         }
         Kind::Map(_) | Kind::Json | Kind::Dynamic => "`*` needs a list or a set".to_owned(),
         scalar => format!("{} has no parts", type_words(scalar)),

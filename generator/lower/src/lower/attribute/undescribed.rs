@@ -31,7 +31,7 @@ pub fn properties(
         None if closed && !is_added(wire) => Some(
             Diagnostic::warning(Code::Malformed, format!("`{wire}` is required but not listed in `properties`, so requests may lack it"))
                 .at(&schema.position, "this schema")
-                .help("describe it under `properties`, or give it an entry with `undocumented: true` under `attributes` in the mapping"),
+                .help("describe it under `properties`, or set `undocumented` in an entry for it under `attributes` in the mapping"),
         ),
         Some(own) if naming::property(wire).is_err() && !is_named(wire) && !api.schema(&own.schema).read_only => Some(
             unnamed(wire)

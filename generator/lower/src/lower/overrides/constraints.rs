@@ -84,7 +84,7 @@ pub fn relate(
             sink.push(
                 Diagnostic::error(Code::MappingContradiction, message)
                     .at_value(&name.position, "")
-                    .help(format!("remove it here, or write `{address}: {{optional: true}}` under `attributes`")),
+                    .help("remove it here, or set `optional` in its entry under `attributes`"),
             );
         }
         let later = relation.names[index + 1..]

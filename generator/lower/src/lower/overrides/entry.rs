@@ -30,7 +30,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                     format!("`{address}` of `{resource}` cannot have that type: {why}"),
                 )
                 .at(&entry.position.child("type"), "configured here")
-                .help("write `type: json`, or remove `type`"),
+                .help("state another type, such as `json`, or remove `type`"),
             ),
             Err(Refusal::Misfit(key, why)) => sink.push(
                 Diagnostic::error(
@@ -43,7 +43,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
             Err(Refusal::Unknown(known)) => {
                 let mut message = format!("`{resource}` has no attribute `{address}`");
                 if entry.stated_type().is_some() && !entry.is_undocumented() && !entry.extra {
-                    message += "; set `undocumented: true` if the API has it anyway";
+                    message += "; set `undocumented` in this entry if the API has it anyway";
                 }
                 unmatched(sink, &entry.position, message, address, known);
             }
@@ -340,7 +340,7 @@ pub fn warn_if_required(
         sink.push(
             Diagnostic::warning(Code::MappingContradiction, message)
                 .at(position, "")
-                .help("use `{const: …, hide: true}` to send a fixed value without an attribute"),
+                .help("to send a fixed value without an attribute, set `const` and `hide` in place of `ignore`"),
         );
     }
 }

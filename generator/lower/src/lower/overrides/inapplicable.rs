@@ -61,7 +61,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
         own,
         &said,
         of,
-        "it has no `field` to poll: remove `wait`, or write `wait: {operation: …}`",
+        "it has no `field` to poll: remove `wait`, or name the `operation` that it polls",
         sink,
     );
     if !is_read {

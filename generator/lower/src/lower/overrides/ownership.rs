@@ -72,7 +72,7 @@ fn why_not(
     let Some(attribute) = attribute else {
         return Some((
             "it is inside an element of a list, set or map",
-            "remove `own: listed`, or move it to an attribute outside any collection",
+            "remove `own`, or move it to an attribute outside any collection",
         ));
     };
     let keyed = matches!(
@@ -82,17 +82,17 @@ fn why_not(
     match &attribute.kind {
         _ if attribute.presence == Presence::Computed => Some((
             "it is read-only",
-            "remove `own: listed`, or leave the attribute out with `ignore: true`",
+            "remove `own`, or leave the attribute out with `ignore`",
         )),
         Kind::List(element) | Kind::Set(element) if element.object().is_some() && !keyed => Some((
             "its elements have no key that identifies the ones Terraform manages",
-            "add `order: {key: NAME}`, with the attribute that identifies an element",
+            "under `order`, set `key` to the attribute that identifies an element",
         )),
         Kind::List(_) | Kind::Set(_) | Kind::Map(_) if operations.read.is_some() => None,
         Kind::List(_) | Kind::Set(_) | Kind::Map(_) => Some((
             "no operation reads the object, so unmanaged elements would be lost",
-            "remove `own: listed`",
+            "remove `own`",
         )),
-        _ => Some(("it is not a list, set or map", "remove `own: listed`")),
+        _ => Some(("it is not a list, set or map", "remove `own`")),
     }
 }

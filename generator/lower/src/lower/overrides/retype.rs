@@ -51,9 +51,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
         Typed::Text => match texts(&mut attribute.kind) {
             true => return Ok(()),
             false => {
-                return Err(
-                    "`type: string` needs a schema that allows only strings and other scalars",
-                );
+                return Err("a string needs a schema that allows only strings and other scalars");
             }
         },
     }
@@ -239,7 +237,7 @@ fn collection(
         && contains(&element, unstable)
     {
         return Err(
-            "its elements have computed or write-only values; `order: ignore` works for those",
+            "its elements have computed or write-only values; a list whose `order` is `ignore` works for those",
         );
     }
     Ok(contained(container, element))

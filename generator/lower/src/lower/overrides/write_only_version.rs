@@ -73,14 +73,14 @@ fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Res
             Kind::Object(inner) => beside(inner, rest, version),
             _ => Err(Refusal::No(
                 "it is inside a list, set or map, whose elements can change position",
-                "give the whole list, set or map `write_only: true` and a version",
+                "set `write_only` and `version` on the whole list, set or map",
             )),
         };
     }
     if !attribute.write_only {
         return Err(Refusal::No(
             "it is stored in the state, so Terraform already detects its changes",
-            "remove `version`, or add `write_only: true`",
+            "remove `version`, or set `write_only`",
         ));
     }
     let replaces = attribute.sent == Sent::OnCreate;

@@ -330,7 +330,7 @@ impl Entry<'_> {
                     .flatten()
                     .collect();
                 let message = format!(
-                    "{}; set `undocumented: true` beside `POST /path` if the API has it anyway",
+                    "{}; set `undocumented` beside `POST /path` if the API has it anyway",
                     lacks("operation", &call.value)
                 );
                 unmatched(sink, &call.position, message, &call.value, known);

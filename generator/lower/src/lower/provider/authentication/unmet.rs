@@ -4,6 +4,7 @@
 use super::{Access, Way, mechanism};
 use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::mapping::Mapping;
+use crate::naming;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
@@ -48,7 +49,7 @@ fn unsupported(
         (Some(Mechanism::Digest), _) => (
             "is not inferred under mapping version 1".to_owned(),
             format!(
-                "add {}, or set `version: 2`",
+                "add {}, or raise the mapping's `version`",
                 entry("account").set("digest", true)
             ),
         ),
@@ -172,7 +173,7 @@ pub fn swallowed(api: &Api, first: &Way, other: &Way, sink: &mut Sink) {
     if let Some(place) = api.scheme_places.get(lost) {
         told = told.at(place, format!("authenticates like `{kept}`"));
     }
-    sink.push(told.help(format!(
-        "separate them in the mapping: `provider: {{auth: {{NAME: {{scheme: {lost}}}}}}}`"
-    )));
+    let name = naming::attribute(lost).unwrap_or_else(|_| "other".to_owned());
+    let entry = Suggestion::at(["provider", "auth", &name]).set("scheme", lost.as_str());
+    sink.push(told.help(format!("to separate them, add {entry} to the mapping")));
 }
