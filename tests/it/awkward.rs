@@ -7,6 +7,7 @@ mod calls;
 mod changes;
 mod choices;
 mod conventions;
+mod deletions;
 mod endings;
 mod envelopes;
 mod evidence;
@@ -17,6 +18,7 @@ mod lookups;
 mod parts;
 mod rules;
 mod several_requests;
+mod subsets;
 mod unknown;
 pub(crate) mod widgets;
 

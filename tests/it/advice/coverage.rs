@@ -38,16 +38,20 @@ fn variants(source: &str, name: &str) -> Vec<String> {
 }
 
 #[test]
-fn each_remedy_of_the_provider_has_a_test_of_its_name() {
-    let source = include_str!("../../../sdk/tfsdk-rest/src/failure/remedy.rs");
+fn each_row_of_the_providers_advice_has_a_test_and_a_lookalike() {
+    let source = include_str!("../../../sdk/tfsdk-rest/src/failure/advice.rs");
     let tests = String::from_iter(
         sources("tests/it/advice/runtime")
             .into_iter()
             .map(|file| file.1),
     );
-    let mut names = [variants(source, "Remedy"), variants(source, "Setting")].concat();
+    let mut names = [variants(source, "Observation"), variants(source, "Trait")].concat();
     assert!(names.len() > 20, "{names:?}");
-    names.retain(|name| name != "attribute" && !tests.contains(&format!("async fn {name}_")));
+    names.retain(|name| {
+        let [all, lookalikes] = ["", "lookalike_"]
+            .map(|kind| tests.matches(&format!("async fn {name}_{kind}")).count());
+        name != "attribute" && (lookalikes == 0 || all == lookalikes)
+    });
     assert_eq!(names, [""; 0]);
 }
 
@@ -122,7 +126,7 @@ fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
         "generator/src/adopt",
     ];
     for (path, text) in folders.into_iter().flat_map(sources) {
-        let is_runtime = path.starts_with("sdk") && !path.ends_with("failure/remedy.rs");
+        let is_runtime = path.starts_with("sdk") && !path.ends_with("failure/advice.rs");
         let code = text
             .lines()
             .filter(|line| !line.trim_start().starts_with("//"));

@@ -250,7 +250,7 @@ fn an_optional_argument_that_cannot_be_removed() {
 }
 
 #[test]
-fn a_removed_value_that_stays_has_the_line_of_the_providers_warning() {
+fn a_removed_value_that_stays_has_the_providers_warning_and_no_guessed_default() {
     let shop = Shop::start(|call| {
         if let Some(all) = call.body.as_object_mut() {
             all.retain(|name, value| name != "size" || !value.is_null());
@@ -269,9 +269,14 @@ fn a_removed_value_that_stays_has_the_line_of_the_providers_warning() {
     let words = "shelf --overrides overrides.yaml";
     let report = shop.project.json(words, 1);
     let detail = &report["resources"]["shop_shelf"]["steps"]["remove"]["failed"][0]["detail"];
+    let detail = detail.as_str().unwrap();
+    assert!(
+        detail.contains("`size`") && !detail.contains("default: "),
+        "{detail}"
+    );
     shop.project.write(
         "mapping.yaml",
-        line_with(detail.as_str().unwrap(), "size: {default: 0}"),
+        "resources: {shelf: {attributes: {size: {default: 0}}}}",
     );
     shop.project.json(words, 0);
 }

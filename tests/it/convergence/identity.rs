@@ -212,7 +212,10 @@ async fn a_rename_happens_in_place_where_the_update_offers_it() {
 
 #[tokio::test]
 async fn a_rename_that_is_ignored_or_taken_keeps_the_old_name() {
-    for (is_taken, message) in [(false, "replace: true"), (true, "Another object")] {
+    for (is_taken, message) in [
+        (false, "still has its old `name`"),
+        (true, "Another object"),
+    ] {
         let mut shop = shop(&renamable(), "", "name", json!({"name": "a"})).await;
         shop.core.allow_identity_changes();
         shop.name("a").await;

@@ -144,7 +144,7 @@ async fn a_fallback_or_a_truncation_is_a_warning_and_stays_a_diff() {
             for part in [
                 &format!("{sent:?}"),
                 &format!("{stored:?}"),
-                "{zone: {read: never}}",
+                "configure a value that the API keeps",
             ] {
                 assert!(warnings.contains(part), "{warnings}");
             }
@@ -165,7 +165,7 @@ async fn exact_means_exact() {
     let mut lenient = api(&document, "", respelling).await;
     let warning = lenient.apply(&config).await;
     assert!(
-        warning.contains("{steps: {order: ignore}}") && !warning.contains("`code`"),
+        warning.contains("`steps`") && !warning.contains("`code`"),
         "{warning}"
     );
     lenient.converges(&config).await;

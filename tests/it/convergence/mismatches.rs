@@ -106,7 +106,7 @@ async fn a_completed_value_replaces_nothing_and_any_other_is_drift() {
     })
     .await;
     let config = json!({"rights": ["edit"]});
-    assert!(w.apply(&config).await.contains("{equal: similar}"));
+    assert!(w.apply(&config).await.contains("cannot prove"));
     assert_eq!(w.next(&config).await, Action::NoOp);
     w.on_server()["rights"] = json!(["view", "edit", "own"]);
     assert_eq!(w.next(&config).await, Action::Replace);
@@ -115,7 +115,7 @@ async fn a_completed_value_replaces_nothing_and_any_other_is_drift() {
 }
 
 #[tokio::test]
-async fn a_refused_write_stays_visible_and_names_a_mapping_line() {
+async fn a_refused_write_stays_visible_and_gets_no_line() {
     fn fixed() -> Json {
         json!({"id": "1", "title": "old", "open": true, "size": 8, "tier": "a", "tags": ["x", "y"]})
     }
@@ -140,7 +140,7 @@ async fn a_refused_write_stays_visible_and_names_a_mapping_line() {
             w.api.take();
             let warnings = w.apply(&config).await;
             assert!(
-                warnings.contains(&format!("`resources: {{widget: {{attributes: {{{name}: {{")),
+                warnings.contains(&format!("`{name}")) && !warnings.contains("`resources: "),
                 "{config}: {warnings}"
             );
             assert!(

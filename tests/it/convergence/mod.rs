@@ -48,7 +48,7 @@ pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url
 
 type Declared = (&'static Provider, Extensions);
 
-fn declare(folder: &Path, document: &Json, mapping: &str) -> Declared {
+pub(crate) fn declare(folder: &Path, document: &Json, mapping: &str) -> Declared {
     let (sources, mut sink) = (Sources::default(), generator::diagnostic::Sink::default());
     let add = |name, text| sources.add(&folder.join(name), text).unwrap();
     let inputs = Inputs {

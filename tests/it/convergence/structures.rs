@@ -229,7 +229,7 @@ async fn a_key_that_is_added_to_a_configured_map_warns_until_the_mapping_accepts
         let mut updated = storing("patch", map_of(text()), mapping, pair.clone()).await;
         updated.converges(&json!({"name": "a"})).await;
         match mapping {
-            "" => assert!(updated.apply(&config).await.contains("{equal: similar}")),
+            "" => assert!(updated.apply(&config).await.contains("admin")),
             _ => updated.converges(&config).await,
         }
     }

@@ -70,7 +70,7 @@ async fn a_similar_value_warns_once_wherever_it_is() {
             }
             let mut config = with(&place("read"));
             let warning = api.apply(&config).await;
-            for part in ["\"read\"", "\"read-write\"", "{equal: similar}"] {
+            for part in ["\"read\"", "\"read-write\"", "cannot prove"] {
                 assert!(warning.contains(part), "{schema}: {warning}");
             }
             api.plan(&config).await.expect_empty();

@@ -255,7 +255,10 @@ async fn in_the_small_core() -> Result<(), Failure> {
         assert_eq!(api.object(life.path).is_some(), kept, "{}", life.path);
     }
     assert_eq!(api.object("/stands/east/menu"), None);
-    let last = api.calls().pop().expect("a call");
+    let mut calls = api.calls().into_iter();
+    let last = calls
+        .rfind(|call| !call.line.starts_with("GET"))
+        .expect("a call");
     assert_eq!(last.line, "DELETE /stands/east?force=true");
     assert_eq!(last.headers["x-reason"], "terraform");
     core.shut_down().await

@@ -63,11 +63,15 @@ pub fn measure(root: &Path) -> Result<()> {
             let name = format!("lived-{parallelism}");
             let (cost, share) = ground.shared(1, &name, &text, &command)?;
             let counted = api.calls();
-            let needed: Calls = step
+            let mut needed: Calls = step
                 .requests
                 .iter()
                 .map(|method| ((*method).to_owned(), OBJECTS))
                 .collect();
+            if needed.contains_key("DELETE") {
+                // The provider reads the first object that it has deleted.
+                *needed.entry("GET".to_owned()).or_default() += 1;
+            }
             ensure!(
                 counted == needed,
                 "{}: {counted:?} were sent, {needed:?} are needed",

@@ -29,7 +29,7 @@ pub struct Reading {
 pub struct Similarity {
     /// The attribute as the mapping names it.
     pub attribute: String,
-    /// The attribute's mapping entry that the warning names, such as `{equal: similar}`.
+    /// The narrowest entry of the attribute that accepts this pair, such as `{equal: similar}`. The pair may still differ in meaning.
     pub mapping: String,
     /// The configured and the stored value, as JSON; null for a secret.
     pub values: [String; 2],

@@ -6,6 +6,7 @@ mod base_url;
 mod codec;
 pub(crate) mod connection;
 pub(crate) mod crypto;
+pub(crate) mod deletions;
 pub(crate) mod endpoint;
 mod limit;
 mod log;
@@ -44,7 +45,7 @@ use reqwest::Url;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 use tfsdk::Context;
 use tfsdk::collect::IntoMap as _;
 use tokio::sync::OnceCell;
@@ -78,6 +79,8 @@ pub struct Client {
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
+    pub(crate) deletions: deletions::Deletions,
+    pub(crate) provider: Option<&'static crate::declaration::Provider>,
     /// Until the next request that is no `GET`.
     pub(crate) unwritten: unwritten::Unwritten,
     /// The provider block's `default_NAME`, by the address of each attribute that takes it.
@@ -106,6 +109,8 @@ impl Client {
             http,
             successes: AtomicU64::new(0),
             recent: recent::Recent::default(),
+            deletions: deletions::Deletions::default(),
+            provider: None,
             unwritten: unwritten::Unwritten::default(),
             default_values: BTreeMap::new(),
             unchanged: unwritten::Unwritten::default(),
@@ -224,24 +229,6 @@ impl Client {
                 return result;
             }
             renewed = true;
-        }
-    }
-
-    /// The pause before the first repetition.
-    pub(crate) fn first_pause(&self) -> Duration {
-        self.settings.limits.pause
-    }
-
-    /// How long reads may confirm a write after a stop. With the write's own grace, that stays within the engine's.
-    pub(crate) fn confirming_grace(&self) -> Duration {
-        self.settings.limits.grace * 2 / 5
-    }
-
-    /// Waits, but not longer than Terraform lets it.
-    pub(crate) async fn pause_for(&self, context: &Context, pause: Duration) {
-        tokio::select! {
-            () = context.cancelled() => {}
-            () = tokio::time::sleep(pause) => {}
         }
     }
 

@@ -1,7 +1,8 @@
 //! The client's timeouts, pauses and sizes.
 
-use super::RetryPolicy;
+use super::{Client, RetryPolicy};
 use std::time::Duration;
+use tfsdk::Context;
 
 /// How patient the client is.
 #[derive(Clone, Copy, Debug)]
@@ -41,6 +42,26 @@ impl Default for Limits {
             response_bytes: 64 << 20,
             list_bytes: 32 << 20,
             retry: RetryPolicy::default(),
+        }
+    }
+}
+
+impl Client {
+    /// The pause before the first repetition.
+    pub(crate) fn first_pause(&self) -> Duration {
+        self.settings.limits.pause
+    }
+
+    /// How long reads may confirm a write after a stop. With the write's own grace, that stays within the engine's.
+    pub(crate) fn confirming_grace(&self) -> Duration {
+        self.settings.limits.grace * 2 / 5
+    }
+
+    /// Waits, but not longer than Terraform lets it.
+    pub(crate) async fn pause_for(&self, context: &Context, pause: Duration) {
+        tokio::select! {
+            () = context.cancelled() => {}
+            () = tokio::time::sleep(pause) => {}
         }
     }
 }

@@ -17,7 +17,7 @@ impl Client {
     ) -> Failure {
         let status = response.status_text();
         let message = response
-            .message(secrets)
+            .explanation(secrets)
             .filter(|said| !status.ends_with(said.as_str()) && said.as_str() != "{}")
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
         let call = request.describe(secrets);

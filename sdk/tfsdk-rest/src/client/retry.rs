@@ -98,7 +98,7 @@ pub(super) fn is_named(
         return false;
     };
     // JSON may escape characters that the user has read in the message.
-    let message = response.message(&Secrets::default());
+    let message = response.explanation(&Secrets::default());
     let body = String::from_utf8_lossy(&response.body);
     let message = message.as_ref().map_or("", Shown::as_str);
     let own = format!("{} returned {}: {message}", call(), response.status_text());

@@ -1,6 +1,6 @@
 //! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
 
-use crate::failure::{Remedy, Setting};
+use crate::failure::{Observation, Trait};
 use crate::value::Resemblance;
 use tfsdk::{AttributePath, Step, Value};
 
@@ -47,16 +47,22 @@ pub struct Finding {
     pub attribute: String,
     /// How it differs.
     pub mismatch: Mismatch,
-    /// The attribute's mapping entry that describes this behaviour, such as `{read: never}`; `{}` if there is
-    /// none without the attribute's value.
+    /// The attribute's mapping entry that follows from this behaviour, such as `{volatile: true}`; `{}` if none
+    /// does, or none without the attribute's value.
     pub mapping: String,
 }
 
 impl Finding {
-    pub(crate) fn new(attribute: String, mismatch: Mismatch, remedies: &[Remedy]) -> Self {
-        let mapping = match remedies {
-            [Remedy::Attribute(_, setting), ..] if !matches!(setting, Setting::ReadAs(_)) => {
-                setting.entry().to_string()
+    pub(crate) fn new(
+        attribute: String,
+        mismatch: Mismatch,
+        observation: Option<&Observation>,
+    ) -> Self {
+        let mapping = match observation {
+            Some(Observation::Attribute(_, observed))
+                if !matches!(observed, Trait::RespelledMember(_)) =>
+            {
+                observed.row().1.to_string()
             }
             _ => "{}".to_owned(),
         };

@@ -4,11 +4,13 @@
 use super::memory::{Fact, Memory};
 use super::variants::is_of_another_variant;
 use super::visit::{Beside, attribute_key, visit};
-use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
 use crate::value::equality::json_text;
 use crate::value::followers::is_link_of_reference;
-use crate::value::{changed, elements, enum_members, holds_secrets, is_zero, look_up, member};
+use crate::value::{
+    View, changed, elements, enum_members, equal, holds_secrets, is_zero, look_up, member,
+};
 use crate::wire::identity;
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -173,13 +175,39 @@ pub(crate) fn hide_added(
     );
 }
 
-/// Whether `plan` only gives a document members with the value null, which an import leaves out.
-pub(crate) fn adds_only_nulls(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+/// Whether the imported value `prior` already has what `plan` states. An import leaves out the members of a document
+/// that are null, and cannot know which members of a subset the configuration will have.
+pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     let lean = json_text::without_added_nulls(&attribute.kind, prior, plan);
     lean.is_some_and(|lean| !changed(attribute, &lean, prior))
+        || attribute.sameness() == Equality::Subset
+            && plan != prior
+            && is_subset(&attribute.kind, plan, prior)
 }
 
-/// Whether `plan` has no other changes than those of [`adds_only_nulls`].
+/// Only documents may have further members: a map has the same keys, and a list the same length.
+fn is_subset(kind: &Kind, plan: &Value, prior: &Value) -> bool {
+    match (kind, plan, prior) {
+        (Kind::List(element), Value::List(plan), Value::List(prior)) => {
+            plan.len() == prior.len()
+                && plan
+                    .iter()
+                    .zip(prior)
+                    .all(|(a, b)| is_subset(element, a, b))
+        }
+        (Kind::Map(element), Value::Map(plan), Value::Map(prior)) => {
+            let mut pairs = plan.values().zip(prior.values());
+            plan.keys().eq(prior.keys()) && pairs.all(|(a, b)| is_subset(element, a, b))
+        }
+        _ => {
+            let part = json_text::stated_part(kind, plan, prior);
+            plan == prior
+                || part.is_some_and(|part| equal(kind, Equality::Json, plan, &part, View::Whole))
+        }
+    }
+}
+
+/// Whether `plan` has no other changes than those of [`is_in_import`].
 pub(crate) fn is_unchanged_import(
     attributes: &'static [Attribute],
     [config, prior]: [&Value; 2],
@@ -191,7 +219,7 @@ pub(crate) fn is_unchanged_import(
         &mut unchanged,
         &Beside::root(prior, config),
         &mut |attribute, value, beside| {
-            let is_same = adds_only_nulls(attribute, value, beside.prior);
+            let is_same = is_in_import(attribute, value, beside.prior);
             if is_same || value.is_unknown() && beside.other.is_null() {
                 value.clone_from(beside.prior);
             }

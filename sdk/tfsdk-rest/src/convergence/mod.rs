@@ -8,9 +8,9 @@ pub mod findings;
 mod followers;
 mod import;
 mod memory;
+pub(crate) mod observations;
 pub(crate) mod order;
 pub(crate) mod plan;
-pub(crate) mod remedies;
 pub(crate) mod removal;
 mod restore;
 mod secrets;
@@ -26,7 +26,7 @@ pub(crate) use comparison::{
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
 pub(crate) use import::{
-    adds_only_nulls, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
+    hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable,
     presume_defaults, resets,
 };
 pub(crate) use memory::Memory;

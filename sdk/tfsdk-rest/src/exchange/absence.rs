@@ -2,75 +2,95 @@
 
 use super::{Exchange, Reply};
 use crate::declaration::{Gone, Operation};
-use crate::failure::{Failure, Remedy};
-use crate::value::pointer;
-use crate::wire::response::{Response, parse_quietly};
+use crate::failure::{Failure, Observation};
+use crate::wire::response::{Response, parse_quietly, reports_error};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::suggestion::Value;
 
-/// A line quotes only these words of an error, so that it has no secret and fits every object.
-const PHRASES: [&str; 7] = [
+/// A line quotes only these words of an error and the object's noun, so that it has no secret and fits every object.
+const AFTER_SUBJECT: [&str; 5] = [
     "not found",
     "notfound",
     "not_found",
     "does not exist",
     "doesn't exist",
-    "no such",
-    "could not find",
+];
+const BEFORE_SUBJECT: [&str; 2] = ["no such", "could not find"];
+
+const FILLERS: [&str; 11] = [
+    "a",
+    "an",
+    "the",
+    "specified",
+    "requested",
+    "given",
+    "with",
+    "id",
+    "name",
+    "was",
+    "is",
 ];
 
+const REMOVE: &str =
+    "If the object was deleted outside Terraform, remove it with `terraform state rm`.";
+
 impl Exchange<'_> {
-    /// The entry that makes an error count as gone, if its text says that.
-    pub(super) fn gone_by_error(&self, read: &Operation, response: &Response) -> Option<Remedy> {
+    /// For an error which says that the object at `path` is missing, and not its tenant, a token or a backend.
+    pub(super) fn gone_by_error(
+        &self,
+        read: &Operation,
+        path: &str,
+        response: &Response,
+    ) -> Option<Observation> {
         let is_possible = matches!(response.status, 400 | 409 | 412 | 422 | 500);
-        (is_possible && self.is_read(read)).then_some(())?;
-        let message = self.message(response)?;
-        let (text, lower) = (message.as_str(), message.as_str().to_ascii_lowercase());
-        let phrase = PHRASES.iter().find_map(|phrase| {
-            let start = lower.find(phrase)?;
-            text.get(start..start + phrase.len())
-        })?;
-        Some(Remedy::gone(read, response.status, Some(phrase.into())))
+        (is_possible && self.is_read(read)).then(|| self.says_gone(read, path, response))?
     }
 
-    pub(super) fn with_remedy(&self, reply: Reply, remedy: Option<Remedy>) -> Reply {
+    fn says_gone(&self, read: &Operation, path: &str, response: &Response) -> Option<Observation> {
+        let noun = self.resource?.type_name.rsplit('_').next()?;
+        let id = path.trim_end_matches('/').rsplit('/').next()?;
+        let said = self.explanation(response)?;
+        let quote = absence_in(said.as_str(), noun, &id.to_ascii_lowercase())?;
+        Some(Observation::ErrorSaysMissing(gone_with(
+            read,
+            response.status,
+            quote.into(),
+        )))
+    }
+
+    pub(super) fn with_observation(&self, reply: Reply, observation: Option<Observation>) -> Reply {
         match reply {
-            Reply::Refused(failure, refusal) => {
-                Reply::Refused(self.suggest(failure, remedy), refusal)
+            Reply::Refused(failure, refusal) if observation.is_some() => {
+                Reply::Refused(self.suggest(failure.advise(REMOVE), observation), refusal)
             }
             reply => reply,
         }
     }
 
-    /// Explains a successful response to `read` that is empty, or has null in place of the object.
+    /// Explains a successful response to `read` that is empty, or has an error in place of the object.
     pub(crate) fn without_object(
         &self,
         read: &Operation,
         response: &Response,
         failure: Failure,
     ) -> Failure {
-        let json = parse_quietly(&response.body).unwrap_or_default();
-        let place = pointer::of(read.unwraps);
-        let steps = Vec::from_iter(place.split('/').skip(1).map(pointer::unescape));
-        let is_null = |depth: &usize| {
-            let value = (steps[..*depth].iter()).try_fold(&json, |outer, step| outer.get(step));
-            value.is_some_and(Json::is_null)
-        };
-        let Some(depth) = (0..=steps.len())
-            .find(is_null)
-            .filter(|_| self.is_read(read))
-        else {
+        if !self.is_read(read) {
             return failure;
-        };
-        let body = (steps[..depth].iter())
-            .rfold(Value::Null, |inner, step| Value::object([(step, inner)]));
-        let failure = failure.advise(
-            "If the object was deleted outside Terraform, remove it with `terraform state rm`.",
-        );
-        self.suggest(
-            failure,
-            Some(Remedy::gone(read, response.status, Some(body))),
-        )
+        }
+        match parse_quietly(&response.body) {
+            None => failure.advise(REMOVE).with_empty_response(response.status),
+            Some(json) if reports_error(&json) => {
+                let said = self
+                    .explanation(response)
+                    .map(|said| format!("The API reports: {said}"));
+                let failure = said.iter().fold(failure, |failure, said| failure.and(said));
+                match self.says_gone(read, "", response) {
+                    None => failure,
+                    observation => self.suggest(failure.advise(REMOVE), observation),
+                }
+            }
+            Some(_) => failure,
+        }
     }
 
     fn is_read(&self, operation: &Operation) -> bool {
@@ -79,22 +99,54 @@ impl Exchange<'_> {
     }
 }
 
-impl Remedy {
-    /// A list in the mapping replaces the former one, so it repeats the known responses.
-    pub(crate) fn gone(read: &Operation, status: u16, body: Option<Value>) -> Self {
-        let entry = |status: u16, body| match body {
-            Some(body) => Value::object([("status", status.into()), ("body", body)]),
-            None => status.into(),
+/// The words of `text` which say that the `noun` or the object `id` is missing.
+fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
+    let lower = text.to_ascii_lowercase();
+    let words = |part: &'_ str| {
+        let all = part.split(|sign: char| !sign.is_alphanumeric() && sign != '-');
+        Vec::from_iter(
+            all.filter(|word| !word.is_empty() && !FILLERS.contains(word))
+                .map(str::to_owned),
+        )
+    };
+    let quote = |phrase: &str, with_noun: String| {
+        let part = if lower.contains(&with_noun) {
+            &with_noun
+        } else {
+            phrase
         };
-        let known =
-            |gone: &Gone| entry(gone.status, Json::parse(gone.body).ok().as_ref().map(value));
-        let mut all = match read.gone {
-            [] => vec![404.into(), 410.into()],
-            all => all.iter().map(known).collect(),
-        };
-        all.push(entry(status, body));
-        Self::Gone(all)
-    }
+        let start = lower.find(part)?;
+        text.get(start..start + part.len())
+    };
+    let after = AFTER_SUBJECT.iter().find_map(|phrase| {
+        let before = words(lower.split_once(phrase)?.0);
+        let subject = before.iter().rfind(|word| *word != id);
+        let is_about_it = subject.map_or(!before.is_empty(), |word| word == noun);
+        is_about_it.then(|| quote(phrase, format!("{noun} {phrase}")))?
+    });
+    after.or_else(|| {
+        BEFORE_SUBJECT.iter().find_map(|phrase| {
+            let rest = words(lower.split_once(phrase)?.1);
+            let is_about_it =
+                !rest.is_empty() && rest.iter().all(|word| word == noun || word == id);
+            is_about_it.then(|| quote(phrase, format!("{phrase} {noun}")))?
+        })
+    })
+}
+
+/// The known responses for a missing object and this one, because a list in the mapping replaces the former one.
+pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
+    let entry = |status: u16, body| match body {
+        Some(body) => Value::object([("status", status.into()), ("body", body)]),
+        None => status.into(),
+    };
+    let known = |gone: &Gone| entry(gone.status, Json::parse(gone.body).ok().as_ref().map(value));
+    let mut all = match read.gone {
+        [] => vec![404.into(), 410.into()],
+        all => all.iter().map(known).collect(),
+    };
+    all.push(entry(status, Some(body)));
+    all
 }
 
 fn value(json: &Json) -> Value {

@@ -2,7 +2,7 @@
 
 use super::{Exchange, Reply, etag};
 use crate::declaration::{IfMatch, Operation};
-use crate::failure::Failure;
+use crate::failure::{Failure, Observation, REPORT};
 use crate::wire::request::Request;
 use crate::wire::response::Response;
 use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
@@ -38,12 +38,23 @@ impl Exchange<'_> {
                 _ => break response,
             }
         };
-        let remedy = self.gone_by_error(operation, &response);
-        let reply = self.with_remedy(self.reply(&request, response), remedy);
+        let observation = self.gone_by_error(operation, &request.path, &response);
+        let reply = self.with_observation(self.reply(&request, response), observation);
         if let Reply::Accepted(accepted) = &reply {
             etag::learn(private, binding, operation, &accepted.response);
         }
         Ok(reply)
+    }
+
+    /// Explains a 428 response.
+    pub(super) fn without_condition(&self, failure: Failure, request: &Request) -> Failure {
+        if request.headers.iter().any(|(name, _)| name == IF_MATCH) {
+            return failure.advise(REPORT);
+        }
+        let failure = failure
+            .and("The API requires an If-Match header, which the provider does not send.")
+            .advise(REPORT);
+        self.suggest(failure, Some(Observation::PreconditionRequired))
     }
 }
 

@@ -1,9 +1,9 @@
 //! Errors and warnings for response values that do not match the schema.
 
 use super::Exchange;
-use crate::convergence::remedies::Case;
+use crate::convergence::observations::Case;
 use crate::declaration::Resource;
-use crate::failure::{Failure, Remedy, Setting, paragraph};
+use crate::failure::{Failure, Observation, paragraph};
 use crate::value::{Misfit, Weight};
 use crate::wire::response::Decoded;
 use tfsdk::{AttributePath, Diagnostics, Value};
@@ -27,9 +27,9 @@ impl Exchange<'_> {
     }
 
     /// Adds a line for the mapping, if the requests are about a resource.
-    pub(super) fn suggest(&self, failure: Failure, remedy: Option<Remedy>) -> Failure {
+    pub(super) fn suggest(&self, failure: Failure, observation: Option<Observation>) -> Failure {
         match self.resource {
-            Some(resource) => failure.suggest(resource.type_name, remedy.as_slice()),
+            Some(resource) => failure.suggest(resource.type_name, observation),
             None => failure,
         }
     }
@@ -42,24 +42,18 @@ impl Exchange<'_> {
         objects: [&Value; 3],
         choose: impl FnOnce(&Case<'_>) -> T,
     ) -> T {
-        let [config, prior, plan] = objects.map(|one| {
-            one.get(path)
-                .filter(|value| !value.is_null() && !value.is_unknown())
-        });
         let last = self.last_object.lock().ok();
         choose(&Case {
             resource,
             secrets: &self.secrets,
             path,
-            config,
-            prior,
-            plan,
+            objects,
             response: last.as_ref().and_then(|last| last.as_ref()),
         })
     }
 
-    /// The line that makes a value readable. `plan` is null unless the response is to a write.
-    pub(crate) fn remedy_of(&self, misfit: &Misfit, plan: &Value) -> Option<Remedy> {
+    /// What would make a value readable. `plan` is null unless the response is to a write.
+    pub(crate) fn observation_of(&self, misfit: &Misfit, plan: &Value) -> Option<Observation> {
         let resource = self
             .resource
             .filter(|_| misfit.weight != Weight::OtherVariant)?;
@@ -70,8 +64,10 @@ impl Exchange<'_> {
 
     /// Warns of a value that is read as null.
     pub(crate) fn warn_of(&self, misfit: &Misfit, plan: &Value, diagnostics: &mut Diagnostics) {
-        let line = self.resource.zip(self.remedy_of(misfit, plan));
-        let line = line.map_or_else(String::new, |(own, one)| paragraph(own.type_name, &[one]));
+        let line = self.resource.zip(self.observation_of(misfit, plan));
+        let line = line.map_or_else(String::new, |(own, one)| {
+            paragraph(own.type_name, Some(&one))
+        });
         let text = misfit.describe(&self.secrets);
         match misfit.weight {
             Weight::OtherVariant => diagnostics.warning(
@@ -108,11 +104,12 @@ pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), 
     if texts.is_empty() {
         return Ok(());
     }
-    // Without a plan, `read: never` would be a guess, and hide a response that is wrong altogether.
-    let remedy = of(decoded, Weight::Wrong)
-        .find_map(|misfit| exchange.remedy_of(misfit, &Value::Null))
-        .filter(|remedy| !matches!(remedy, Remedy::Attribute(_, Setting::NeverRead)));
-    Err(exchange.suggest(Failure::new(texts.join("\n")).or_advise(UPGRADE), remedy))
+    let observation =
+        of(decoded, Weight::Wrong).find_map(|misfit| exchange.observation_of(misfit, &Value::Null));
+    Err(exchange.suggest(
+        Failure::new(texts.join("\n")).or_advise(UPGRADE),
+        observation,
+    ))
 }
 
 /// Warns of the values that are read as null in a response that is usable otherwise.

@@ -6,6 +6,7 @@ mod confirming;
 pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
+mod in_use;
 mod misfits;
 mod not_found;
 pub(crate) mod origin;
@@ -17,13 +18,14 @@ pub(crate) mod shared_list;
 pub(crate) mod siblings;
 mod writes;
 
+pub(crate) use absence::gone_with;
 pub(crate) use misfits::{fitting, other_forms};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource, Whole};
-use crate::failure::{Failure, REPORT, RETRY, Remedy};
+use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
 use crate::value::Misfit;
@@ -177,7 +179,7 @@ impl<'a> Exchange<'a> {
     /// That a success has an error in the place of what was `wanted`.
     pub(crate) fn disguised(&self, accepted: &Accepted, wanted: &str) -> Failure {
         let said = self
-            .message(&accepted.response)
+            .explanation(&accepted.response)
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
         Failure::new(format!(
             "{} returned {}, but not {wanted}{said}",
@@ -193,6 +195,11 @@ impl<'a> Exchange<'a> {
     /// What the server itself says in a response.
     pub(crate) fn message(&self, response: &Response) -> Option<Shown> {
         response.message(&self.secrets)
+    }
+
+    /// The same with its reasons, for messages.
+    pub(crate) fn explanation(&self, response: &Response) -> Option<Shown> {
+        response.explanation(&self.secrets)
     }
 
     /// Text of a response, for messages.
@@ -341,17 +348,14 @@ impl<'a> Exchange<'a> {
         } else {
             self.note_rejection(&response);
             let failure = self.client.refusal(request, &response, &self.secrets);
+            let failure =
+                failure.in_use(request.method != Method::Get && self.says_in_use(&response));
             let failure = match response.status {
                 412 => not_the_version(failure, request, &response),
                 400 | 422 if request.body.is_some() => {
                     rejected::locate(failure, self.attributes, &response.body)
                 }
-                428 => {
-                    let failure = failure
-                        .and("The API requires an If-Match header, which the provider does not send.")
-                        .advise(REPORT);
-                    self.suggest(failure, Some(Remedy::EtagRequired))
-                }
+                428 => self.without_condition(failure, request),
                 408 | 500..=599 if response.late.is_none() => failure.passing(),
                 _ if response.is_rate_limited() && response.late.is_none() => failure.passing(),
                 _ => failure,

@@ -1,8 +1,8 @@
 //! Why an operation failed, and what the user can do about it.
 
-mod remedy;
+mod advice;
 
-pub(crate) use remedy::{Lookup, Place, Remedy, Setting, paragraph};
+pub(crate) use advice::{Lookup, Observation, Place, Trait, paragraph};
 
 use std::fmt;
 use tfsdk::{AttributePath, Diagnostics};
@@ -31,6 +31,8 @@ pub(crate) struct Failure {
     attribute: Option<AttributePath>,
     /// The status of the error response.
     status: Option<u16>,
+    /// The status of a successful response without a body.
+    empty_status: Option<u16>,
     /// Whether the text already says how the new object was saved.
     describes_state: bool,
     /// Whether it may pass by itself.
@@ -41,6 +43,8 @@ pub(crate) struct Failure {
     is_conflict: bool,
     /// Whether the API says that the object that was looked up does not exist.
     is_missing: bool,
+    /// Whether the API says that other objects depend on this one.
+    is_in_use: bool,
     /// The headline, where the kind of failure has one of its own.
     summary: Option<&'static str>,
 }
@@ -53,11 +57,13 @@ impl Failure {
             for_maintainer: None,
             attribute: None,
             status: None,
+            empty_status: None,
             describes_state: false,
             passing: false,
             is_unanswered: false,
             is_conflict: false,
             is_missing: false,
+            is_in_use: false,
             summary: None,
         }
     }
@@ -78,6 +84,16 @@ impl Failure {
     pub(crate) fn with_status(mut self, status: u16) -> Self {
         self.status = Some(status);
         self
+    }
+
+    #[must_use]
+    pub(crate) fn with_empty_response(mut self, status: u16) -> Self {
+        self.empty_status = Some(status);
+        self
+    }
+
+    pub(crate) fn empty_status(&self) -> Option<u16> {
+        self.empty_status
     }
 
     /// Marks a text that says how the new object was saved.
@@ -162,6 +178,16 @@ impl Failure {
         self.is_missing
     }
 
+    #[must_use]
+    pub(crate) fn in_use(mut self, is_in_use: bool) -> Self {
+        self.is_in_use = is_in_use;
+        self
+    }
+
+    pub(crate) fn is_in_use(&self) -> bool {
+        self.is_in_use
+    }
+
     /// Whether asking again later may help.
     pub(crate) fn is_passing(&self) -> bool {
         self.passing
@@ -212,11 +238,11 @@ impl Failure {
         self
     }
 
-    /// Sets the mapping lines that may prevent the failure, if there are any.
+    /// Sets the mapping line that follows from `observation`, if there is one.
     #[must_use]
-    pub(crate) fn suggest(mut self, type_name: &str, remedies: &[Remedy]) -> Self {
-        if let Some(text) = remedy::sentences(type_name, remedies) {
-            self.for_maintainer = Some(text.into());
+    pub(crate) fn suggest(mut self, type_name: &str, observation: Option<Observation>) -> Self {
+        if let Some(observation) = observation {
+            self.for_maintainer = Some(observation.sentence(type_name).into());
         }
         self
     }

@@ -198,7 +198,8 @@ async fn hooks_step_in_at_every_call() {
         put.contains(r#""cupSize":"SMALL""#) && put.contains(r#""was":"big""#),
         "{put}"
     );
-    assert_eq!(lines.last().unwrap(), "DELETE /drinks/7?was=Tea {}");
+    let last_write = lines.iter().rfind(|line| !line.starts_with("GET"));
+    assert_eq!(last_write.unwrap(), "DELETE /drinks/7?was=Tea {}");
 }
 
 #[tokio::test]

@@ -13,6 +13,25 @@ use crate::wire::request::{Content, Phase};
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 
+/// Terraform destroys a resource before it updates those that have referred to it.
+const WAYS_OUT: &str = "If another resource refers to it, remove that reference in a separate apply first, for example \
+    with `-target`. To do both in one apply, or to replace the object, first apply `lifecycle { create_before_destroy \
+    = true }` to this resource. If an object outside Terraform uses it, detach or delete that one. To keep the \
+    object, run `terraform state rm`.";
+
+/// Names the ways out of a refused delete, if the object may be in use.
+fn with_ways_out(failure: Failure) -> Failure {
+    match failure.status() {
+        _ if failure.is_in_use() => {
+            failure.or_advise(&format!("The object seems to be in use. {WAYS_OUT}"))
+        }
+        Some(400 | 409 | 422 | 423 | 424) => failure.or_advise(&format!(
+            "Check whether the object is in use, protected or busy. {WAYS_OUT}"
+        )),
+        _ => failure,
+    }
+}
+
 impl RestResource {
     pub(super) async fn delete_object(
         &self,
@@ -67,11 +86,13 @@ impl RestResource {
                 let send = || self.send_write(&exchange, Write::Delete(delete), &known, content);
                 let mut reply = send().await?;
                 if let Reply::Refused(failure, Refusal::Conflict) = reply {
-                    if self.out_of_the_way(&exchange, &request, failure).await? {
+                    let refusal = with_ways_out(failure);
+                    if self.out_of_the_way(&exchange, &request, refusal).await? {
                         return self.after_delete(&exchange, &known, content).await;
                     }
                     reply = send().await?;
                 }
+                let mut may_linger = false;
                 match reply {
                     Reply::Gone(failure) => {
                         self.confirm_deleted(&exchange, delete, &known, failure)
@@ -80,14 +101,25 @@ impl RestResource {
                     Reply::Refused(failure, _)
                         if Box::pin(self.means_gone(&exchange, &failure, &known)).await => {}
                     reply => {
-                        let accepted = reply.carried_out()?;
+                        let accepted = reply.carried_out().map_err(with_ways_out)?;
                         self.check_reported_error(&exchange, &accepted, &known)
-                            .await?;
+                            .await
+                            .map_err(with_ways_out)?;
                         let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
                         self.wait_gone(&exchange, &underway, &known).await?;
+                        // An element is removed by an update of its parent.
+                        may_linger = binding.element.is_none() && !self.is_waited_for(&underway);
                     }
                 }
-                self.after_delete(&exchange, &known, content).await
+                // A request after the delete may be what removes the object.
+                self.after_delete(&exchange, &known, content).await?;
+                match may_linger {
+                    true => {
+                        self.outwait_lingering(&exchange, &known, &mut response.diagnostics)
+                            .await
+                    }
+                    false => Ok(()),
+                }
             }
         }
     }

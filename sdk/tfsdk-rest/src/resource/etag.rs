@@ -5,7 +5,7 @@ use super::RestResource;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, etag, fitting};
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Observation};
 use crate::value::{at, changed, put};
 use crate::wire::request::{Content, Phase, carries};
 use crate::wire::response::Response;
@@ -294,7 +294,7 @@ impl RestResource {
                  the provider's maintainer.",
                 read.call
             ))
-            .suggest(self.declaration.type_name, &[Remedy::EtagNever])),
+            .suggest(self.declaration.type_name, Some(Observation::NoEtag))),
         }
     }
 }

@@ -4,7 +4,7 @@ use super::RestResource;
 use super::evidence::Likeness;
 use crate::declaration::Presence;
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Remedy, Setting};
+use crate::failure::Failure;
 use crate::value::time::creation_time;
 use crate::value::{at, declared, fill, put};
 use tfsdk::Value;
@@ -100,16 +100,11 @@ impl RestResource {
             let (planned, answered) = (exchange.shown(planned), exchange.shown(answered));
             moves.push(format!("`{name}` was {planned} and is now {answered}"));
         }
-        let name = other[0].0;
         Err(Failure::new(format!(
             "The update was accepted and changed the object's ID: {}. The state has the new ID. \
              Apply again to update the resources that refer to it.",
             moves.join(" and ")
-        ))
-        .suggest(
-            self.declaration.type_name,
-            &[Remedy::Attribute(name.to_owned(), Setting::Volatile)],
-        ))
+        )))
     }
 }
 

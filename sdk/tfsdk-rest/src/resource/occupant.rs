@@ -63,7 +63,7 @@ impl RestResource {
     }
 
     /// Whether the object is only a key with an empty list of values.
-    fn is_blank(&self, found: &Decoded) -> bool {
+    pub(super) fn is_blank(&self, found: &Decoded) -> bool {
         let identity = self.identity();
         let attributes = self.declaration.attributes.iter();
         let content = attributes.filter(|one| one.returned && !identity.contains(&one.name));
@@ -73,7 +73,7 @@ impl RestResource {
         matches!(values[..], [Value::List(all) | Value::Set(all)] if all.is_empty())
     }
 
-    async fn finds_any_id(&self, exchange: &Exchange<'_>, known: &Value) -> bool {
+    pub(super) async fn finds_any_id(&self, exchange: &Exchange<'_>, known: &Value) -> bool {
         let Some(name) = self.identity().pop() else {
             return false;
         };

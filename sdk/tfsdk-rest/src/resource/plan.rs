@@ -1,7 +1,7 @@
 //! The plan of a change to an existing object: corrections from its private state, and warnings.
 
 use super::{RestResource, replacement};
-use crate::convergence::remedies::Case;
+use crate::convergence::observations::Case;
 use crate::convergence::{Memory, is_unchanged_import, plan, resets, substitutes};
 use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
@@ -83,12 +83,10 @@ impl RestResource {
                 resource: self.declaration,
                 secrets: &secrets,
                 path: &steps.fold(AttributePath::root(), |path, name| path.attribute(name)),
-                config: None,
-                prior: Some(configured),
-                plan: None,
+                objects: [&Value::Null, prior, &Value::Null],
                 response: None,
             };
-            let remedy = case.of_substitute(stored.as_ref());
+            let observation = stored.as_ref().and_then(|one| case.of_substitute(one));
             let values = stored.map_or_else(
                 || "has another value in the API than in the state".to_owned(),
                 |stored| {
@@ -102,7 +100,7 @@ impl RestResource {
                 format!(
                     "`{address}` {values}. Only a create can set it, and a replacement would end the same way. Configure \
                      the API's value, which keeps the object, or another value that the API accepts.{}",
- paragraph(self.declaration.type_name, &[remedy])
+                    paragraph(self.declaration.type_name, observation.as_ref())
                 ),
             );
         }

@@ -4,10 +4,10 @@ use super::RestResource;
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
-    keep_secrets, substitutes,
+    keep_secrets, observations, substitutes,
 };
 use crate::exchange::Exchange;
-use crate::failure::{Remedy, Setting, paragraph};
+use crate::failure::paragraph;
 use crate::value::{fill, is_zero, member, put};
 use crate::wire::request::{Content, Phase, Sending};
 use std::sync::Arc;
@@ -278,26 +278,16 @@ impl RestResource {
             ..
         } = written.content;
         let objects = [config, prior, plan];
-        let is_in_new_map = path.parent().is_some_and(|map| {
-            config.get(&map).is_some_and(|one| one.as_map().is_some())
-                && prior.get(&map).is_none_or(Value::is_null)
-        });
-        let (address, mut remedies) = exchange.case(self.declaration, path, objects, |case| {
-            (
-                case.address(),
-                case.of_difference(difference, is_in_new_map),
-            )
-        });
-        // No create has shown that a new object would store any value that is configured for an imported one.
-        if self.private.get().imported {
-            remedies.retain(|one| !matches!(one, Remedy::Attribute(_, Setting::Replace)));
-        }
+        let address = observations::address(self.declaration, path);
         if let Some(misfit) = exchange.unreadable(path) {
             // The API has a value, and only the provider reads it as null.
             exchange.warn_of(&misfit, plan, diagnostics);
-            let remedy = exchange.remedy_of(&misfit, plan);
-            return Finding::new(address, difference.mismatch, remedy.as_slice());
+            let observation = exchange.observation_of(&misfit, plan);
+            return Finding::new(address, difference.mismatch, observation.as_ref());
         }
+        let observation = exchange.case(self.declaration, path, objects, |case| {
+            case.of_difference(difference)
+        });
         let [planned, returned] = match &difference.values {
             Some((planned, returned)) => exchange
                 .shown_pair([planned, returned])
@@ -337,8 +327,8 @@ impl RestResource {
                  a value that the API keeps."
             }
             (Some(_), _) => {
-                "If the next plan shows a diff, configure a value that the API keeps, or add the attribute \
-     to `ignore_changes`."
+                "Check the value in the API. If the next plan shows a diff, configure a value that the API keeps, or \
+                 report this to the provider's maintainer. Use `ignore_changes` only if the difference is harmless."
             }
             (None, true) => {
                 "If the next plan shows a diff, configure the API's value, or clear it \
@@ -349,10 +339,10 @@ impl RestResource {
         let detail = format!(
             "`{}` {contrast}.{cause} {action}{}",
             exchange.shown_text(&path.to_string()),
-            paragraph(self.declaration.type_name, &remedies)
+            paragraph(self.declaration.type_name, observation.as_ref())
         );
         diagnostics.attribute_warning(path.clone(), summary, detail);
-        Finding::new(address, difference.mismatch, &remedies)
+        Finding::new(address, difference.mismatch, observation.as_ref())
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use crate::exchange::siblings::Writing;
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Observation};
 use std::sync::{Arc, PoisonError};
 
 impl RestResource {
@@ -36,7 +36,10 @@ impl RestResource {
         writing: Option<Arc<Writing>>,
         failure: Failure,
     ) -> Failure {
-        if !failure.may_be_busy() || !writing.is_some_and(|own| own.has_overlapped()) {
+        if !failure.may_be_busy()
+            || failure.is_in_use()
+            || !writing.is_some_and(|own| own.has_overlapped())
+        {
             return failure;
         }
         failure
@@ -45,6 +48,9 @@ impl RestResource {
                  not allow. Apply again with `-parallelism=1`. If the error persists, resolve the \
                  conflict that the API reports.",
             )
-            .suggest(self.declaration.type_name, &[Remedy::Lock])
+            .suggest(
+                self.declaration.type_name,
+                Some(Observation::ConflictWithSibling),
+            )
     }
 }

@@ -1,14 +1,14 @@
-//! The warnings about similar values that a write would give, for tools that send requests of their own.
+//! The similar values that a write would warn of, for tools that send requests of their own.
 
 use crate::client::observe::{Codec, Similarity};
-use crate::convergence::remedies::Case;
+use crate::convergence::observations::{address, chain, is_masked};
 use crate::convergence::{Carried, Difference, Leniency, Memory, compare_write};
-use crate::failure::Remedy;
-use crate::value::secrets::Secrets;
-use crate::value::untyped;
+use crate::declaration::{Attribute, Equality, Form, Kind};
+use crate::value::equality::json_text;
+use crate::value::{View, equal, untyped};
 use crate::wire::response::decode;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk::{Step, Value};
 
 impl Codec {
     /// The values of `object` that are only similar to those of `config`. `object` is JSON without its envelope, read
@@ -31,24 +31,56 @@ impl Codec {
     }
 
     fn similarity(self, difference: &Difference) -> Option<Similarity> {
-        let case = Case {
-            resource: self.0,
-            secrets: &Secrets::default(),
-            path: &difference.path,
-            config: None,
-            prior: None,
-            plan: None,
-            response: None,
-        };
-        let Remedy::Attribute(attribute, setting) = case.of_difference(difference, false).pop()?
-        else {
-            return None;
-        };
+        let attribute = chain(self.0, &difference.path).pop()?;
         let values = <[Value; 2]>::from(difference.values.clone().unwrap_or_default());
         Some(Similarity {
-            attribute,
-            mapping: setting.entry().to_string(),
+            attribute: address(self.0, &difference.path),
+            mapping: accepting(attribute, difference).to_owned(),
             values: values.map(|one| untyped::json(&one).unwrap_or_default().to_string()),
         })
+    }
+}
+
+/// The narrowest entry that accepts a similar value. It is no advice: only a tool that has tried several values can
+/// tell whether it hides a real difference.
+fn accepting(attribute: &Attribute, difference: &Difference) -> &'static str {
+    const SIMILAR: &str = "{equal: similar}";
+    const FORMATS: [(Equality, &str); 5] = [
+        (Equality::CaseInsensitive, "{equal: case_insensitive}"),
+        (Equality::Form(Form::Decimal), "{equal: decimal}"),
+        (Equality::Form(Form::DnsName), "{equal: dns_name}"),
+        (Equality::Form(Form::Duration), "{equal: duration}"),
+        (Equality::Form(Form::Quantity), "{equal: quantity}"),
+    ];
+    let Some((sent, stored)) = &difference.values else {
+        return SIMILAR;
+    };
+    let kind = &attribute.kind;
+    let accepts = |equality, stored| equal(kind, equality, sent, stored, View::Returned);
+    let is_plain = matches!(kind, Kind::String) && attribute.sameness() == Equality::Exact;
+    let is_document = is_plain && sent.as_str().and_then(json_text::within).is_some()
+        || matches!(kind, Kind::Json | Kind::Dynamic);
+    let stated = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
+    // `order` would replace another equality.
+    let has_order = matches!(kind, Kind::List(_))
+        && matches!(
+            attribute.sameness(),
+            Equality::Exact | Equality::MatchedBy(_)
+        )
+        && matches!(difference.path.steps().last(), Some(Step::Attribute(_)));
+    match FORMATS
+        .iter()
+        .find(|(one, _)| is_plain && accepts(*one, stored))
+    {
+        _ if attribute.is_argument() && is_masked([sent, stored]) => "{sensitive: true}",
+        _ if stated
+            .as_ref()
+            .is_some_and(|part| accepts(Equality::Json, part)) =>
+        {
+            "{equal: subset}"
+        }
+        Some((_, entry)) => entry,
+        None if has_order && accepts(Equality::Unordered, stored) => "{order: ignore}",
+        None => SIMILAR,
     }
 }

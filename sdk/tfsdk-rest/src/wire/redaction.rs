@@ -30,11 +30,7 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
     {
         return MASK.to_owned();
     }
-    let mut names = BTreeSet::new();
-    for attributes in secrets.attributes() {
-        hidden(attributes, &mut names);
-    }
-    mask(&mut json, &names);
+    mask_by_name(&mut json, secrets);
     let text = secrets.mask_start(
         &json.to_string(),
         crate::value::secrets::Ending::Whole,
@@ -44,6 +40,15 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
         Some((end, _)) => format!("{}… ({} bytes)", &text[..end], bytes.len()),
         None => text,
     }
+}
+
+/// Masks the members that are named like a secret or a sensitive attribute.
+pub(super) fn mask_by_name(json: &mut Json, secrets: &Secrets) {
+    let mut names = BTreeSet::new();
+    for attributes in secrets.attributes() {
+        hidden(attributes, &mut names);
+    }
+    mask(json, &names);
 }
 
 /// `name=value` pairs as one text.

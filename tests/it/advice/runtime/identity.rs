@@ -23,19 +23,43 @@ fn answering(receipt: fn(&Json) -> Json) -> impl Server {
 }
 
 #[tokio::test]
-async fn possible_id_for_a_response_with_an_unknown_property() {
+async fn read_by_other_id_in_an_unknown_property() {
     let server = answering(|widget| json!({"ticket": widget["id"]}));
     cures_applies((&plain(), ""), server, &[named("a")], "id: /ticket").await;
 }
 
+fn unlisted() -> Json {
+    let mut document = plain();
+    document["paths"]["/widgets"]
+        .as_object_mut()
+        .unwrap()
+        .remove("get");
+    document
+}
+
 #[tokio::test]
-async fn proven_id_for_an_object_that_its_name_does_not_address() {
+async fn read_by_other_id_lookalike_addresses_another_object() {
+    let script = async |api: &mut Api| {
+        let theirs = json!({"id": "7", "name": "other"});
+        api.store().widgets.insert("7".to_owned(), theirs);
+        apply_all(api, &[named("a")]).await
+    };
+    no_line(
+        (&unlisted(), ""),
+        answering(|_| json!({"ticket": 7})),
+        script,
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn read_by_other_id_than_its_name() {
     let server = |store: &mut Store, line: &str, body: &Json| store.respond(line, body);
     cures_applies((&by_name(), ""), server, &[named("a")], "id: /id").await;
 }
 
 #[tokio::test]
-async fn computed_for_a_required_id_that_the_server_assigns() {
+async fn assigned_id_that_the_document_requires() {
     let widget = "Widget=id!,name!";
     let document = described(&format!("crud /widgets {widget} {widget}"));
     let server = |store: &mut Store, line: &str, body: &Json| store.respond(line, body);
@@ -51,7 +75,33 @@ async fn computed_for_a_required_id_that_the_server_assigns() {
 }
 
 #[tokio::test]
-async fn find_for_a_response_without_an_id() {
+async fn assigned_id_lookalike_is_the_configured_one_with_a_suffix() {
+    let widget = "Widget=id!,name!";
+    let document = described(&format!("crud /widgets {widget} {widget}"));
+    let server = |store: &mut Store, line: &str, body: &Json| match line {
+        "POST /widgets" => {
+            let widget = json!({"id": "mine-2", "name": "a"});
+            store.widgets.insert("mine-2".to_owned(), widget.clone());
+            (201, widget)
+        }
+        _ => store.respond(line, body),
+    };
+    let problem = no_line_for(
+        (&document, ""),
+        server,
+        &[json!({"name": "a", "id": "mine"})],
+    )
+    .await;
+    assert!(problem.contains("mine-2"), "{problem}");
+}
+
+#[tokio::test]
+async fn no_usable_id_lookalike_has_no_list() {
+    no_line_for((&unlisted(), ""), answering(|_| json!({})), &[named("a")]).await;
+}
+
+#[tokio::test]
+async fn no_usable_id_in_the_response() {
     cures_applies(
         (&plain(), ""),
         answering(|_| json!({})),
@@ -62,7 +112,7 @@ async fn find_for_a_response_without_an_id() {
 }
 
 #[tokio::test]
-async fn find_for_a_response_with_the_id_of_another_object() {
+async fn no_usable_id_but_that_of_another_object() {
     let server = answering(|_| json!({"data": {"id": "theirs"}}));
     let script = async |api: &mut Api| {
         let theirs = json!({"id": "theirs", "name": "other"});
@@ -74,7 +124,20 @@ async fn find_for_a_response_with_the_id_of_another_object() {
 }
 
 #[tokio::test]
-async fn wrap_for_a_name_that_only_the_create_has_in_an_object() {
+async fn request_envelope_lookalike_has_other_members_than_the_object() {
+    let document = described(
+        "post /widgets draft@Draft,notify? Widget=id,name
+        get /widgets/{id} - Widget=id,name
+        delete /widgets/{id} - -
+        post /checks Draft=template! -",
+    );
+    let config = json!({"draft": {"template": "a"}});
+    let problem = no_line_for((&document, ""), answering(|_| json!({})), &[config]).await;
+    assert!(problem.contains("the response lacks"), "{problem}");
+}
+
+#[tokio::test]
+async fn request_envelope_that_only_the_create_has() {
     let document = described(
         "post /widgets draft@Draft,notify? Widget=id,name
         get /widgets - *Widget=id,name
@@ -104,7 +167,7 @@ async fn wrap_for_a_name_that_only_the_create_has_in_an_object() {
 }
 
 #[tokio::test]
-async fn read_retry_for_a_read_that_lags() {
+async fn new_object_not_found_while_reads_lag() {
     let server = |store: &mut Store, line: &str, body: &Json| {
         store.count += usize::from(line == "GET /widgets/w1");
         match line {
@@ -113,27 +176,36 @@ async fn read_retry_for_a_read_that_lags() {
             _ => store.respond(line, body),
         }
     };
-    let mut document = plain();
-    document["paths"]["/widgets"]
-        .as_object_mut()
-        .unwrap()
-        .remove("get");
-    let subject = (&document, "consistency: {read_retry: 1s}");
+    let subject = (&unlisted(), "consistency: {read_retry: 1s}");
     cures_applies(subject, server, &[named("a")], "read_retry").await;
 }
 
 #[tokio::test]
-async fn adopt_for_an_object_that_always_exists() {
+async fn new_object_not_found_lookalike_is_denied() {
+    let server = |store: &mut Store, line: &str, body: &Json| match line {
+        "GET /widgets/w1" => (403, json!({"message": "forbidden"})),
+        _ => answering(|widget| json!({"id": widget["id"]}))(store, line, body),
+    };
+    no_line_for((&unlisted(), ""), server, &[named("a")]).await;
+}
+
+#[tokio::test]
+async fn returned_namesake_lookalike_is_found_before_the_create_and_not_adopted() {
     let script = async |api: &mut Api| {
         api.store().widgets.insert("a".to_owned(), named("a"));
-        let warning = apply_all(api, &with_it([json!("x")])).await;
-        match warning.starts_with("The object (`name` = \"a\") already existed") {
-            true => unless_planned(api, &with_it([json!("x")])[0], Action::NoOp).await,
-            false => warning,
-        }
+        apply_all(api, &with_it([json!("x")])).await
     };
-    let server = |store: &mut Store, line: &str, body: &Json| store.respond(line, body);
-    cures((&by_name(), ""), server, script, "on_conflict: adopt").await;
+    let problem = no_line((&by_name(), ""), Store::respond, script).await;
+    assert!(problem.contains("Import it"), "{problem}");
+}
+
+#[tokio::test]
+async fn may_have_existed_lookalike_is_created_with_another_value() {
+    let server = |store: &mut Store, line: &str, body: &Json| match line {
+        "POST /widgets" => storing(json!("other"))(store, line, body),
+        _ => store.respond(line, body),
+    };
+    no_line_for((&plain(), ""), server, &with_it([json!("x")])).await;
 }
 
 /// A create returns the widget that has its name already. The script fails if that request is sent.
@@ -157,12 +229,12 @@ async fn cures_get_or_create(entry: &str, part: &str) {
 }
 
 #[tokio::test]
-async fn find_first_for_a_create_that_returns_an_existing_object() {
+async fn may_have_existed_with_other_values() {
     cures_get_or_create("", "on_conflict: error").await;
 }
 
 #[tokio::test]
-async fn refuse_existing_for_a_create_that_returns_the_object_that_was_found() {
+async fn returned_namesake_that_was_found() {
     cures_get_or_create(
         "find: {list: GET /widgets, where: {name: name}}",
         "{on_conflict: error}",
@@ -171,7 +243,7 @@ async fn refuse_existing_for_a_create_that_returns_the_object_that_was_found() {
 }
 
 #[tokio::test]
-async fn volatile_for_an_id_that_an_update_changes() {
+async fn an_id_that_an_update_changes_gets_no_line_that_replaces_dependents() {
     let server = |store: &mut Store, line: &str, body: &Json| match line.starts_with("PUT") {
         true => {
             store.widgets.clear();
@@ -179,17 +251,12 @@ async fn volatile_for_an_id_that_an_update_changes() {
         }
         false => store.respond(line, body),
     };
-    cures_applies(
-        (&plain(), ""),
-        server,
-        &with_it([json!("x"), json!("y")]),
-        "id: {volatile: true}",
-    )
-    .await;
+    let problem = no_line_for((&plain(), ""), server, &with_it([json!("x"), json!("y")])).await;
+    assert!(problem.contains("The state has the new ID"), "{problem}");
 }
 
 #[tokio::test]
-async fn replace_for_a_name_that_an_update_does_not_change() {
+async fn a_name_that_an_update_does_not_change_gets_no_line_that_replaces() {
     let server = |store: &mut Store, line: &str, body: &Json| match line.split_once(' ') {
         Some(("POST", _)) => {
             store
@@ -201,11 +268,6 @@ async fn replace_for_a_name_that_an_update_does_not_change() {
         _ => store.respond(line, body),
     };
     let subject = (&by_name(), "attributes: {name: {replace: false}}");
-    cures_applies(
-        subject,
-        server,
-        &[named("a"), named("b")],
-        "name: {replace: true}",
-    )
-    .await;
+    let problem = no_line_for(subject, server, &[named("a"), named("b")]).await;
+    assert!(problem.contains("still has its old `name`"), "{problem}");
 }

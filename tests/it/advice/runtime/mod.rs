@@ -1,9 +1,11 @@
-//! The lines in the errors and warnings of a running provider. A test's name starts with that of its `Remedy` or
-//! `Setting` in `tfsdk-rest`.
+//! The lines in the errors and warnings of a running provider. A test's name starts with its row in `failure/advice.rs`
+//! of `tfsdk-rest`, and goes on with `lookalike` if there must be no line.
 
 mod absence;
+mod differences;
 mod identity;
 mod requests;
+mod similarities;
 mod values;
 
 use super::{complaints, described, line_with, merged, suggested};
@@ -96,6 +98,63 @@ async fn cures_applies(
         part,
     )
     .await
+}
+
+/// `script` goes wrong, and nothing is said to the maintainer in a line.
+async fn no_line(
+    (document, entry): (&Json, &str),
+    server: impl Server,
+    script: impl AsyncFn(&mut Api) -> String,
+) -> String {
+    let mut problem = String::new();
+    for version in VERSIONS {
+        problem = script(&mut api(document, &mapping(version, entry), server.clone()).await).await;
+        assert_no_line(&problem);
+    }
+    problem
+}
+
+#[track_caller]
+fn assert_no_line(problem: &str) {
+    let is_message = !problem.is_empty() && !problem.starts_with("the plan is");
+    assert!(is_message && suggested(problem).is_empty(), "{problem:?}");
+}
+
+/// [`no_line`] for a sequence of configurations.
+async fn no_line_for(subject: (&Json, &str), server: impl Server, configs: &[Json]) -> String {
+    no_line(subject, server, async |api| apply_all(api, configs).await).await
+}
+
+fn storing(value: Json) -> impl Server {
+    editing(move |widget| {
+        widget["it"] = value.clone();
+        widget
+            .as_object_mut()
+            .unwrap()
+            .retain(|_, one| !one.is_null());
+    })
+}
+
+/// An update changes only the members for which `takes` holds.
+fn choosy(takes: fn(&str, &Json) -> bool) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| match line.split_once(' ') {
+        Some(("PATCH" | "PUT", path)) => {
+            let mut body = body.clone();
+            body.as_object_mut()
+                .unwrap()
+                .retain(|name, value| takes(name, value));
+            store.respond(&format!("PATCH {path}"), &body)
+        }
+        _ => store.respond(line, body),
+    }
+}
+
+fn with(update: &str, schema: Json) -> Json {
+    document(update, json!({"it": schema}))
+}
+
+fn texts() -> Json {
+    json!({"type": "array", "items": of_type("string")})
 }
 
 /// A server that changes each widget that it stores.

@@ -6,20 +6,37 @@ use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-/// Creates and updates a widget on a server that demands `If-Match`, or on one without ETags.
-async fn conditional_update(mapping: &str, has_etags: bool) -> String {
+#[derive(Clone, Copy, PartialEq)]
+enum Tags {
+    Required,
+    /// An update gets 428 even with `If-Match`.
+    NeverEnough,
+    /// An update gets 412.
+    Outdated,
+    Absent,
+}
+
+/// Creates and updates a widget.
+async fn conditional_update(mapping: &str, tags: Tags) -> String {
     let store = Arc::<Mutex<Store>>::default();
     let handler = async move |method: Method, uri: Uri, headers: HeaderMap, body: String| {
         let body = serde_json::from_str(&body).unwrap_or_default();
-        let (status, body) =
-            match has_etags && method == Method::PUT && !headers.contains_key("if-match") {
-                true => (428, json!({})),
-                false => store
-                    .lock()
-                    .unwrap()
-                    .respond(&format!("{method} {uri}"), &body),
-            };
-        let header = if has_etags { "etag" } else { "x-version" };
+        let (status, body) = match tags {
+            Tags::Required if method == Method::PUT && !headers.contains_key("if-match") => {
+                (428, json!({}))
+            }
+            Tags::NeverEnough if method == Method::PUT => (428, json!({})),
+            Tags::Outdated if method == Method::PUT => (412, json!({})),
+            _ => store
+                .lock()
+                .unwrap()
+                .respond(&format!("{method} {uri}"), &body),
+        };
+        let header = if tags == Tags::Absent {
+            "x-version"
+        } else {
+            "etag"
+        };
         (
             StatusCode::from_u16(status).unwrap(),
             [(header, "\"1\"")],
@@ -36,21 +53,31 @@ async fn conditional_update(mapping: &str, has_etags: bool) -> String {
         .map_or_else(|why| why.to_string(), |_| String::new())
 }
 
-async fn cures_update(entry: &str, has_etags: bool, part: &str) {
+async fn cures_update(entry: &str, tags: Tags, part: &str) {
     let before = mapping(4, entry);
-    let problem = conditional_update(&before, has_etags).await;
+    let problem = conditional_update(&before, tags).await;
     let after = merged(&before, line_with(&problem, part));
-    assert_eq!(conditional_update(&after, has_etags).await, "");
+    assert_eq!(conditional_update(&after, tags).await, "");
 }
 
 #[tokio::test]
-async fn etag_required_for_a_428() {
-    cures_update("", true, "etag: required").await;
+async fn precondition_required_by_a_428() {
+    cures_update("", Tags::Required, "etag: required").await;
 }
 
 #[tokio::test]
-async fn etag_never_for_a_server_without_etags() {
-    cures_update("etag: required", false, "etag: never").await;
+async fn precondition_required_lookalike_wants_another_header() {
+    assert_no_line(&conditional_update(&mapping(4, "etag: required"), Tags::NeverEnough).await);
+}
+
+#[tokio::test]
+async fn no_etag_in_any_response() {
+    cures_update("etag: required", Tags::Absent, "etag: never").await;
+}
+
+#[tokio::test]
+async fn no_etag_lookalike_is_one_that_does_not_match() {
+    assert_no_line(&conditional_update(&mapping(4, "etag: required"), Tags::Outdated).await);
 }
 
 /// Refuses a create until the previous widget is ready, which it is at its second read.
@@ -69,7 +96,7 @@ fn one_at_a_time(store: &mut Store, line: &str, body: &Json) -> Response {
 }
 
 #[tokio::test]
-async fn lock_for_a_conflict_with_a_sibling() {
+async fn conflict_with_sibling_that_is_being_created() {
     let document = document(
         "put",
         json!({"phase": {"type": "string", "readOnly": true}}),
@@ -118,7 +145,7 @@ async fn refused(count: usize, response: Response, mut block: Json) -> String {
 }
 
 #[tokio::test]
-async fn a_conflict_without_a_sibling_suggests_an_import_and_its_text_can_be_retried() {
+async fn conflict_with_sibling_lookalike_is_alone_and_its_text_can_be_retried() {
     let conflict = || (409, json!({"message": "busy"}));
     let problem = refused(1, conflict(), json!({})).await;
     assert!(

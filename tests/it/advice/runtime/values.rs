@@ -5,138 +5,97 @@ use super::*;
 /// What a server makes of a value, and the line that is then suggested.
 type Behaviour<T> = (fn(T) -> Json, &'static str);
 
-fn with(update: &str, schema: Json) -> Json {
-    document(update, json!({"it": schema}))
-}
-
-/// An update changes only the members for which `takes` holds.
-fn choosy(takes: fn(&str, &Json) -> bool) -> impl Server {
-    move |store: &mut Store, line: &str, body: &Json| match line.split_once(' ') {
-        Some(("PATCH" | "PUT", path)) => {
-            let mut body = body.clone();
-            body.as_object_mut()
-                .unwrap()
-                .retain(|name, value| takes(name, value));
-            store.respond(&format!("PATCH {path}"), &body)
-        }
-        _ => store.respond(line, body),
-    }
-}
-
-#[tokio::test]
-async fn volatile_for_a_value_of_the_server_that_an_update_changes() {
-    let server = editing(|widget| {
-        widget["it"] = json!(format!("version{}", widget["name"].as_str().unwrap()))
-    });
-    let subject = (
-        &with("patch", of_type("string")),
-        "attributes: {it: {default: server}}",
-    );
+async fn cures_string(sent: &str, stored: &str, entry: &str) {
+    let (document, part) = (with("put", of_type("string")), format!("it: {{{entry}}}"));
     cures_applies(
-        subject,
-        server,
-        &[named("a"), named("b")],
-        "it: {volatile: true}",
+        (&document, ""),
+        storing(json!(stored)),
+        &with_it([json!(sent)]),
+        &part,
     )
     .await;
 }
 
-#[tokio::test]
-async fn server_default_for_a_value_that_was_never_configured() {
-    let server = editing(|widget| {
-        if widget["name"] == "b" {
-            widget["it"] = json!("chosen");
-        }
-    });
-    let entry = "attributes: {it: {optional: true, equal: exact}}";
-    let subject = (&with("patch", of_type("string")), entry);
-    cures_applies(
-        subject,
-        server,
-        &[named("a"), named("b")],
-        "it: {default: server",
+async fn no_line_for_value(schema: Json, sent: Json, stored: Json) {
+    no_line_for(
+        (&with("put", schema), ""),
+        storing(stored),
+        &with_it([sent]),
     )
     .await;
 }
 
-#[tokio::test]
-async fn default_for_a_value_that_only_another_replaces() {
-    let choice = json!({"type": "string", "enum": ["low", "high"]});
-    for (schema, value, default) in [
-        (of_type("integer"), json!(5), "0"),
-        (json!({"type": "integer", "minimum": 1}), json!(5), "1"),
-        (choice, json!("high"), "low"),
-    ] {
-        let server = choosy(|_, value| !value.is_null() && *value != "");
-        let part = format!("it: {{default: {default}}}");
-        let configs = with_it([value, Json::Null]);
-        let problem = cures_applies((&with("patch", schema), ""), server, &configs, &part).await;
-        assert!(!problem.contains("default: server"), "{problem}");
+async fn no_line_for_strings<const N: usize>(pairs: [[&str; 2]; N]) {
+    for [sent, stored] in pairs {
+        no_line_for_value(of_type("string"), json!(sent), json!(stored)).await;
     }
 }
 
 #[tokio::test]
-async fn send_empty_for_a_string_whose_schema_forbids_that() {
-    let document = with("patch", json!({"type": "string", "minLength": 1}));
-    let (server, configs) = (
-        choosy(|_, value| !value.is_null()),
-        with_it([json!("x"), Json::Null]),
-    );
-    cures_applies((&document, ""), server, &configs, "it: {clear: send_empty}").await;
-}
-
-#[tokio::test]
-async fn put_for_a_key_that_a_patch_cannot_remove() {
-    let mut document = with(
-        "patch",
-        json!({"type": "object", "additionalProperties": of_type("string")}),
-    );
-    let item = &mut document["paths"]["/widgets/{id}"];
-    item["put"] = item["patch"].clone();
-    let server = |store: &mut Store, line: &str, body: &Json| {
-        let mut body = body.clone();
-        if line.starts_with("PATCH") {
-            let mut all = store.widgets["w1"]["it"].clone();
-            let sent = body["it"].as_object().into_iter().flatten();
-            sent.filter(|(_, value)| !value.is_null())
-                .for_each(|(key, value)| all[key] = value.clone());
-            body["it"] = all;
-        }
-        store.respond(line, &body)
-    };
-    let configs = with_it([json!({"a": "1", "b": "2"}), json!({"a": "1"})]);
-    let subject = (&document, "update: {call: 'PATCH /widgets/{id}'}");
-    cures_applies(subject, server, &configs, "PUT /widgets/{id}").await;
-}
-
-#[tokio::test]
-async fn never_read_for_a_value_that_no_response_has() {
-    let server = editing(|widget| drop(widget.as_object_mut().unwrap().remove("it")));
+async fn masked_value() {
     let subject = (&with("put", of_type("string")), "");
-    cures_applies(subject, server, &with_it([json!("x")]), "it: {read: never}").await;
+    let configs = with_it([json!("x"), json!("y")]);
+    cures_applies(
+        subject,
+        storing(json!("****")),
+        &configs,
+        "it: {sensitive: true}",
+    )
+    .await;
 }
 
 #[tokio::test]
-async fn never_read_for_a_renamed_attribute() {
-    let server = editing(|widget| drop(widget.as_object_mut().unwrap().remove("it")));
-    for name in ["area", "zone"] {
-        let entry = format!("attributes: {{it: {{rename: {name}}}}}");
-        let (configs, part) = (
-            [json!({"name": "a", name: "x"})],
-            format!("{name}: {{read: never}}"),
-        );
-        cures_applies(
-            (&with("put", of_type("string")), &entry),
-            server.clone(),
-            &configs,
-            &part,
-        )
-        .await;
-    }
+async fn masked_lookalike_is_a_wildcard_or_the_mask_of_another_value() {
+    no_line_for_strings([
+        ["10.0.0.1", "*"],
+        ["prod-a", "prod-*"],
+        ["sk-111111", "sk-****2222"],
+    ])
+    .await;
 }
 
 #[tokio::test]
-async fn rounded_for_a_number_that_is_stored_as_a_float() {
+async fn padded_decimal_string() {
+    cures_string("1.5", "1.50", "equal: decimal").await;
+}
+
+#[tokio::test]
+async fn padded_decimal_lookalike_is_a_version() {
+    no_line_for_strings([["1.10", "1.1"], ["3", "3.0"], ["007", "7"]]).await;
+}
+
+#[tokio::test]
+async fn absolute_dns_name_with_a_final_dot() {
+    cures_string("a.example", "a.example.", "equal: dns_name").await;
+}
+
+#[tokio::test]
+async fn absolute_dns_name_lookalike_is_or_becomes_relative() {
+    no_line_for_strings([["www", "www."], ["a.example.", "a.example"]]).await;
+}
+
+#[tokio::test]
+async fn converted_duration_in_seconds() {
+    cures_string("1h", "3600", "equal: duration").await;
+}
+
+#[tokio::test]
+async fn converted_duration_lookalike_has_only_lost_its_unit() {
+    no_line_for_strings([["30s", "30"], ["1h", "60"]]).await;
+}
+
+#[tokio::test]
+async fn converted_quantity_in_thousandths() {
+    cures_string("0.5", "500m", "equal: quantity").await;
+}
+
+#[tokio::test]
+async fn converted_quantity_lookalike_has_another_unit() {
+    no_line_for_strings([["500m", "500M"], ["1G", "1Gi"]]).await;
+}
+
+#[tokio::test]
+async fn rounded_to_float_number() {
     let cases: [Behaviour<f64>; 2] = [
         (
             |number| json!(f64::from(number as f32)),
@@ -171,268 +130,270 @@ async fn rounded_for_a_number_that_is_stored_as_a_float() {
 }
 
 #[tokio::test]
-async fn subset_for_json_that_the_server_adds_to() {
-    let server = editing(|widget| widget["it"]["added"] = json!(1));
-    let subject = (&with("put", json!({})), "attributes: {it: {equal: exact}}");
+async fn rounded_to_float_lookalike_has_lost_written_digits() {
+    let id = 9_007_199_254_740_993_i64;
+    no_line_for_value(of_type("integer"), json!(id), json!(id - 1)).await;
+    no_line_for_value(of_type("number"), json!(1_234_567.89), json!(1_234_567.875)).await;
+}
+
+fn choice() -> Json {
+    json!({"type": "string", "enum": ["read_only", "read_write"]})
+}
+
+#[tokio::test]
+async fn respelled_member_of_an_enum() {
+    let (server, configs) = (storing(json!("ReadOnly")), with_it([json!("read_only")]));
     cures_applies(
-        subject,
+        (&with("put", choice()), ""),
         server,
-        &with_it([json!(r#"{"a":1}"#)]),
-        "it: {equal: subset}",
+        &configs,
+        "{read_only: ReadOnly}",
     )
     .await;
 }
 
 #[tokio::test]
-async fn own_listed_for_a_list_with_an_element_of_the_server() {
-    let server = editing(|widget| {
-        let all = widget["it"].as_array_mut().unwrap();
-        all.retain(|one| one != "theirs");
-        all.push(json!("theirs"));
-    });
-    let document = with("put", json!({"type": "array", "items": of_type("string")}));
-    cures_applies(
-        (&document, "attributes: {it: {equal: exact}}"),
-        server,
-        &with_it([json!(["ours"])]),
-        "it: {own: listed}",
-    )
-    .await;
+async fn respelled_member_lookalike_is_another_word() {
+    for stored in ["ReadWrite", "suspended", "2"] {
+        no_line_for_value(choice(), json!("read_only"), json!(stored)).await;
+    }
 }
 
 #[tokio::test]
-async fn replace_for_a_value_that_an_update_ignores() {
-    let (server, configs) = (
-        choosy(|name, _| name != "it"),
-        with_it([json!("x"), json!("y")]),
+async fn respelled_member_of_a_secret_is_in_no_line() {
+    let document = with(
+        "put",
+        json!({"type": "string", "enum": ["sesame-1", "sesame-2"]}),
     );
-    cures_applies(
-        (&with("patch", of_type("string")), ""),
+    let subject = (&document, "attributes: {it: {sensitive: true}}");
+    for stored in ["hashed-5e884898", "Sesame_1"] {
+        let problem = no_line_for(
+            subject,
+            storing(json!(stored)),
+            &with_it([json!("sesame-1")]),
+        )
+        .await;
+        assert!(
+            !problem.contains("esame") && !problem.contains("5e884898"),
+            "{problem}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn flag_as_word_in_responses() {
+    let server =
+        editing(|widget| widget["it"] = json!(if widget["it"] == true { "On" } else { "Off" }));
+    let (subject, part) = (
+        (&with("put", of_type("boolean")), ""),
+        r#"{"true": "On", "false": "Off"}"#,
+    );
+    cures_applies(subject, server, &with_it([json!(true), json!(false)]), part).await;
+}
+
+#[tokio::test]
+async fn flag_as_word_lookalike_may_mean_the_opposite_or_neither() {
+    no_line_for_value(of_type("boolean"), json!(true), json!("partial")).await;
+    let document = document("put", json!({"disabled": of_type("boolean")}));
+    let server = editing(|widget| widget["disabled"] = json!("disabled"));
+    no_line_for(
+        (&document, ""),
         server,
-        &configs,
-        "it: {replace: true}",
+        &[json!({"name": "a", "disabled": true})],
     )
     .await;
 }
 
 #[tokio::test]
-async fn replace_when_unset_for_a_string_that_no_update_removes() {
-    let server = choosy(|_, value| !value.is_null() && *value != "");
-    let configs = with_it([json!("x"), json!("y"), Json::Null]);
-    cures_applies(
-        (&with("patch", of_type("string")), ""),
-        server,
-        &configs,
-        "{when: unset}",
-    )
-    .await;
-}
-
-#[tokio::test]
-async fn type_for_a_computed_value_of_another_one() {
+async fn other_type_of_a_computed_value() {
     for (value, name) in [
         (json!({"bytes": 1}), "json"),
         (json!("many"), "string"),
         (json!(0.5), "number"),
     ] {
         let document = with("put", json!({"type": "integer", "readOnly": true}));
-        let server = editing(move |widget| widget["it"] = value.clone());
-        cures_applies(
-            (&document, ""),
-            server,
-            &[named("a")],
-            &format!("it: {{type: {name}}}"),
-        )
-        .await;
+        let part = format!("it: {{type: {name}}}");
+        cures_applies((&document, ""), storing(value), &[named("a")], &part).await;
     }
 }
 
 #[tokio::test]
-async fn read_as_for_another_spelling() {
-    let choice = json!({"type": "string", "enum": ["low", "high"]});
-    for (schema, rows, part) in [
-        (
-            of_type("boolean"),
-            json!([[true, "On"], [false, "Off"]]),
-            r#"{"true": "On", "false": "Off"}"#,
-        ),
-        (
-            of_type("integer"),
-            json!([[-1, "unlimited"], [3, 3]]),
-            r#"{"-1": unlimited}"#,
-        ),
-        (choice, json!([["high", "2"]]), r#"{high: "2"}"#),
-    ] {
-        let rows = rows.as_array().unwrap().clone();
-        let configs = Vec::from_iter(rows.iter().map(|row| json!({"name": "a", "it": row[0]})));
-        let server = editing(move |widget| {
-            widget["it"] = rows.iter().find(|row| row[0] == widget["it"]).unwrap()[1].clone();
-        });
-        cures_applies((&with("put", schema), ""), server, &configs, part).await;
-    }
+async fn other_type_lookalike_is_configured() {
+    no_line_for_value(of_type("integer"), json!(5), json!({"bytes": 1})).await;
+}
+
+/// Returns what `moved` makes of `it` in its place.
+fn moving(moved: fn(Json) -> Json) -> impl Server {
+    editing(move |widget| {
+        let members = widget.as_object_mut().unwrap();
+        let value = members.remove("it").unwrap_or_default();
+        members.extend(moved(value).as_object().unwrap().clone());
+    })
 }
 
 #[tokio::test]
-async fn a_line_never_has_a_secret() {
-    let server = editing(|widget| widget["it"] = json!("hashed-5e884898"));
-    let document = with(
-        "put",
-        json!({"type": "string", "enum": ["sesame-1", "sesame-2"]}),
-    );
-    let entry = "attributes: {it: {sensitive: true}}";
-    let mut api = api(&document, &mapping(4, entry), server).await;
-    let problem = apply_all(&mut api, &with_it([json!("sesame-1")])).await;
-    assert_eq!(suggested(&problem).len(), 1, "{problem}");
-    assert!(
-        !problem.contains("sesame") && !problem.contains("5e884898"),
-        "{problem}"
-    );
-}
-
-#[tokio::test]
-async fn read_from_for_a_value_in_another_property() {
-    let moves: [Behaviour<Json>; 2] = [
-        (|value| json!({"granted": value}), "from: /granted"),
-        (|value| json!({"it": {"bytes": value}}), "from: /it/bytes"),
-    ];
-    for (moved, part) in moves {
-        let server = editing(move |widget| {
-            let members = widget.as_object_mut().unwrap();
-            let value = members.remove("it").unwrap();
-            members.extend(moved(value).as_object().unwrap().clone());
-        });
-        let configs = with_it([json!(30), json!(60)]);
-        cures_applies(
-            (&with("put", of_type("integer")), ""),
-            server,
-            &configs,
-            part,
-        )
-        .await;
-    }
-}
-
-#[tokio::test]
-async fn unwrap_for_values_in_a_deep_envelope() {
-    let server = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
-        (status @ (200 | 201), widget @ Json::Object(_)) => {
-            (status, json!({"result": {"data": widget}}))
-        }
-        other => other,
-    };
-    let subject = (&with("put", of_type("string")), "");
-    let problem = cures_applies(
-        subject,
+async fn returned_elsewhere_than_it_is_sent() {
+    let server = moving(|value| json!({"granted": value}));
+    let configs = with_it([json!("eu-north"), json!("eu-south")]);
+    cures_applies(
+        (&with("put", of_type("string")), ""),
         server,
-        &with_it([json!("x"), json!("y")]),
+        &configs,
+        "from: /granted",
+    )
+    .await;
+    let server = moving(|value| json!({"it": {"bytes": value}}));
+    let configs = with_it([json!(30), json!(60)]);
+    cures_applies(
+        (&with("put", of_type("integer")), ""),
+        server,
+        &configs,
+        "from: /it/bytes",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn returned_elsewhere_lookalike_is_an_echo_or_a_coincidence() {
+    let cases: [(_, _, fn(Json) -> Json); 4] = [
+        (
+            "string",
+            json!("eu-north"),
+            |value| json!({"requested_zone": value}),
+        ),
+        (
+            "string",
+            json!("eu-north"),
+            |value| json!({"it": "", "granted": value}),
+        ),
+        ("integer", json!(30), |_| json!({"timeout": 30})),
+        ("boolean", json!(true), |_| json!({"parent": {"it": true}})),
+    ];
+    for (kind, sent, moved) in cases {
+        no_line_for(
+            (&with("put", of_type(kind)), ""),
+            moving(moved),
+            &with_it([sent]),
+        )
+        .await;
+    }
+}
+
+fn enveloping(wrap: fn(Json) -> Json) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+        (status @ (200 | 201), widget @ Json::Object(_)) => (status, wrap(widget)),
+        other => other,
+    }
+}
+
+#[tokio::test]
+async fn response_envelope_of_two_levels() {
+    let server = enveloping(|widget| json!({"result": {"data": widget}}));
+    let configs = with_it([json!("x"), json!("y")]);
+    cures_applies(
+        (&with("put", of_type("string")), ""),
+        server,
+        &configs,
         "unwrap: /result/data",
     )
     .await;
-    assert!(!problem.contains("read: never"), "{problem}");
 }
 
 #[tokio::test]
-async fn similar_for_a_value_that_is_stored_in_a_form_of_its_own() {
-    let url = json!({"type": "string", "format": "uri"});
-    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
-    for (schema, sent, stored, equal) in [
-        (
-            of_type("string"),
-            json!("main"),
-            json!("refs/heads/main"),
-            "similar",
-        ),
-        (of_type("string"), json!("1.50"), json!("1.5"), "decimal"),
-        (
-            of_type("string"),
-            json!("a.example"),
-            json!("a.example."),
-            "dns_name",
-        ),
-        (
-            of_type("string"),
-            json!("http://a/B"),
-            json!("http://a/b"),
-            "case_insensitive",
-        ),
-        (of_type("string"), json!("[2,1]"), json!("[1,2]"), "similar"),
-        (
-            of_type("string"),
-            json!(r#"{"a":1}"#),
-            json!(r#"{"a":1,"b":2}"#),
-            "subset",
-        ),
-        (
-            of_type("object"),
-            json!(r#"{"a":1}"#),
-            json!({"a": 1, "b": 2}),
-            "subset",
-        ),
-        (
-            of_type("object"),
-            json!(r#"{"a":"X"}"#),
-            json!({"a": "x", "b": 2}),
-            "similar",
-        ),
-        (texts(), json!(["a", "a"]), json!(["a"]), "similar"),
-        (texts(), json!(["a"]), json!(["a", "b"]), "similar"),
-        (
-            labels,
-            json!({"a": "1"}),
-            json!({"a": "1", "b": "2"}),
-            "similar",
-        ),
-        (
-            rules(),
-            json!([{"name": "a"}]),
-            json!([{"name": "a"}, {"name": "b"}]),
-            "similar",
-        ),
-        (of_type("string"), json!("1h"), json!("3600"), "duration"),
-        (of_type("string"), json!("0.5"), json!("500m"), "quantity"),
-        (
-            url,
-            json!("https://a.example/x"),
-            json!("https://a.example/x/"),
-            "similar",
-        ),
-        (
-            json!({"type": "array", "items": of_type("string")}),
-            json!(["My Tag"]),
-            json!(["my-tag"]),
-            "similar",
-        ),
-    ] {
-        let server = editing(move |widget| widget["it"] = stored.clone());
-        let part = format!("it: {{equal: {equal}}}");
-        cures_applies((&with("put", schema), ""), server, &with_it([sent]), &part).await;
-    }
+async fn response_envelope_lookalike_has_what_is_not_in_effect() {
+    let server = enveloping(|widget| json!({"id": widget["id"], "change": {"pending": widget}}));
+    no_line_for(
+        (&with("put", of_type("string")), ""),
+        server,
+        &with_it([json!("x")]),
+    )
+    .await;
 }
 
-fn texts() -> Json {
-    json!({"type": "array", "items": of_type("string")})
+/// The document and the mapping's entry for a computed attribute that plans keep.
+fn kept(name: &str) -> (Json, String) {
+    let document = document("patch", json!({name: {"type": "string", "readOnly": true}}));
+    (
+        document,
+        format!("attributes: {{{name}: {{volatile: false}}}}"),
+    )
 }
 
-fn rules() -> Json {
-    let rule =
-        json!({"type": "object", "required": ["name"], "properties": {"name": of_type("string")}});
-    json!({"type": "array", "items": rule})
+fn counting(name: &'static str) -> impl Server {
+    editing(move |widget| widget[name] = json!(if widget["name"] == "a" { "1" } else { "2" }))
 }
 
 #[tokio::test]
-async fn ignore_order_for_a_list_that_is_stored_in_another_order() {
-    let objects = json!([{"name": "a"}, {"name": "b"}]);
-    for (schema, sent) in [(texts(), json!(["a", "b"])), (rules(), objects)] {
-        let server = editing(|widget| widget["it"].as_array_mut().unwrap().reverse());
-        let subject = (&with("put", schema), "");
-        cures_applies(subject, server, &with_it([sent]), "it: {order: ignore}").await;
-    }
+async fn computed_changed_by_an_update() {
+    let (document, entry) = kept("it");
+    let configs = [named("a"), named("b")];
+    cures_applies(
+        (&document, &entry),
+        counting("it"),
+        &configs,
+        "it: {volatile: true}",
+    )
+    .await;
 }
 
 #[tokio::test]
-async fn sensitive_for_a_value_that_is_masked() {
-    let server = editing(|widget| widget["it"] = json!("****"));
-    let subject = (&with("put", of_type("string")), "");
-    let configs = with_it([json!("x"), json!("y")]);
-    cures_applies(subject, server, &configs, "it: {sensitive: true}").await;
+async fn computed_changed_lookalike_is_what_other_resources_refer_to() {
+    let (document, entry) = kept("network_id");
+    no_line_for(
+        (&document, &entry),
+        counting("network_id"),
+        &[named("a"), named("b")],
+    )
+    .await;
+}
+
+const LEFT_TO_SERVER: &str = "attributes: {it: {default: server}}";
+
+#[tokio::test]
+async fn follows_argument_that_it_contains() {
+    let server = editing(|widget| {
+        widget["it"] = json!(format!("version{}", widget["name"].as_str().unwrap()))
+    });
+    let subject = (&with("patch", of_type("string")), LEFT_TO_SERVER);
+    cures_applies(
+        subject,
+        server,
+        &[named("a"), named("b")],
+        "it: {volatile: true}",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn follows_argument_lookalike_is_a_setting_that_the_update_resets() {
+    let server = editing(|widget| {
+        widget["it"] = json!(if widget["name"] == "a" {
+            "private"
+        } else {
+            "public"
+        })
+    });
+    let subject = (&with("patch", of_type("string")), LEFT_TO_SERVER);
+    no_line_for(subject, server, &[named("a"), named("b")]).await;
+}
+
+#[tokio::test]
+async fn kept_unless_emptied_although_the_schema_forbids_that() {
+    let document = with("patch", json!({"type": "string", "minLength": 1}));
+    let (server, configs) = (
+        choosy(|_, value| !value.is_null()),
+        with_it([json!("x"), Json::Null]),
+    );
+    cures_applies((&document, ""), server, &configs, "it: {clear: send_empty}").await;
+}
+
+#[tokio::test]
+async fn kept_unless_emptied_lookalike_survives_the_empty_value_too() {
+    let server = choosy(|_, value| !value.is_null() && *value != "");
+    no_line_for(
+        (&with("patch", of_type("string")), ""),
+        server,
+        &with_it([json!("x"), Json::Null]),
+    )
+    .await;
 }

@@ -1,6 +1,7 @@
 //! Evidence that an object is gone. A 404 is not enough: proxies, wrong base paths and lagging replicas return it too.
 
 mod denial;
+mod parent;
 mod proxy;
 mod shared_walk;
 
@@ -8,8 +9,8 @@ use super::RestResource;
 use super::in_list::Listed;
 use super::read::Lookup;
 use crate::declaration::Operation;
-use crate::exchange::{Accepted, Exchange, Retries};
-use crate::failure::{Failure, Remedy, paragraph};
+use crate::exchange::{Accepted, Exchange, Retries, gone_with};
+use crate::failure::{Failure, Observation};
 use crate::wire::request::Request;
 use crate::wire::response::{Decoded, Response, deletion_mark, parse_quietly, reports_error};
 use base64::Engine as _;
@@ -18,6 +19,7 @@ use ring::digest::{SHA256, digest};
 use shared_walk::SharedWalk;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
+use tfsdk_conventions::suggestion;
 
 /// What a refresh has found out.
 pub(super) enum Existence {
@@ -64,37 +66,77 @@ impl RestResource {
                 Box::pin(self.weigh_denial(exchange, denial, known, listed)).await
             }
             Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
-            Err(failure)
-                if self.import_advice().is_none()
-                    && self.may_hide_absence(&failure)
-                    && Box::pin(self.listed_in_refresh(exchange, known)).await == Listed::No =>
-            {
-                let read = self.declaration.binding.read.as_ref();
-                let remedy = read.map(|read| Remedy::gone(read, 403, None));
+            Err(failure) if self.import_advice().is_none() && self.may_hide_absence(&failure) => {
+                let listed = Box::pin(self.listed_in_refresh(exchange, known)).await;
+                let Some(sign) = Box::pin(self.sign_of_absence(exchange, known, listed)).await
+                else {
+                    return Err(failure);
+                };
                 diagnostics.warning(
                     format!("{} counts as deleted", self.declaration.type_name),
                     format!(
-                        "{} The API's list lacks the object{}, so it was removed from the state. If the credentials have \
-                         only lost access to it, restore that access before you apply.{}",
+                        "{} {sign}{}, so it was removed from the state. If the credentials have \
+                         only lost access to it, restore that access before you apply.",
                         failure.cause(),
-                        self.told(exchange, known),
-                        paragraph(self.declaration.type_name, remedy.as_slice())
+                        self.told(exchange, known)
                     ),
                 );
                 Ok(Existence::Gone)
             }
-            Err(failure) => Err(failure),
+            Err(failure) => Err(Box::pin(self.explain_empty_read(exchange, known, failure)).await),
         }
     }
 
-    /// Whether `failure` is a 403 for an object that the complete list lacks. Some APIs hide in that way what is missing.
+    /// Whether `failure` is a 403 for an object that is missing. Some APIs hide that in this way.
     pub(super) async fn means_gone(
         &self,
         exchange: &Exchange<'_>,
         failure: &Failure,
         known: &Value,
     ) -> bool {
-        self.may_hide_absence(failure) && self.listed(exchange, known).await == Listed::No
+        self.may_hide_absence(failure) && {
+            let listed = self.listed(exchange, known).await;
+            self.sign_of_absence(exchange, known, listed)
+                .await
+                .is_some()
+        }
+    }
+
+    /// What shows that a denied object does not exist, as a sentence that ends in the object.
+    async fn sign_of_absence(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        listed: Listed,
+    ) -> Option<String> {
+        match listed {
+            Listed::Yes => None,
+            Listed::No => Some("The API's list lacks the object".to_owned()),
+            Listed::Unknown => {
+                let read = self.gone_parent(exchange, known).await?;
+                Some(format!("{read} does not find the parent of the object"))
+            }
+        }
+    }
+
+    /// An empty response may also be a fault of the server, so only the list shows that it stands for a missing object.
+    async fn explain_empty_read(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        failure: Failure,
+    ) -> Failure {
+        let read = self.declaration.binding.read.as_ref();
+        match read.zip(failure.empty_status()) {
+            Some((read, status)) if self.listed_in_refresh(exchange, known).await == Listed::No => {
+                let gone = gone_with(read, status, suggestion::Value::Null);
+                failure.suggest(
+                    self.declaration.type_name,
+                    Some(Observation::EmptyWhenUnlisted(gone)),
+                )
+            }
+            _ => failure,
+        }
     }
 
     fn may_hide_absence(&self, failure: &Failure) -> bool {
@@ -222,15 +264,16 @@ impl RestResource {
             let mut texts = value.iter().chain([place]);
             texts.all(|text| exchange.shown_text(text).as_str() == text)
         });
-        let remedy = (mark.zip(self.declaration.binding.read.as_ref()))
-            .map(|((path, value), read)| Remedy::SoftDelete(self.place(read, "", path), value));
+        let observation =
+            (mark.zip(self.declaration.binding.read.as_ref())).map(|((path, value), read)| {
+                Observation::MarkedInList(self.place(read, "", path), value)
+            });
         let failure = failure
             .advise(
                 "It stays in the state as it was last read. If reads lag behind writes, plan again later. If the object \
                  is really gone, remove it with `terraform state rm`.",
             )
-            .for_maintainer("if the list shows deleted objects, set `soft_delete` in the mapping.")
-.suggest(self.declaration.type_name, remedy.as_slice());
+            .suggest(self.declaration.type_name, observation);
         diagnostics.warning(
             format!("{} was not refreshed", self.declaration.type_name),
             failure.to_string(),
@@ -293,14 +336,15 @@ impl RestResource {
             return Ok(());
         }
         let message = exchange
-            .message(&accepted.response)
+            .explanation(&accepted.response)
             .map_or_else(String::new, |message| format!(": {message}"));
         Err(Failure::new(format!(
             "{} returned {} with an error{message}. The object still exists, so it stays in the \
              state. Resolve the cause that the API reports, then apply again.",
             accepted.call,
             accepted.response.status_text()
-        )))
+        ))
+        .in_use(exchange.says_in_use(&accepted.response)))
     }
 }
 

@@ -5,7 +5,7 @@ use super::response::is_open;
 use super::{Creation, LOOK};
 use crate::declaration::{Step, Told};
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
 use crate::value::{declared, look_up, put_into};
@@ -19,7 +19,7 @@ const MOST_CANDIDATES: usize = 4;
 
 /// An id by which the object was read.
 pub(in crate::resource) struct Confirmed<'e> {
-    candidate: &'e Candidate,
+    pub candidate: &'e Candidate,
     /// The state with that id.
     pub state: Value,
     read: Decoded,
@@ -146,7 +146,7 @@ impl RestResource {
                         "The object was created{}, but could not be read.",
                         self.label(creation)
                     ));
-                    return Err(self.with_id_remedies(failure, &self.other_ways(creation)));
+                    return Err(self.with_id_advice(failure, self.other_way(creation)));
                 }
                 Ok(None)
                     if self
@@ -260,15 +260,18 @@ impl RestResource {
         ))
         .suggest(
             self.declaration.type_name,
-            &[self.proven_id(creation, evidence, found.candidate)],
+            self.proven_id(creation, evidence, found.candidate),
         );
         response.created(found.state);
         Err(failure.describing_state())
     }
 
     pub(super) fn not_read_back(&self, creation: &Creation<'_>, state: &Value) -> Failure {
-        let mut remedies = self.other_ways(creation);
-        remedies.push(Remedy::ReadRetry);
+        let consistency = self.declaration.binding.consistency;
+        let may_lag = consistency.is_none_or(|own| own.read_retry.as_secs() < 120);
+        let observation = self
+            .other_way(creation)
+            .or(may_lag.then_some(Observation::NewObjectNotFound));
         let failure = Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
              ID is wrong, Terraform cannot destroy the object{}: run `terraform state rm`, \
@@ -277,7 +280,7 @@ impl RestResource {
             self.told(creation.exchange, state),
             self.label(creation)
         ));
-        self.with_id_remedies(failure, &remedies)
+        self.with_id_advice(failure, observation)
     }
 
     fn read_another(&self, creation: &Creation<'_>, state: &Value) -> Failure {
@@ -288,7 +291,7 @@ impl RestResource {
             self.told(creation.exchange, state),
             self.label(creation)
         ));
-        self.with_id_remedies(failure, &self.other_ways(creation))
+        self.with_id_advice(failure, self.other_way(creation))
     }
 
     /// ` (`name` = "Tea")`: a configured value by which a person can find the object.

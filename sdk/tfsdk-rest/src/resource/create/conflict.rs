@@ -4,7 +4,7 @@ use super::Creation;
 use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::schema::is_valid;
 use crate::schema::replacement::may_be;
@@ -97,8 +97,7 @@ impl RestResource {
             "The object already exists{}, and creating it could overwrite it. Import it to \
              manage it, or delete it first.",
             self.told(exchange, &self.known(plan, &existing))
-        ))
-        .suggest(self.declaration.type_name, &[Remedy::Adopt]))
+        )))
     }
 
     /// The object that a server which folds the case of ids would overwrite.
@@ -158,7 +157,10 @@ impl RestResource {
             creation.accepted.call,
             self.told(creation.exchange, state)
         ))
-        .suggest(self.declaration.type_name, &[Remedy::RefuseExisting]))
+        .suggest(
+            self.declaration.type_name,
+            Some(Observation::ReturnedNamesake),
+        ))
     }
 
     /// Takes the object that is there into the state, changed to the plan.

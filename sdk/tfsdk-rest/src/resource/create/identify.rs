@@ -1,12 +1,13 @@
 //! Which object a create has made: from its response, its operation or a list.
 
 use super::conflict::Before;
+use super::observations::is_unrelated;
 use super::response::is_open;
 use super::{Creation, LOOK};
-use crate::convergence::{Against, compare, is_respelled};
+use crate::convergence::{Against, compare};
 use crate::declaration::Step;
 use crate::exchange::{Accepted, Exchange, fitting};
-use crate::failure::{Failure, Remedy, Setting};
+use crate::failure::{Failure, Observation, Trait};
 use crate::private_state::Underway;
 use crate::resource::RestResource;
 use crate::resource::evidence::{Evidence, Likeness, Source};
@@ -54,12 +55,8 @@ impl RestResource {
             self.discover_id(creation, &mut evidence, &mut object, response)
                 .await?;
             if !self.missing_identity(&object.state).is_empty() {
-                return Err(self.unidentified(
-                    creation,
-                    &object.state,
-                    unusable,
-                    evidence.as_ref(),
-                ));
+                let found = Box::pin(self.id_elsewhere(creation, &object.state)).await;
+                return Err(self.unidentified(creation, &object.state, unusable, found));
             }
         } else {
             self.refuse_namesake(creation, &object.state)?;
@@ -253,18 +250,18 @@ impl RestResource {
                 object by that ID yet either"
             }
         };
-        // A server that only respells a name does not assign it.
         let assigned = other.iter().find(|(name, planned, answered)| {
-            self.identity().last() == Some(name) && !is_respelled(planned, answered)
+            self.identity().last() == Some(name) && is_unrelated(planned, answered)
         });
-        let remedy = assigned.map(|one| Remedy::Attribute(one.0.to_owned(), Setting::Computed));
+        let observation =
+            assigned.map(|one| Observation::Attribute(one.0.to_owned(), Trait::AssignedId));
         Err(Failure::new(format!(
             "The plan has {planned}, but the API created the object with {answered} and does not \
              find it by the planned value. The resource {fate}. Set {answered} in the \
              configuration, then run `terraform untaint` to keep the object. Otherwise the next \
              apply replaces it."
         ))
-        .suggest(self.declaration.type_name, remedy.as_slice())
+        .suggest(self.declaration.type_name, observation)
         .describing_state())
     }
 
@@ -274,7 +271,7 @@ impl RestResource {
         creation: &Creation<'_>,
         state: &Value,
         unusable: Unusable,
-        evidence: Option<&Evidence>,
+        id_elsewhere: Option<Observation>,
     ) -> Failure {
         let Creation {
             exchange, accepted, ..
@@ -303,11 +300,6 @@ impl RestResource {
                 exchange.shown(id)
             )
         });
-        let remedies = [
-            self.untried_ids(creation, evidence),
-            self.other_ways(creation),
-        ]
-        .concat();
         let failure = Failure::new(format!(
             "{answered}, but the response lacks {}{}, which the provider needs to read the \
              object. The object probably exists{which}, but Terraform does not manage it: \
@@ -315,7 +307,7 @@ impl RestResource {
             names.join(" and "),
             found.collect::<String>()
         ));
-        self.with_id_remedies(failure, &remedies)
+        self.with_id_advice(failure, id_elsewhere.or_else(|| self.other_way(creation)))
     }
 }
 

@@ -5,7 +5,7 @@ use super::conflict::Before;
 use super::identify::NewObject;
 use crate::convergence::settles_after_create;
 use crate::declaration::{Attribute, Form, Kind};
-use crate::failure::{Failure, Remedy};
+use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::resource::settle::Enforced;
@@ -122,13 +122,16 @@ impl RestResource {
             (true, other) => format!("is older than the request and has other values in `{other}`"),
         };
         let which = self.told(creation.exchange, &object.state);
-        let remedy = self.lookup(creation).map(Remedy::FindFirst);
+        // With 201, a server that has refused a value is the likelier cause.
+        let lookup = self
+            .lookup(creation)
+            .filter(|_| is_older || creation.accepted.response.status != 201);
         let call = &creation.accepted.call;
         let failure = Failure::new(format!("{call} returned an object{which} that {sign}."))
-            .for_maintainer(
-                "if this create can return an existing object, set `find` and `on_conflict` in the mapping.",
-            )
-            .suggest(self.declaration.type_name, remedy.as_slice());
+            .suggest(
+                self.declaration.type_name,
+                lookup.map(Observation::MayHaveExisted),
+            );
         if is_older
             && !other.is_empty()
             && dated.is_some_and(|one| creation.has_existed(one, has_other_text))

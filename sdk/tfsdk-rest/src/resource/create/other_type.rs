@@ -78,7 +78,7 @@ impl RestResource {
             creation.accepted.call,
             self.told(exchange, &object.state)
         ));
-        let note = self.with_id_remedies(note, &self.other_ways(creation));
+        let note = self.with_id_advice(note, self.other_way(creation));
         response.diagnostics.warning(
             format!(
                 "{} was identified by its values",

@@ -175,8 +175,11 @@ async fn deleting_what_is_gone_is_done() {
     assert_eq!(
         errors,
         "Cannot delete kiosk_drink: DELETE /stands/n/drinks/7 returned 409 Conflict: in \
-         use.\n\nCheck whether the object is in use, protected or busy. Resolve that, then apply \
-         again."
+         use.\n\nThe object seems to be in use. If another resource refers to it, remove that reference \
+         in a separate apply first, for example with `-target`. To do both in one apply, or to replace \
+         the object, first apply `lifecycle { create_before_destroy = true }` to this resource. If an \
+         object outside Terraform uses it, detach or delete that one. To keep the object, run \
+         `terraform state rm`."
     );
 }
 

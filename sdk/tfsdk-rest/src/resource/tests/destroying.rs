@@ -147,7 +147,7 @@ async fn protection_ends_when_it_is_false() {
     let prior = kettle(&front, false.into());
     assert!(planned_destruction(&front, &prior).await.is_empty());
     assert!(front.delete(&prior).await.is_empty());
-    assert_eq!(mock.lines(), ["DELETE /kettles/k"]);
+    assert_eq!(mock.lines(), ["DELETE /kettles/k", "GET /kettles/k"]);
 }
 
 #[tokio::test]
@@ -204,6 +204,8 @@ async fn calls_go_before_and_after_a_deletion() {
         let mut sent = all[..done].to_vec();
         if (refused, status) == ("DELETE /kettles", 404) {
             sent.insert(2, "GET /kettles/k");
+        } else if said.is_empty() {
+            sent.push("GET /kettles/k");
         }
         assert_eq!(mock.lines(), sent, "{refused} {status}");
         assert!(told.contains(said), "{refused} {status}: {told}");

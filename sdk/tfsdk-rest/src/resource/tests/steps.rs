@@ -192,7 +192,7 @@ async fn another_id_than_planned_is_stored_with_an_error() {
     let plan = front.object(&[("id", "old".into()), ("comment", "b".into())]);
     let response = front.update(&prior, &[("comment", "b".into())], plan).await;
     let messages = text(&response.diagnostics);
-    assert!(messages.contains("volatile"), "{messages}");
+    assert!(messages.contains("The state has the new ID"), "{messages}");
     assert_eq!(
         response.state,
         front.object(&[("id", "new".into()), ("comment", "b".into())])

@@ -77,15 +77,12 @@ async fn only_what_was_sent_can_be_refused_silently() {
     assert_eq!(
         text(&response.diagnostics),
         "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
-         returns \"Tea\". If the next plan shows a diff, configure a value that the API keeps, or \
-         add the attribute to `ignore_changes`.\n\n\
-         For the provider's maintainer: if the API always does this, add \
-         `resources: {drink: {attributes: {name: {replace: true}}}}` to the mapping.\n\
+         returns \"Tea\". Check the value in the API. If the next plan shows a diff, configure a value \
+         that the API keeps, or report this to the provider's maintainer. Use `ignore_changes` only \
+         if the difference is harmless.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
          returns \"manual\". The request did not include the value, so the API or someone else has set \
-         it. Run `terraform apply -refresh-only` to record the API's value.\n\n\
-         For the provider's maintainer: if the API always does this, add \
-         `resources: {drink: {attributes: {mode: {volatile: true}}}}` to the mapping."
+         it. Run `terraform apply -refresh-only` to record the API's value."
     );
 }
 

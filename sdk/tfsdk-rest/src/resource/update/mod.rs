@@ -13,7 +13,7 @@ use super::members::Applied;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::{Against, adds_only_nulls, compare, keep_secrets};
+use crate::convergence::{Against, compare, is_in_import, keep_secrets};
 use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
@@ -364,7 +364,7 @@ impl RestResource {
                     [content.plan, content.prior],
                 );
             let is_imported =
-                || self.memory().is_imported() && adds_only_nulls(attribute, plan, prior);
+                || self.memory().is_imported() && is_in_import(attribute, plan, prior);
             !is_adopted && changed(attribute, plan, prior) && !is_imported()
         };
         let attributes = self.declaration.attributes;

@@ -1,7 +1,7 @@
 //! Updates that change the name by which the object is addressed.
 
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Remedy, Setting};
+use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::value::{look_up, put};
 use tfsdk::Value;
@@ -66,10 +66,6 @@ impl RestResource {
             "The API accepted the update, but the object still has its old `{name}`. Restore \
                  that value in the configuration, or destroy and recreate the object with \
                  `terraform apply -replace=ADDRESS`."
-        ))
-        .suggest(
-            self.declaration.type_name,
-            &[Remedy::Attribute(name.to_owned(), Setting::Replace)],
-        ))
+        )))
     }
 }

@@ -2,6 +2,7 @@
 
 mod consistency;
 pub(super) use consistency::Sought;
+mod lingering;
 mod steps;
 
 use super::RestResource;
@@ -72,6 +73,12 @@ impl RestResource {
                 .get(*index)
                 .is_some_and(|wait| !wait.result.is_empty())
         })
+    }
+
+    /// Whether the declaration or the response names something to wait for.
+    pub(super) fn is_waited_for(&self, underway: &Underway) -> bool {
+        let mut waits = self.waits(underway.step);
+        underway.has_operations() || waits.any(|(_, wait)| !wait.is_of_operation())
     }
 
     /// What an accepted call of `operation` has begun.

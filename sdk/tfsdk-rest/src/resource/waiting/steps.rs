@@ -20,7 +20,10 @@ use tfsdk::{Diagnostics, Value};
 const ACCEPTED: &str = "The update was accepted and may have been applied. The next plan shows \
     any remaining changes.";
 
-const STILL_THERE: &str = "The object stays in the state, because it may still exist, and the \
+pub(super) const INTERRUPTED: &str = "The deletion was accepted and is still in progress, but Terraform was \
+    interrupted. The object stays in the state. Apply again to finish the deletion.";
+
+pub(super) const STILL_THERE: &str = "The object stays in the state, because it may still exist, and the \
                  next apply deletes it again.";
 
 impl RestResource {
@@ -360,10 +363,7 @@ impl RestResource {
 "The deletion was accepted, but its operation reported no result and the API still returns the \
  object.").and(STILL_THERE)),
             Ok(_) => Ok(()),
-            Err(WaitFailure::Stopped) => Err(Failure::new(
-                "The deletion was accepted and is still in progress, but Terraform was \
-                 interrupted. The object stays in the state. Apply again to finish the deletion.",
-            )),
+            Err(WaitFailure::Stopped) => Err(Failure::new(INTERRUPTED)),
             Err(error @ WaitFailure::Failed(..)) => Err(error.failure().and(STILL_THERE)),
             Err(error) => {
                 let failure = error.failure().and("The deletion was accepted.");

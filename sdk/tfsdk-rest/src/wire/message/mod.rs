@@ -1,9 +1,11 @@
 //! Extracts the server's message from an error response, in the formats that APIs use.
 
+mod details;
 mod fields;
 
 pub(crate) use fields::fields;
 
+use super::redaction;
 use crate::value::secrets::{Ending, Secrets, Shown};
 use tfsdk::value::json::Json;
 
@@ -40,6 +42,39 @@ pub(crate) fn of_server(
     };
     let said = secrets.shown(&said, limit);
     (!said.as_str().is_empty()).then_some(said)
+}
+
+/// [`of_server`] with the reasons that the response has beside it, for a person to read.
+pub(crate) fn explained(
+    content_type: &str,
+    body: &[u8],
+    ending: Ending,
+    secrets: &Secrets,
+) -> Option<Shown> {
+    let said = of_server(content_type, body, ending, secrets)?;
+    let more = match Json::parse_bytes(body) {
+        Ok(mut json) if in_body(&json).is_some() => {
+            mask(&mut json, secrets);
+            redaction::mask_by_name(&mut json, secrets);
+            details::beside(said.as_str(), &json).join("; ")
+        }
+        Ok(_) => String::new(),
+        Err(_) => {
+            let text = String::from_utf8_lossy(body);
+            let text = secrets.mask_start(&text, ending, crate::value::secrets::SPACE);
+            if text.trim_start().starts_with("<?xml") && !content_type.contains("html") {
+                return Some(secrets.shown(&without_tags(&text), LIMIT));
+            }
+            let mut lines = text.lines().map(str::trim);
+            let reason = lines.find(|line| !details::is_vague(line));
+            let reason = reason.filter(|_| details::is_vague(said.as_str()) && !text.contains('<'));
+            secrets.shown(reason.unwrap_or_default(), LIMIT).to_string()
+        }
+    };
+    Some(match more.is_empty() {
+        true => said,
+        false => secrets.shown(&format!("{said} ({more})"), TOTAL_LIMIT),
+    })
 }
 
 fn mask(json: &mut Json, secrets: &Secrets) {

@@ -61,6 +61,67 @@ fn the_usual_forms_are_understood() {
     }
 }
 
+fn explained(body: &str) -> String {
+    let mut secrets = Secrets::default();
+    secrets.add("open sesame");
+    let said = super::explained("", body.as_bytes(), Ending::Whole, &secrets);
+    said.unwrap().to_string()
+}
+
+#[test]
+fn a_reason_beside_the_message_is_shown_whatever_its_name() {
+    for (body, expected) in [
+        (
+            r#"{"message": "an error occurred", "detailedMessage": "the group does not exist"}"#,
+            "an error occurred (the group does not exist)",
+        ),
+        (
+            r#"{"error": {"message": "Cannot save", "inner": [{"why": "disk is full"}]}}"#,
+            "Cannot save (disk is full)",
+        ),
+        (
+            r#"{"message": "Bad Request", "error": "name is taken"}"#,
+            "Bad Request (name is taken)",
+        ),
+        (
+            r#"{"message": "Request failed", "kind": "GroupNotEmpty"}"#,
+            "Request failed (GroupNotEmpty)",
+        ),
+        (
+            r#"{"msg": "error", "info": "该用户组不存在"}"#,
+            "error (该用户组不存在)",
+        ),
+        (
+            "An error occurred.\n\nThe pool is full.",
+            "An error occurred. (The pool is full.)",
+        ),
+        (
+            "<?xml version=\"1.0\"?>\n<Error><Message>No bucket</Message></Error>",
+            "No bucket",
+        ),
+    ] {
+        assert_eq!(explained(body), expected);
+    }
+}
+
+#[test]
+fn noise_and_secrets_beside_the_message_are_not() {
+    for members in [
+        r#""error": "Bad Request", "kind": "TooLong", "again": "name is too long""#,
+        r#""at": "Mon, 01 Jan 2001 00:00:00 GMT", "call": "POST /v1/groups", "id": "4f 7a""#,
+        r#""stackTrace": "at the handler", "input": {"note": "my own words"}"#,
+        r#""passphrase": "correct horse battery", "user": {"password": "staple and more"}"#,
+        r#""material": "-----BEGIN PRIVATE KEY----- abc", "hint": "open sesame""#,
+    ] {
+        let body = format!(r#"{{"message": "name is too long", {members}}}"#);
+        assert_eq!(explained(&body), "name is too long");
+    }
+    assert_eq!(
+        explained(r#"{"message": "error", "why": "the word open sesame is weak"}"#),
+        "error (the word (sensitive) is weak)"
+    );
+}
+
 #[test]
 fn every_field_error_of_a_problem_is_shown() {
     for extension in [
@@ -160,11 +221,11 @@ mod properties {
                 3 => ("text/html", format!("<html><title>{html}</title>")),
                 _ => ("text/html", format!("<html><p>{html}</p>")),
             };
-            let said = super::super::of_server(kind, body.as_bytes(), Ending::Whole, &secrets);
+            let said = super::super::explained(kind, body.as_bytes(), Ending::Whole, &secrets);
             let said = said.map(|said| said.to_string()).unwrap_or_default();
             prop_assert!(!crate::value::secrets::tests::leaks(&secret, &said), "{said}");
             let half = &body.as_bytes()[..body.len() - after.len().min(body.len())];
-            let said = super::super::of_server(kind, half, Ending::Cut, &secrets);
+            let said = super::super::explained(kind, half, Ending::Cut, &secrets);
             let said = said.map(|said| said.to_string()).unwrap_or_default();
             prop_assert!(!crate::value::secrets::tests::leaks(&secret, &said), "{said}");
         }

@@ -134,13 +134,24 @@ fn has(json: &Json, wanted: &Json) -> bool {
 
 /// The pointer of a property that seems to mark `object` as deleted, and its value if it is a status.
 pub(crate) fn deletion_mark(object: &Json) -> Option<(String, Option<String>)> {
+    let is_time = |name: &str| {
+        ["at", "on", "time", "date"]
+            .iter()
+            .any(|end| name.ends_with(end))
+    };
     object.as_object()?.iter().find_map(|(name, value)| {
         let (folded, place) = (fold(name), crate::value::pointer::escape(name));
         let is_status = folded.ends_with("status") || folded.ends_with("state");
         let status = value.as_str().filter(|_| is_status);
         let is_mark = match status {
             Some(status) => marks_deletion(&status.to_lowercase()),
-            None => marks_deletion(&folded) && !is_unset(value),
+            // A living object may have `deleted_items`, or an `expired_at` in the future.
+            None => {
+                let is_named =
+                    folded.ends_with("ed") || is_time(&folded) && !folded.starts_with("expired");
+                let is_scalar = !matches!(value, Json::Array(_) | Json::Object(_));
+                marks_deletion(&folded) && is_named && is_scalar && !is_unset(value)
+            }
         };
         is_mark.then(|| (format!("/{place}"), status.map(str::to_owned)))
     })
@@ -163,7 +174,7 @@ pub(crate) fn is_deleted(sign: &SoftDelete, object: &Json) -> bool {
 }
 
 /// Go, .NET and MySQL write a zero time where others write null.
-fn is_unset(value: &Json) -> bool {
+pub(super) fn is_unset(value: &Json) -> bool {
     const ZERO_TIMES: [&str; 4] = [
         "0001-01-01",
         "0000-00-00",

@@ -1,11 +1,13 @@
 //! Parses responses, finds the object in them, and decodes it.
 
+mod deletion;
 mod gone;
 mod paging;
 pub(crate) mod rate_limit;
 mod received;
 mod walk;
 
+pub(crate) use deletion::{Deletion, may_show_deletion};
 pub(crate) use gone::{
     deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
     says_gone,

@@ -102,11 +102,19 @@ impl Response {
 
     /// What the server itself says about an error response.
     pub(crate) fn message(&self, secrets: &Secrets) -> Option<Shown> {
-        let ending = match self.cut_off {
+        crate::wire::message::of_server(&self.content_type, &self.body, self.ending(), secrets)
+    }
+
+    /// The message with the reasons beside it. Errors show this, and the message alone decides what a response means.
+    pub(crate) fn explanation(&self, secrets: &Secrets) -> Option<Shown> {
+        crate::wire::message::explained(&self.content_type, &self.body, self.ending(), secrets)
+    }
+
+    fn ending(&self) -> Ending {
+        match self.cut_off {
             Some(_) => Ending::Cut,
             None => Ending::Whole,
-        };
-        crate::wire::message::of_server(&self.content_type, &self.body, ending, secrets)
+        }
     }
 
     /// Whether a write may have happened although it was refused: the server failed on the way.

@@ -1,0 +1,329 @@
+//! Recognises the rows of `failure/advice.rs` in a value that the API did not store or return as planned.
+//!
+//! Most differences get no line: one write cannot distinguish a harmless habit of the API from a value that it refused.
+
+use super::findings::{Difference, Mismatch};
+use super::removal;
+use crate::declaration::{Attribute, Clear, Equality, Form, Kind, Presence, Resource};
+use crate::failure::{Observation, Trait};
+use crate::value::secrets::{Secrets, mask};
+use crate::value::{View, decode_exactly, enum_members, equal, format, is_zero, member, pointer};
+use crate::wire::identity;
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Number, Step, Value};
+use tfsdk_conventions::{fold, id};
+
+/// The deepest envelope in which a value is looked for.
+const DEEPEST: usize = 4;
+
+/// A shorter string may be in another property by chance.
+const DISTINCTIVE: usize = 6;
+
+/// A property with one of these in its name may have the requested value although another is in effect.
+const NOT_IN_EFFECT: [&str; 12] = [
+    "request", "desired", "pending", "proposed", "input", "original", "previous", "last",
+    "default", "max", "min", "target",
+];
+
+/// Words for true and false.
+const FLAGS: [[&str; 2]; 7] = [
+    ["yes", "no"],
+    ["on", "off"],
+    ["y", "n"],
+    ["t", "f"],
+    ["enabled", "disabled"],
+    ["enable", "disable"],
+    ["active", "inactive"],
+];
+
+/// One value of an object, and what is known about it.
+pub(crate) struct Case<'a> {
+    pub resource: &'a Resource,
+    pub secrets: &'a Secrets,
+    pub path: &'a AttributePath,
+    /// The configuration, the prior state and the plan of the whole object.
+    pub objects: [&'a Value; 3],
+    /// The object in the last response, and its pointer there.
+    pub response: Option<&'a (Json, String)>,
+}
+
+/// The attributes along `path`, without its indexes and keys.
+pub(crate) fn chain(resource: &Resource, path: &AttributePath) -> Vec<&'static Attribute> {
+    let mut attributes = resource.attributes;
+    let found = path.steps().iter().filter_map(|step| {
+        let Step::Attribute(name) = step else {
+            return None;
+        };
+        let attribute = attributes.iter().find(|one| one.name == name.as_str())?;
+        attributes = attribute.kind.members();
+        Some(attribute)
+    });
+    found.collect()
+}
+
+/// The attribute at `path` as the mapping names it.
+pub(crate) fn address(resource: &Resource, path: &AttributePath) -> String {
+    Vec::from_iter(chain(resource, path).iter().map(|one| one.name)).join(".")
+}
+
+impl<'a> Case<'a> {
+    /// The value in the configuration, the prior state and the plan, unless it is null or unknown.
+    fn values(&self) -> [Option<&'a Value>; 3] {
+        let own = |object: &'a Value| object.get(self.path);
+        self.objects
+            .map(|object| own(object).filter(|one| !one.is_null() && !one.is_unknown()))
+    }
+
+    fn chain(&self) -> Vec<&'static Attribute> {
+        chain(self.resource, self.path)
+    }
+
+    fn observed(&self, observed: Trait) -> Observation {
+        Observation::Attribute(address(self.resource, self.path), observed)
+    }
+
+    /// Whether the path ends at an attribute, and not at one of its elements.
+    fn is_whole(&self) -> bool {
+        matches!(self.path.steps().last(), Some(Step::Attribute(_)))
+    }
+
+    /// Whether a line may have this text from a configuration or a response.
+    fn may_show(&self, text: &str) -> bool {
+        let is_secret = |one: &&Attribute| crate::value::secrets::may_be_secret(one);
+        !self.chain().iter().any(is_secret) && self.secrets.shown(text, 80).as_str() == text
+    }
+
+    /// For a value that differs from the plan.
+    pub(crate) fn of_difference(&self, difference: &Difference) -> Option<Observation> {
+        let attribute = *self.chain().last()?;
+        let [config, prior, plan] = self.values();
+        let values = difference
+            .values
+            .as_ref()
+            .map(|(planned, returned)| [planned, returned]);
+        let observed = match difference.mismatch {
+            _ if attribute.presence == Presence::Computed => {
+                (!self.may_be_referred_to()).then_some(Trait::ComputedChanged)
+            }
+            Mismatch::Kept => {
+                let has_stayed =
+                    prior.is_some() && values.is_none_or(|[_, now]| Some(now) == prior);
+                (has_stayed && plan.is_none() && self.is_whole() && may_be_emptied(attribute))
+                    .then_some(Trait::KeptUnlessEmptied)
+            }
+            _ if config.is_none() => self
+                .follows_argument(values?)
+                .then_some(Trait::FollowsArgument),
+            Mismatch::Missing => return self.elsewhere(),
+            _ if is_masked(values?) => Some(Trait::Masked),
+            Mismatch::Similar => in_format(attribute, values?),
+            Mismatch::Changed => self.respelled(values?),
+        };
+        observed.map(|one| self.observed(one))
+    }
+
+    /// For a create-only value in whose place the API has `stored`.
+    pub(crate) fn of_substitute(&self, stored: &Value) -> Option<Observation> {
+        let [_, prior, _] = self.values();
+        Some(self.observed(self.respelled([prior?, stored])?))
+    }
+
+    /// A value that is unknown in every update replaces the resources that refer to it.
+    fn may_be_referred_to(&self) -> bool {
+        let address = address(self.resource, self.path);
+        let last = address.rsplit(['.', '_']).next().unwrap_or_default();
+        let names = id::OPAQUE.iter().chain(id::NATURAL).chain(&["arn", "urn"]);
+        identity(self.resource).contains(&address.as_str()) || { names }.any(|one| *one == last)
+    }
+
+    /// Whether a string has changed exactly as an argument that it contains.
+    fn follows_argument(&self, values: [&Value; 2]) -> bool {
+        let [config, prior, _] = self.objects;
+        let folded = |value: &Value| value.as_str().map(fold).filter(|text| !text.is_empty());
+        let [Some(before), Some(after)] = values.map(folded) else {
+            return false;
+        };
+        let mut changes = (self.resource.attributes.iter()).filter_map(|one| {
+            folded(member(prior, one.name)).zip(folded(member(config, one.name)))
+        });
+        !self.may_be_referred_to()
+            && changes.any(|(old, new)| {
+                let replaced = |at| [&before[..at], &new, &before[at + old.len()..]].concat();
+                old != new
+                    && before
+                        .match_indices(&old)
+                        .any(|(at, _)| replaced(at) == after)
+            })
+    }
+
+    /// A number that has lost none of the digits that a person wrote, or an allowed word with other separators.
+    fn respelled(&self, [planned, returned]: [&Value; 2]) -> Option<Trait> {
+        let attribute = *self.chain().last()?;
+        if let Value::Number(number) = planned {
+            let is_same = |form| {
+                let canonical = format::canonical(form, planned);
+                canonical.is_some() && canonical == format::canonical(form, returned)
+            };
+            let formats = [
+                (Form::Float64, "float64", 15),
+                (Form::Float32, "float32", 6),
+            ];
+            let (_, name, kept) = formats.into_iter().find(|(form, ..)| is_same(*form))?;
+            // Only a calculation, such as `1 / 3`, has more digits than a double.
+            let loses_digits = number.is_integer() || (kept + 1..=20).contains(&digits(number));
+            return (!loses_digits).then_some(Trait::RoundedToFloat(name));
+        }
+        let (allowed, natural, wire) = (
+            enum_members(attribute),
+            planned.as_str()?,
+            returned.as_str()?,
+        );
+        let alike = Vec::from_iter(allowed.iter().filter(|one| fold(one) == fold(wire)));
+        (alike == [&natural] && self.may_show(natural) && self.may_show(wire))
+            .then(|| Trait::RespelledMember([natural, wire].map(str::to_owned)))
+    }
+
+    /// The only other place where the response has the planned value of a top-level argument.
+    fn elsewhere(&self) -> Option<Observation> {
+        let ([attribute], (object, base)) = (&self.chain()[..], self.response?) else {
+            return None;
+        };
+        let [.., planned] = self.values();
+        let planned = planned.filter(|one| self.is_whole() && !is_zero(one))?;
+        let (own, mut places) = (pointer::of_attribute(attribute), Vec::new());
+        let is_it = |json: &Json| decode_exactly(&attribute.kind, json).as_ref() == Some(planned);
+        search(object, "", &is_it, &mut places);
+        let all = || self.resource.attributes.iter();
+        places.retain(|place| !all().any(|one| pointer::of_attribute(one) == *place));
+        if places.iter().any(|place| place.ends_with(&own)) {
+            places.retain(|place| place.ends_with(&own));
+        }
+        let [place] = <[String; 1]>::try_from(places).ok()?;
+        let detour = fold(&place.replacen(&own, "", 1));
+        (self.may_show(&place) && !NOT_IN_EFFECT.iter().any(|word| detour.contains(word)))
+            .then_some(())?;
+        let has = |one: &Attribute| object.pointer(&pointer::of_attribute(one)).is_some();
+        let is_wrapped = !all().any(|one| one.is_argument() && has(one));
+        if let Some(envelope) = place.strip_suffix(&own).filter(|_| is_wrapped) {
+            return Some(Observation::ResponseEnvelope(format!("{base}{envelope}")));
+        }
+        let is_distinctive = planned
+            .as_str()
+            .is_some_and(|text| text.len() >= DISTINCTIVE)
+            && enum_members(attribute).is_empty()
+            && all()
+                .filter(|one| member(self.objects[2], one.name) == planned)
+                .count()
+                == 1;
+        let is_inside = place.starts_with(&format!("{own}/"));
+        (is_inside || is_distinctive && object.pointer(&own).is_none())
+            .then(|| self.observed(Trait::ReturnedElsewhere(place)))
+    }
+
+    /// For a value of another type than the schema's. `found` is that value, if it is a scalar.
+    pub(crate) fn of_misfit(&self, found: Option<&Json>) -> Option<Observation> {
+        let chain = self.chain();
+        let attribute = *chain.last()?;
+        let is_computed = chain.iter().any(|one| one.presence == Presence::Computed);
+        let is_scalar = self.is_whole() && attribute.kind.element().is_none();
+        let is_scalar = is_scalar && !matches!(attribute.kind, Kind::Object(_));
+        let observed = match (attribute.kind, found) {
+            (Kind::Boolean, Some(Json::String(word))) if let Some(words) = flag_words(word) => {
+                // For a flag such as `disabled`, the words may mean the opposite.
+                let is_negative = ["disable", "inactive"]
+                    .iter()
+                    .any(|one| attribute.name.contains(one));
+                (!is_negative).then_some(Trait::FlagAsWord(words))?
+            }
+            (Kind::Integer, Some(Json::Number(_))) => Trait::OtherType("number"),
+            (_, Some(_)) if is_computed && is_scalar => Trait::OtherType("string"),
+            _ if is_computed => Trait::OtherType("json"),
+            _ => return self.elsewhere(),
+        };
+        Some(self.observed(observed))
+    }
+}
+
+pub(crate) fn is_masked([planned, returned]: [&Value; 2]) -> bool {
+    let texts = planned.as_str().zip(returned.as_str());
+    texts.is_some_and(|(planned, shown)| mask::covers(shown, planned))
+}
+
+/// Whether the empty value would stand for the null that the plan shows, and no removal sends it.
+fn may_be_emptied(attribute: &Attribute) -> bool {
+    matches!(attribute.kind, Kind::String | Kind::List(_) | Kind::Set(_))
+        && attribute.presence == Presence::Optional
+        && enum_members(attribute).is_empty()
+        && attribute.clear != Clear::Empty
+        && !removal::tries_empty(attribute)
+}
+
+/// The format in which the API has shown that it understands a string. One that only drops a zero, a unit or a dot
+/// may have misread it, as `1.1` does the version `1.10`.
+fn in_format(attribute: &Attribute, values: [&Value; 2]) -> Option<Trait> {
+    (matches!(attribute.kind, Kind::String) && attribute.sameness() == Equality::Exact)
+        .then_some(())?;
+    let (sent, stored) = (values[0].as_str()?, values[1].as_str()?);
+    let is = |form| {
+        equal(
+            &Kind::String,
+            Equality::Form(form),
+            values[0],
+            values[1],
+            View::Returned,
+        )
+    };
+    let amount = |text: &str| {
+        let unit = text.find(|sign: char| !sign.is_ascii_digit() && sign != '.');
+        Number::parse(&text[..unit.unwrap_or(text.len())]).ok()
+    };
+    if is(Form::Decimal) {
+        let has_scale = stored
+            .split_once('.')
+            .is_some_and(|(_, decimals)| decimals.len() > 1);
+        (has_scale && stored.starts_with(sent)).then_some(Trait::PaddedDecimal)
+    } else if is(Form::DnsName) {
+        let (_, last) = sent.rsplit_once('.')?;
+        (last.starts_with(char::is_alphabetic) && stored.ends_with('.'))
+            .then_some(Trait::AbsoluteDnsName)
+    } else if amount(sent) == amount(stored) {
+        None
+    } else if is(Form::Duration) {
+        Some(Trait::ConvertedDuration)
+    } else {
+        is(Form::Quantity).then_some(Trait::ConvertedQuantity)
+    }
+}
+
+/// The significant ones.
+fn digits(number: &Number) -> usize {
+    let text = number.to_string().to_lowercase();
+    let digits = text
+        .chars()
+        .take_while(|sign| *sign != 'e')
+        .filter(char::is_ascii_digit);
+    String::from_iter(digits).trim_matches('0').len()
+}
+
+/// Adds the pointers of the members below `json` that are sought.
+fn search(json: &Json, at: &str, is_sought: &dyn Fn(&Json) -> bool, places: &mut Vec<String>) {
+    for (name, member) in json.as_object().into_iter().flatten() {
+        let place = format!("{at}/{}", pointer::escape(name));
+        if is_sought(member) {
+            places.push(place);
+        } else if place.matches('/').count() <= DEEPEST {
+            search(member, &place, is_sought, places);
+        }
+    }
+}
+
+/// Both words of the pair that `word` is from, in its letter case.
+fn flag_words(word: &str) -> Option<[String; 2]> {
+    let cases: [fn(&str) -> String; 3] = [str::to_owned, str::to_uppercase, |text| {
+        text[..1].to_uppercase() + &text[1..]
+    }];
+    let mut pairs = FLAGS
+        .iter()
+        .flat_map(|pair| cases.map(|case| pair.map(case)));
+    pairs.find(|pair| pair.iter().any(|one| one == word))
+}

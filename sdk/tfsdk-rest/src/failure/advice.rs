@@ -1,0 +1,246 @@
+//! The table of every mapping line that the provider suggests, by what it has observed.
+//!
+//! A row must be safe in the worst case that fits its observation: the line hides no real difference, and destroys or
+//! takes over no object. `tests/it/advice/runtime` has a test of each row, and one of a lookalike that gets no line.
+
+use super::FOR_MAINTAINER;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
+
+/// A behaviour of the API that implies a line. It never holds a secret.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Observation {
+    /// Of the attribute at this dotted address.
+    Attribute(String, Trait),
+    /// Where responses have the object.
+    ResponseEnvelope(String),
+    /// The property of the create request that holds the arguments.
+    RequestEnvelope(String),
+    /// Where the create response has the id by which the object was read.
+    ReadByOtherId(Place),
+    NoUsableId(Lookup),
+    NewObjectNotFound,
+    MayHaveExisted(Lookup),
+    ReturnedNamesake,
+    ConflictWithSibling,
+    /// With all responses to the read that mean that the object does not exist.
+    ErrorSaysMissing(Vec<Value>),
+    EmptyWhenUnlisted(Vec<Value>),
+    /// The marking property, and its value unless any will do.
+    MarkedInList(Place, Option<String>),
+    PreconditionRequired,
+    NoEtag,
+}
+
+/// What the API does with one attribute.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Trait {
+    Masked,
+    PaddedDecimal,
+    AbsoluteDnsName,
+    ConvertedDuration,
+    ConvertedQuantity,
+    /// The number format, as the mapping names it.
+    RoundedToFloat(&'static str),
+    /// Terraform's spelling and the API's.
+    RespelledMember([String; 2]),
+    /// The words for true and false.
+    FlagAsWord([String; 2]),
+    OtherType(&'static str),
+    /// Where responses have it.
+    ReturnedElsewhere(String),
+    ComputedChanged,
+    FollowsArgument,
+    KeptUnlessEmptied,
+    AssignedId,
+}
+
+/// A pointer into a response, or a header.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Place {
+    pub path: String,
+    /// The operation, if the document may not have this place in its response.
+    pub undocumented_in: Option<String>,
+}
+
+/// The list's operation, and the property of its elements that equals an attribute.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Lookup {
+    pub list: String,
+    pub property: String,
+    pub attribute: String,
+}
+
+impl Trait {
+    /// The evidence in words, and the attribute's entry.
+    pub(crate) fn row(&self) -> (&'static str, Value) {
+        let spelled = |rows| one("from", one("as", Value::Object(rows)));
+        let row = |natural: &str, wire: &String| (natural.to_owned(), wire.as_str().into());
+        match self {
+            Self::Masked => ("the API masks the value", one("sensitive", true)),
+            Self::PaddedDecimal => (
+                "the API pads the number with zeros",
+                one("equal", "decimal"),
+            ),
+            Self::AbsoluteDnsName => (
+                "the API ends the domain name with a dot",
+                one("equal", "dns_name"),
+            ),
+            Self::ConvertedDuration => (
+                "the API converts the duration to another unit",
+                one("equal", "duration"),
+            ),
+            Self::ConvertedQuantity => (
+                "the API converts the quantity to another unit",
+                one("equal", "quantity"),
+            ),
+            Self::RoundedToFloat(format) => (
+                "the API stores the nearest floating-point number",
+                one("equal", *format),
+            ),
+            Self::RespelledMember([natural, wire]) => (
+                "the API has its own spelling of the value",
+                spelled(vec![row(natural, wire)]),
+            ),
+            Self::FlagAsWord([yes, no]) => (
+                "the API returns the flag as a word",
+                spelled(vec![row("true", yes), row("false", no)]),
+            ),
+            Self::OtherType(name) => (
+                "the response has another type than the document",
+                one("type", *name),
+            ),
+            Self::ReturnedElsewhere(place) => (
+                "the response has the value in another property",
+                Value::object([("from", place.as_str().into()), ("read", "always".into())]),
+            ),
+            Self::ComputedChanged => (
+                "an update has changed this computed value",
+                one("volatile", true),
+            ),
+            Self::FollowsArgument => (
+                "the API derives the value from a changed argument",
+                one("volatile", true),
+            ),
+            Self::KeptUnlessEmptied => (
+                "the API keeps the removed value, and no request had the empty one",
+                one("clear", "send_empty"),
+            ),
+            Self::AssignedId => (
+                "the API has assigned an ID of its own",
+                one("computed", true),
+            ),
+        }
+    }
+}
+
+impl Observation {
+    /// The evidence in words, and the line for the resource `name`.
+    fn row(&self, name: &str) -> (&'static str, Suggestion) {
+        let entry = Suggestion::resource(name);
+        let gone = |all: &[Value]| one("gone", Value::List(all.to_vec()));
+        match self {
+            Self::Attribute(address, observed) => {
+                let (evidence, own) = observed.row();
+                (evidence, entry.set("attributes", one(address, own)))
+            }
+            Self::ResponseEnvelope(path) => (
+                "the response has the object in an envelope",
+                entry.set("unwrap", path.as_str()).set("undocumented", true),
+            ),
+            Self::RequestEnvelope(path) => (
+                "the request has the object in an envelope",
+                entry.set("create", one("wrap", path.as_str())),
+            ),
+            Self::ReadByOtherId(place) => (
+                "this value of the response reads the new object",
+                place.allowed(entry.set("id", place.path.as_str()), "create"),
+            ),
+            Self::NoUsableId(lookup) => (
+                "the response does not lead to the new object, and the list shows names",
+                entry.set("find", lookup.value()),
+            ),
+            Self::NewObjectNotFound => (
+                "reads may lag behind writes for longer than the provider waits",
+                entry.set("consistency", one("read_retry", "2m")),
+            ),
+            Self::MayHaveExisted(lookup) => (
+                "this create seems to return existing objects",
+                entry
+                    .set("find", lookup.value())
+                    .set("on_conflict", "error"),
+            ),
+            Self::ReturnedNamesake => (
+                "this create returns existing objects",
+                entry.set("on_conflict", "error"),
+            ),
+            Self::ConflictWithSibling => (
+                "the API refused one of two concurrent changes",
+                entry.set("lock", name),
+            ),
+            Self::ErrorSaysMissing(all) => (
+                "this error says that the object does not exist",
+                entry.set("read", gone(all)),
+            ),
+            Self::EmptyWhenUnlisted(all) => (
+                "the API returns nothing for an object that its list lacks",
+                entry.set("read", gone(all)),
+            ),
+            Self::MarkedInList(field, value) => {
+                let values = value.as_deref().map(|one| ("values", Value::list([one])));
+                let sign = [("field", field.path.as_str().into())]
+                    .into_iter()
+                    .chain(values);
+                (
+                    "the list marks an object as deleted that the read does not find",
+                    field.allowed(entry.set("soft_delete", Value::object(sign)), "read"),
+                )
+            }
+            Self::PreconditionRequired => {
+                ("the API requires `If-Match`", entry.set("etag", "required"))
+            }
+            Self::NoEtag => (
+                "the API has sent no ETag for the object",
+                entry.set("etag", "never"),
+            ),
+        }
+    }
+
+    /// Starts in lower case.
+    pub(super) fn sentence(&self, type_name: &str) -> String {
+        // A provider's name has no underscore.
+        let name = type_name.split_once('_').map_or(type_name, |parts| parts.1);
+        let (evidence, line) = self.row(name);
+        format!("{evidence}, so add {line} to the mapping.")
+    }
+}
+
+/// The last paragraph of a warning, with its leading empty line; empty without an observation.
+pub(crate) fn paragraph(type_name: &str, observation: Option<&Observation>) -> String {
+    observation.map_or_else(String::new, |one| {
+        format!("\n\n{FOR_MAINTAINER} {}", one.sentence(type_name))
+    })
+}
+
+fn one(key: &str, value: impl Into<Value>) -> Value {
+    Value::object([(key, value.into())])
+}
+
+impl Place {
+    /// `line`, which names this place in the response to `step`, with what makes the generator accept it.
+    fn allowed(&self, line: Suggestion, step: &str) -> Suggestion {
+        let Some(call) = self.undocumented_in.as_deref() else {
+            return line;
+        };
+        line.set(
+            step,
+            Value::object([("call", call.into()), ("undocumented", true.into())]),
+        )
+    }
+}
+
+impl Lookup {
+    fn value(&self) -> Value {
+        let same = one(&self.property, self.attribute.as_str());
+        Value::object([("list", self.list.as_str().into()), ("where", same)])
+    }
+}

@@ -1,0 +1,125 @@
+//! Whether an object above a denied one is gone. Many APIs check the permission on a parent before its existence.
+
+use crate::declaration::{Lookup, Method, Operation, Resource, SoftDelete};
+use crate::exchange::{Exchange, Reply};
+use crate::hooks::Known;
+use crate::resource::RestResource;
+use crate::resource::in_list::Listed;
+use crate::value::nothing;
+use crate::wire::request::Request;
+use crate::wire::response::{is_deleted, parse_quietly, unwrap};
+use tfsdk::Value;
+
+/// A read that the provider declares. The 404 of any other path may only mean that there is no such route.
+#[derive(Clone, Copy)]
+struct Parent {
+    read: &'static Operation,
+    soft_delete: Option<&'static SoftDelete>,
+    resource: Option<&'static Resource>,
+}
+
+impl RestResource {
+    /// The request, for messages, that shows the nearest parent that is not denied to be gone.
+    pub(super) async fn gone_parent(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Option<String> {
+        let binding = self.declaration.binding;
+        let own = binding.read.as_ref().or(binding.delete.as_ref())?;
+        let item = exchange.request(own, known, None).ok()?;
+        let (template, filled) = (segments(own.path), segments(&item.path));
+        // A parameter with slashes moves the segments after it.
+        (template.len() == filled.len()).then_some(())?;
+        for length in (1..template.len()).rev() {
+            let Some(parent) = parent_at(exchange, own, &template[..length]) else {
+                continue;
+            };
+            let slash = if parent.read.path.ends_with('/') {
+                "/"
+            } else {
+                ""
+            };
+            let probe = Request {
+                path: format!("/{}{slash}", filled[..length].join("/")),
+                query: item.query.clone(),
+                headers: item.headers.clone(),
+                gone: parent.read.gone,
+                ..Request::get(parent.read)
+            };
+            let is_gone = match exchange.send(&probe).await.ok()? {
+                Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => {
+                    continue;
+                }
+                Reply::Refused(..) => false,
+                Reply::Gone(_) => {
+                    (exchange.take_not_found())
+                        .is_none_or(|missing| exchange.is_like_an_api(&missing))
+                        && !self.is_parent_listed(exchange, parent, &probe).await
+                }
+                Reply::Accepted(accepted) => {
+                    let json = parse_quietly(&accepted.response.body)?;
+                    is_deleted(parent.soft_delete?, unwrap(&json, parent.read.unwraps)?)
+                }
+            };
+            return is_gone.then(|| exchange.describe(&probe));
+        }
+        None
+    }
+
+    async fn is_parent_listed(
+        &self,
+        exchange: &Exchange<'_>,
+        parent: Parent,
+        probe: &Request,
+    ) -> bool {
+        let Some(declaration) = parent.resource else {
+            return false;
+        };
+        let resource = Self::new(declaration, self.client.clone());
+        let mut known = nothing(declaration.attributes);
+        resource.take_told(&mut known, &[probe.path.as_str().into()]);
+        let exchange = resource.exchange(
+            exchange.client,
+            exchange.context,
+            Known::nothing().prior(&known),
+        );
+        resource.listed(&exchange, &known).await == Listed::Yes
+    }
+}
+
+/// The read of one object at `template`. One with hooks may go elsewhere.
+fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> Option<Parent> {
+    template.last().filter(|last| last.contains('{'))?;
+    let provider = exchange.client.provider?;
+    let resources = provider.resources.iter().filter(|one| one.hooks.is_none());
+    let resources = resources.filter_map(|one| {
+        Some(Parent {
+            read: one.binding.read.as_ref()?,
+            soft_delete: one.binding.soft_delete,
+            resource: Some(one),
+        })
+    });
+    let sources = provider.data_sources.iter();
+    let sources = sources.filter(|one| one.hooks.is_none() && matches!(one.lookup, Lookup::One));
+    let sources = sources.map(|one| Parent {
+        read: &one.read,
+        soft_delete: one.soft_delete,
+        resource: None,
+    });
+    resources.chain(sources).find(|Parent { read, .. }| {
+        let own = segments(read.path);
+        let is_same = |(a, b): (&&str, &&str)| a == b || a.starts_with('{') && b.starts_with('{');
+        read.method == Method::Get
+            && read.server == child.server
+            && read.among.is_empty()
+            && !read.path.contains('?')
+            && own.len() == template.len()
+            && own.iter().zip(template).all(is_same)
+    })
+}
+
+fn segments(path: &str) -> Vec<&str> {
+    let path = path.split('?').next().unwrap_or_default();
+    path.split('/').filter(|one| !one.is_empty()).collect()
+}

@@ -1,0 +1,141 @@
+//! Recognises the rows of `failure/advice.rs` that identify a new object.
+
+use super::Creation;
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::failure::{Failure, Lookup, Observation, Trait};
+use crate::resource::RestResource;
+use crate::resource::evidence::{Candidate, Evidence, Source};
+use crate::value::{at, member, pointer};
+use crate::wire::request::argument;
+use crate::wire::response::parse_quietly;
+use tfsdk::Value;
+use tfsdk_conventions::{fold, id};
+
+/// With more values than this in a response, none is tried as the id.
+const MOST_GUESSES: usize = 3;
+
+/// Whether the API has assigned an id, and has not respelled, truncated or extended the planned one.
+pub(super) fn is_unrelated(planned: &Value, assigned: &Value) -> bool {
+    let [planned, assigned] =
+        [planned, assigned].map(|one| fold(&argument(one).unwrap_or_default()));
+    let is_in =
+        |whole: &str, part: &str| whole.starts_with(part) || part.len() > 2 && whole.contains(part);
+    !is_in(&planned, &assigned) && !is_in(&assigned, &planned)
+}
+
+impl RestResource {
+    /// Adds the line of `observation`, or without one the keys that state an id.
+    pub(super) fn with_id_advice(
+        &self,
+        failure: Failure,
+        observation: Option<Observation>,
+    ) -> Failure {
+        failure
+            .for_maintainer(
+                "state the source of the ID under `id` in the mapping, or a lookup under `find`.",
+            )
+            .suggest(self.declaration.type_name, observation)
+    }
+
+    /// For an id that is missing from the response, or does not lead to the new object.
+    pub(super) fn other_way(&self, creation: &Creation<'_>) -> Option<Observation> {
+        let lookup = self.lookup(creation).map(Observation::NoUsableId);
+        lookup.or_else(|| self.envelope(creation))
+    }
+
+    /// The search of the list for the configured name, unless the resource has one.
+    pub(super) fn lookup(&self, creation: &Creation<'_>) -> Option<Lookup> {
+        let binding = self.declaration.binding;
+        let list = binding.list.as_ref().filter(|_| binding.find.is_none())?;
+        let is_usable = |one: &&Attribute| {
+            let is_configured = member(creation.request.config, one.name).as_str().is_some();
+            is_configured && one.returned && !one.sensitive && !one.write_only
+        };
+        let mut names = id::UNIQUE.iter().chain(id::DISPLAYED);
+        let attribute = names.find_map(|name| {
+            let all = self.declaration.attributes.iter();
+            all.filter(is_usable).find(|one| one.name == *name)
+        })?;
+        Some(Lookup {
+            list: format!("{} {}", list.method.http(), list.path),
+            property: pointer::of_attribute(attribute),
+            attribute: attribute.name.to_owned(),
+        })
+    }
+
+    /// The only argument, if it is an object that no read returns and whose members are attributes too.
+    fn envelope(&self, creation: &Creation<'_>) -> Option<Observation> {
+        let attributes = self.declaration.attributes;
+        let mut configured = attributes
+            .iter()
+            .filter(|one| !member(creation.request.config, one.name).is_null());
+        let only = configured.next().filter(|_| configured.next().is_none())?;
+        let Kind::Object(members) = only.kind else {
+            return None;
+        };
+        let is_shared = |inner: &Attribute| attributes.iter().any(|one| one.name == inner.name);
+        let applies =
+            !only.returned && creation.operation.wraps.is_empty() && members.iter().any(is_shared);
+        applies.then(|| Observation::RequestEnvelope(pointer::in_request(only)))
+    }
+
+    /// The property of a small response, with no name of an id, that reads an object with the planned values. One that
+    /// is not tried may be the number of a task, and address someone else's object.
+    pub(super) async fn id_elsewhere(
+        &self,
+        creation: &Creation<'_>,
+        state: &Value,
+    ) -> Option<Observation> {
+        let (mut guesses, tried) = (self.evidence()?, self.evidence_of(creation));
+        let json = parse_quietly(&creation.accepted.response.body)?;
+        for (name, value) in json.as_object()? {
+            let Some(text) = value.scalar_text().filter(|_| value.as_bool().is_none()) else {
+                continue;
+            };
+            let place = format!("/{}", pointer::escape(name));
+            let mut attributes = self.declaration.attributes.iter();
+            let is_new = !attributes.any(|one| pointer::of_attribute(one) == place)
+                && !tried
+                    .iter()
+                    .flat_map(|one| &one.candidates)
+                    .any(|one| one.text == text)
+                && !text.contains(' ')
+                && !tfsdk_conventions::secret::is_conceivable(name)
+                && creation.exchange.shown_text(&place).as_str() == place;
+            if is_new {
+                guesses.add(text, Source::Hint, place);
+            }
+        }
+        (guesses.candidates.len() <= MOST_GUESSES).then_some(())?;
+        let found =
+            self.first_confirmed(creation.exchange, &guesses, state, creation.request.config);
+        let place = found.await?.candidate.selector.clone();
+        Some(Observation::ReadByOtherId(self.place(
+            creation.operation,
+            "",
+            place,
+        )))
+    }
+
+    /// For an object that was read by `found`, and not by the configured id.
+    pub(super) fn proven_id(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        found: &Candidate,
+    ) -> Option<Observation> {
+        let create = creation.operation;
+        let own = pointer::of(create.unwraps) + &pointer::of_attribute(evidence.attribute);
+        if found.selector == own && evidence.attribute.presence != Presence::Computed {
+            let planned = at(creation.request.plan, evidence.name);
+            return is_unrelated(planned, &Value::string(found.text.as_str()))
+                .then(|| Observation::Attribute(evidence.name.to_owned(), Trait::AssignedId));
+        }
+        let path = creation.exchange.shown_text(&found.selector).to_string();
+        Some(Observation::ReadByOtherId(self.place(
+            create,
+            create.unwraps,
+            path,
+        )))
+    }
+}

@@ -1,0 +1,186 @@
+//! Waits for an object that can still be read after its delete was accepted, where no wait is declared.
+
+use super::steps::{INTERRUPTED, STILL_THERE};
+use crate::client::deletions::Deleted;
+use crate::declaration::{Attribute, Presence};
+use crate::exchange::{Exchange, Retries};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::schema::timeouts::LIMIT;
+use crate::value::untyped;
+use crate::wire::response::{Deletion, may_show_deletion};
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
+
+/// The wait ends this long before the timeout, so that it can say what it has seen.
+const MARGIN: Duration = Duration::from_millis(500);
+
+impl RestResource {
+    /// A read for each delete would add half to the requests of a destroy. So unless objects have a status, the first
+    /// one of a type shows whether the others need it.
+    pub(in crate::resource) async fn outwait_lingering(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<(), Failure> {
+        if exchange.context.is_cancelled() {
+            return Ok(());
+        }
+        let deleted = exchange.client.deletions.of(self.declaration.type_name);
+        // The delete has succeeded, whatever becomes of this read.
+        let read = || async {
+            Box::pin(self.deletion(exchange, known))
+                .await
+                .unwrap_or_default()
+        };
+        let mut first = None;
+        let sample = async {
+            let seen = read().await;
+            let lingers = matches!(seen, Some(Deletion::Running(_) | Deletion::Unmarked));
+            first = Some(seen);
+            lingers
+        };
+        let lingers = *deleted.lingers.get_or_init(|| sample).await;
+        let seen = match first {
+            Some(seen) => seen,
+            None if lingers || self.has_status() => read().await,
+            None => None,
+        };
+        match seen {
+            Some(seen) => {
+                Box::pin(self.outwait(exchange, known, &deleted, seen, diagnostics)).await
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Whether one request shows a status that only the API sets.
+    fn has_status(&self) -> bool {
+        let is_status =
+            |one: &Attribute| one.presence == Presence::Computed && may_show_deletion(one.name);
+        self.item_is_read() && self.declaration.attributes.iter().any(is_status)
+    }
+
+    /// `None` if the object is gone.
+    async fn deletion(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Deletion>, Failure> {
+        if !self.is_keyed() {
+            return Ok(None);
+        }
+        exchange.writes().object = Some(Json::Null);
+        let limit = self.lag(exchange).min(time_left(exchange));
+        let found = tokio::time::timeout(limit, self.fetch_main(exchange, known)).await;
+        let object = exchange.writes().object.take();
+        let found = found.map_err(|_| Failure::new("The read timed out.").passing())??;
+        let Some(found) = found.filter(|found| !self.is_blank(found)) else {
+            return Ok(None);
+        };
+        // The response may have a status that the document lacks.
+        let object = object.filter(|object| !object.is_null() && self.item_is_read());
+        let json = |value| untyped::json(value).unwrap_or_default();
+        Ok(Some(
+            match Deletion::of(&object.unwrap_or_else(|| json(&found.value))) {
+                // The failure of an earlier attempt says nothing about this one.
+                failed @ Deletion::Failed(_) if failed == Deletion::of(&json(known)) => {
+                    Deletion::Unmarked
+                }
+                seen => seen,
+            },
+        ))
+    }
+
+    fn item_is_read(&self) -> bool {
+        let read = self.declaration.binding.read.as_ref();
+        read.is_some_and(|read| read.among.is_empty())
+    }
+
+    /// An unmarked object may be cached, a setting or soft-deleted, so it only gets as long as reads may lag.
+    async fn outwait(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        deleted: &Deleted,
+        mut seen: Deletion,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<(), Failure> {
+        let (started, limit, lag) = (Instant::now(), time_left(exchange), self.lag(exchange));
+        let mut retries = Retries::new(exchange, Some(lag.min(limit)));
+        let stays = || deleted.stays.load(Ordering::Relaxed);
+        if seen == Deletion::Unmarked && !stays() && self.finds_any_id(exchange, known).await {
+            deleted.stays.store(true, Ordering::Relaxed);
+        }
+        loop {
+            match &seen {
+                Deletion::Recorded => return Ok(()),
+                Deletion::Failed(status) => {
+                    return Err(Failure::new(format!(
+                        "The deletion was accepted, but the object has the status `{}`. {STILL_THERE}",
+                        exchange.shown_text(status)
+                    )));
+                }
+                Deletion::Unmarked if stays() || started.elapsed() >= lag => {
+                    deleted.stays.store(true, Ordering::Relaxed);
+                    return Ok(());
+                }
+                Deletion::Unmarked => {}
+                Deletion::Running(_) => _ = retries.extend(limit),
+            }
+            let may_go_on = retries.pause().await
+                && !exchange.context.is_cancelled()
+                && started.elapsed() < limit;
+            match (may_go_on, &seen) {
+                (true, _) => {}
+                (false, Deletion::Running(sign)) => {
+                    return self.still_deleting(exchange, sign, diagnostics);
+                }
+                (false, _) => return Ok(()),
+            }
+            match self.deletion(exchange, known).await {
+                Ok(Some(next)) => seen = next,
+                Err(failure) if failure.is_passing() || exchange.context.is_cancelled() => {}
+                Ok(None) | Err(_) => return Ok(()),
+            }
+        }
+    }
+
+    /// Without a timeout that the user can raise, an error could block the destroy for good.
+    fn still_deleting(
+        &self,
+        exchange: &Exchange<'_>,
+        sign: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<(), Failure> {
+        if exchange.context.is_cancelled() && !exchange.context.is_overdue() {
+            return Err(Failure::new(INTERRUPTED));
+        }
+        let late = format!(
+            "The deletion was accepted, but the object still shows `{}`",
+            exchange.shown_text(sign)
+        );
+        if exchange.context.time_left().is_some() {
+            return Err(Failure::new(format!(
+                "{late} at the end of the timeout. {STILL_THERE} If it needs more time, raise `timeouts.delete`."
+            ))
+            .under("Timed out"));
+        }
+        diagnostics.warning(
+            format!("{} is still being deleted", self.declaration.type_name),
+            format!(
+                "{late} after {} minutes. It was removed from the state. Check in the API that the deletion ends.",
+                LIMIT.as_secs() / 60
+            ),
+        );
+        Ok(())
+    }
+}
+
+fn time_left(exchange: &Exchange<'_>) -> Duration {
+    let left = exchange.context.time_left();
+    left.map_or(LIMIT, |left| left.saturating_sub(MARGIN))
+}

@@ -1,0 +1,115 @@
+//! What an object that can still be read shows of its deletion.
+
+use super::gone::{deletion_mark, is_unset};
+use tfsdk::value::json::Json;
+use tfsdk_conventions::fold;
+use tfsdk_conventions::status::{State, of_object};
+
+/// Each variant has the status, or the name of the flag.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Deletion {
+    Running(String),
+    Failed(String),
+    /// The object is kept as deleted, or for a grace period that may be days.
+    Recorded,
+    Unmarked,
+}
+
+const RUNNING: [&str; 5] = [
+    "beingdeleted",
+    "deleteinprogress",
+    "deletioninprogress",
+    "shuttingdown",
+    "tearingdown",
+];
+
+/// Whether a property of this name may show a running deletion.
+pub(crate) fn may_show_deletion(name: &str) -> bool {
+    let name = fold(name);
+    is_status(&name) || is_flag(&name)
+}
+
+fn is_status(folded: &str) -> bool {
+    let endings = ["status", "state", "phase", "lifecycle"];
+    endings.iter().any(|ending| folded.ends_with(ending))
+}
+
+fn is_flag(folded: &str) -> bool {
+    let word = folded.trim_start_matches("is");
+    matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
+}
+
+impl Deletion {
+    pub(crate) fn of(object: &Json) -> Self {
+        let members = || object.as_object().into_iter().flatten();
+        // Any other nested object may be a reference, with a status of its own.
+        let parts = members().filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
+        let nested = parts.flat_map(|(_, part)| part.as_object().into_iter().flatten());
+        let mut signs = (members().chain(nested)).filter_map(|(name, one)| Self::sign(name, one));
+        let marked = || deletion_mark(object).map(|_| Self::Recorded);
+        signs.next().or_else(marked).unwrap_or(Self::Unmarked)
+    }
+
+    fn sign(name: &str, value: &Json) -> Option<Self> {
+        let folded = fold(name);
+        if is_flag(&folded) {
+            return (!is_unset(value)).then(|| Self::Running(name.to_owned()));
+        }
+        let status = value.as_str().filter(|_| is_status(&folded))?;
+        let word = fold(status);
+        match of_object(status) {
+            State::Deleting => Some(Self::Running(status.to_owned())),
+            _ if RUNNING.contains(&word.as_str()) => Some(Self::Running(status.to_owned())),
+            State::Failed if word.contains("delet") => Some(Self::Failed(status.to_owned())),
+            State::Deleted => Some(Self::Recorded),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_objects_own_status_or_flag_counts() {
+        let running = |sign: &str| Deletion::Running(sign.to_owned());
+        for (object, expected) in [
+            (r#"{"state": "Deleting"}"#, running("Deleting")),
+            (
+                r#"{"status": {"phase": "Terminating"}}"#,
+                running("Terminating"),
+            ),
+            (
+                r#"{"lifecycleState": "DELETE_IN_PROGRESS"}"#,
+                running("DELETE_IN_PROGRESS"),
+            ),
+            (
+                r#"{"metadata": {"deletionTimestamp": "2001"}}"#,
+                running("deletionTimestamp"),
+            ),
+            (r#"{"is_deleting": true}"#, running("is_deleting")),
+            (
+                r#"{"status": "DELETE_FAILED"}"#,
+                Deletion::Failed("DELETE_FAILED".to_owned()),
+            ),
+            (r#"{"status": "deleted"}"#, Deletion::Recorded),
+            (r#"{"archived": true}"#, Deletion::Recorded),
+            (
+                r#"{"is_deleting": false, "status": "error"}"#,
+                Deletion::Unmarked,
+            ),
+            (r#"{"status": "PendingDeletion"}"#, Deletion::Unmarked),
+            (
+                r#"{"name": "deleting", "network": {"state": "Deleting"}}"#,
+                Deletion::Unmarked,
+            ),
+        ] {
+            assert_eq!(
+                Deletion::of(&Json::parse(object).unwrap()),
+                expected,
+                "{object}"
+            );
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! Real differences, and those that one write cannot distinguish from them. None gets a line.
+
+use super::*;
+
+#[tokio::test]
+async fn a_value_that_is_stored_as_another_gets_no_line() {
+    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
+    let choice = json!({"type": "string", "enum": ["low", "high"]});
+    let text = || of_type("string");
+    for (schema, sent, stored) in [
+        (of_type("boolean"), json!(true), json!(false)),
+        (of_type("boolean"), json!(true), Json::Null),
+        (of_type("integer"), json!(100), json!(30)),
+        (of_type("integer"), json!(5), json!("unlimited")),
+        (choice, json!("high"), json!("low")),
+        (text(), json!("a long sentence"), json!("a long se")),
+        (text(), json!("x"), Json::Null),
+        (text(), json!("read"), json!("read-write")),
+        (text(), json!("http://a/B"), json!("http://a/b")),
+        (texts(), json!(["view"]), json!(["view", "admin"])),
+        (texts(), json!(["view", "edit"]), json!(["view"])),
+        (texts(), json!(["deny", "allow"]), json!(["allow", "deny"])),
+        (labels, json!({"a": "1"}), json!({"a": "1", "admin": "yes"})),
+        (
+            json!({}),
+            json!(r#"{"a":1}"#),
+            json!({"a": 1, "public": true}),
+        ),
+        (json!({}), json!(r#"{"a":1}"#), json!({"a": 2})),
+    ] {
+        let configs = with_it([sent]);
+        for (update, entry) in [
+            ("put", ""),
+            ("", ""),
+            ("patch", "attributes: {it: {equal: exact}}"),
+        ] {
+            // A create-only value that no response has is no difference.
+            if update.is_empty() && stored.is_null() {
+                continue;
+            }
+            let problem = no_line_for(
+                (&with(update, schema.clone()), entry),
+                storing(stored.clone()),
+                &configs,
+            )
+            .await;
+            assert!(problem.contains("`it"), "{problem}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_create_only_value_that_every_plan_warns_of_gets_no_line() {
+    let script = async |api: &mut Api| {
+        let [config] = with_it([json!("large")]);
+        api.apply(&config).await;
+        unless_planned(api, &config, Action::NoOp).await
+    };
+    let problem = no_line(
+        (&with("", of_type("string")), ""),
+        storing(json!("small")),
+        script,
+    )
+    .await;
+    assert!(problem.contains("Only a create can set it"), "{problem}");
+}
+
+#[tokio::test]
+async fn an_update_that_is_ignored_gets_no_line() {
+    let configs = with_it([json!("x"), json!("y")]);
+    let server = choosy(|name, _| name != "it");
+    let problem = no_line_for((&with("patch", of_type("string")), ""), server, &configs).await;
+    assert!(
+        problem.contains("configure a value that the API keeps"),
+        "{problem}"
+    );
+}
+
+#[tokio::test]
+async fn a_patch_that_only_adds_gets_no_line() {
+    let labels = json!({"type": "object", "additionalProperties": of_type("string")});
+    for (schema, before, after, stored) in [
+        (
+            texts(),
+            json!(["view", "admin"]),
+            json!(["view", "edit"]),
+            json!(["view", "admin", "edit"]),
+        ),
+        (
+            labels,
+            json!({"a": "1", "b": "2"}),
+            json!({"a": "1"}),
+            json!({"a": "1", "b": "2"}),
+        ),
+    ] {
+        let server =
+            move |store: &mut Store, line: &str, body: &Json| match line.starts_with("PATCH") {
+                true => store.respond(line, &json!({"it": stored})),
+                false => store.respond(line, body),
+            };
+        no_line_for(
+            (&with("patch", schema), ""),
+            server,
+            &with_it([before, after]),
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn a_removed_value_that_stays_gets_no_guessed_default() {
+    let choice = json!({"type": "string", "enum": ["container", "network", "host"]});
+    for (schema, value) in [(of_type("integer"), json!(5)), (choice, json!("host"))] {
+        let server = choosy(|_, value| !value.is_null() && *value != "");
+        let problem = no_line_for(
+            (&with("patch", schema), ""),
+            server,
+            &with_it([value, Json::Null]),
+        )
+        .await;
+        assert!(problem.contains("configure the API's value"), "{problem}");
+    }
+}
+
+#[tokio::test]
+async fn a_value_that_someone_else_may_have_set_gets_no_line() {
+    let server = editing(|widget| {
+        if widget["name"] == "b" {
+            widget["it"] = json!("chosen");
+        }
+    });
+    let entry = "attributes: {it: {optional: true, equal: exact}}";
+    no_line_for(
+        (&with("patch", of_type("string")), entry),
+        server,
+        &[named("a"), named("b")],
+    )
+    .await;
+}
