@@ -5,6 +5,8 @@ use super::*;
 /// What a server makes of a value, and the line that is then suggested.
 type Behaviour<T> = (fn(T) -> Json, &'static str);
 
+type Edit = fn(Json) -> Json;
+
 async fn cures_string(sent: &str, stored: &str, entry: &str) {
     let (document, part) = (with("put", of_type("string")), format!("it: {{{entry}}}"));
     cures_applies(
@@ -223,7 +225,7 @@ async fn other_type_lookalike_is_configured() {
 }
 
 /// Returns what `moved` makes of `it` in its place.
-fn moving(moved: fn(Json) -> Json) -> impl Server {
+fn moving(moved: Edit) -> impl Server {
     editing(move |widget| {
         let members = widget.as_object_mut().unwrap();
         let value = members.remove("it").unwrap_or_default();
@@ -255,7 +257,7 @@ async fn returned_elsewhere_than_it_is_sent() {
 
 #[tokio::test]
 async fn returned_elsewhere_lookalike_is_an_echo_or_a_coincidence() {
-    let cases: [(_, _, fn(Json) -> Json); 4] = [
+    let cases: [(_, _, Edit); 4] = [
         (
             "string",
             json!("eu-north"),
@@ -279,7 +281,7 @@ async fn returned_elsewhere_lookalike_is_an_echo_or_a_coincidence() {
     }
 }
 
-fn enveloping(wrap: fn(Json) -> Json) -> impl Server {
+fn enveloping(wrap: Edit) -> impl Server {
     move |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
         (status @ (200 | 201), widget @ Json::Object(_)) => (status, wrap(widget)),
         other => other,

@@ -39,9 +39,25 @@ fn is_flag(folded: &str) -> bool {
     matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
 }
 
+/// Such as `purge_at` or `scheduledDeletionDate`.
+fn is_end_of_grace(folded: &str) -> bool {
+    let is_time = ["at", "after", "date", "time", "until"]
+        .iter()
+        .any(|end| folded.ends_with(end));
+    let is_scheduled = folded.contains("scheduled") && folded.contains("delet");
+    is_time
+        && (is_scheduled
+            || ["purge", "recoverable", "restorable"]
+                .iter()
+                .any(|word| folded.contains(word)))
+}
+
 impl Deletion {
     pub(crate) fn of(object: &Json) -> Self {
         let members = || object.as_object().into_iter().flatten();
+        if members().any(|(name, value)| is_end_of_grace(&fold(name)) && !is_unset(value)) {
+            return Self::Recorded;
+        }
         // Any other nested object may be a reference, with a status of its own.
         let parts = members().filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
         let nested = parts.flat_map(|(_, part)| part.as_object().into_iter().flatten());
@@ -95,6 +111,10 @@ mod tests {
             ),
             (r#"{"status": "deleted"}"#, Deletion::Recorded),
             (r#"{"archived": true}"#, Deletion::Recorded),
+            (
+                r#"{"state": "deleting", "purge_at": "2999-01-01"}"#,
+                Deletion::Recorded,
+            ),
             (
                 r#"{"is_deleting": false, "status": "error"}"#,
                 Deletion::Unmarked,
