@@ -76,8 +76,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
             ),
             ("etag", matches!(etag, Some(Etag::Required))),
         ];
-        let help = "remove it, or name a list that returns the association: `read: {list: GET /…, where: \
-             …}`";
+        let help = "remove it, or name a `list` that returns the association under `read`, with `where`";
         refuse(
             own,
             &said,
