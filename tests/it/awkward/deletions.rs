@@ -89,6 +89,17 @@ async fn a_soft_deleted_object_is_not_waited_for() {
 }
 
 #[tokio::test]
+async fn another_object_with_the_same_id_is_not_waited_for() {
+    let mut api = api(
+        &plain(),
+        "",
+        lingering(json!({"name": "theirs"}), usize::MAX),
+    )
+    .await;
+    assert_eq!(destroyed(&mut api).await, Ok(1));
+}
+
+#[tokio::test]
 async fn an_object_that_stays_without_a_sign_delays_one_destroy_and_fails_none() {
     let mut api = api(&plain(), "", lingering(json!({}), usize::MAX)).await;
     let started = Instant::now();

@@ -22,7 +22,8 @@ use std::time::Duration;
 use verdicts::{Verdict, expect_clean, expect_passes};
 use world::{Collision, Hazards, Ids, Key, World};
 
-const FIX: &str = "--fix --yes --timeout 5 --format json --overrides overrides.yaml";
+/// The timeout outlasts the wait for a deleted object whose id a look-alike has taken.
+const FIX: &str = "--fix --yes --timeout 25 --format json --overrides overrides.yaml";
 const OVERRIDES: &str = "resources: {acme_widget: {update: {note: short}}}";
 
 /// The request at which the run is killed, and whether the server still carries it out.

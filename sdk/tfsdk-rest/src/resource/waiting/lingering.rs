@@ -6,6 +6,7 @@ use crate::declaration::{Attribute, Presence};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
+use crate::resource::evidence::Likeness;
 use crate::schema::timeouts::LIMIT;
 use crate::value::untyped;
 use crate::wire::response::{Deletion, may_show_deletion};
@@ -84,15 +85,19 @@ impl RestResource {
         // The response may have a status that the document lacks.
         let object = object.filter(|object| !object.is_null() && self.item_is_read());
         let json = |value| untyped::json(value).unwrap_or_default();
-        Ok(Some(
+        let id = self.identity().pop().unwrap_or_default();
+        let likeness = Likeness::of(self.declaration.attributes, id, known, &found.value);
+        Ok(
             match Deletion::of(&object.unwrap_or_else(|| json(&found.value))) {
+                // A new object has taken the id, or the delete has reset a setting.
+                Deletion::Unmarked if likeness.is_another() => None,
                 // The failure of an earlier attempt says nothing about this one.
                 failed @ Deletion::Failed(_) if failed == Deletion::of(&json(known)) => {
-                    Deletion::Unmarked
+                    Some(Deletion::Unmarked)
                 }
-                seen => seen,
+                seen => Some(seen),
             },
-        ))
+        )
     }
 
     fn item_is_read(&self) -> bool {
