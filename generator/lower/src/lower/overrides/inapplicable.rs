@@ -76,7 +76,8 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
             ),
             ("etag", matches!(etag, Some(Etag::Required))),
         ];
-        let help = "remove it, or name a `list` that returns the association under `read`, with `where`";
+        let help =
+            "remove it, or name a `list` that returns the association under `read`, with `where`";
         refuse(
             own,
             &said,
