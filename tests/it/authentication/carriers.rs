@@ -69,6 +69,55 @@ async fn to_replaces_any_scheme_and_needs_none() {
 }
 
 #[tokio::test]
+async fn each_entry_without_a_scheme_is_sent_if_it_is_set() {
+    let [document, ..] = schemes().map(document);
+    let mapping = auth("old: {scheme: main}, session: {to: 'cookie:s'}, key: {to: 'header:X-New'}");
+    for (block, expected) in [
+        (
+            json!({"old": "o", "session": "s", "key": "k"}),
+            "cookie: s=s, x-new: k, x-old: o",
+        ),
+        (json!({"session": "s", "key": "k"}), "cookie: s=s, x-new: k"),
+        (json!({"old": "o", "key": "k"}), "x-new: k, x-old: o"),
+        (json!({"session": "s"}), "cookie: s=s"),
+    ] {
+        assert_eq!(sent(&document, &mapping, block).await, expected);
+    }
+    let rivals = auth("token: {to: bearer}, user: {to: basic}");
+    let both = json!({"token": "t", "username": "a", "password": "b"});
+    assert_eq!(
+        sent(&document, &rivals, both).await,
+        "authorization: Bearer t"
+    );
+}
+
+#[tokio::test]
+async fn operations_without_security_get_only_an_entry_without_a_scheme() {
+    let [mut document, ..] = schemes().map(document);
+    for item in document["paths"].as_object_mut().unwrap().values_mut() {
+        let operations = item.as_object_mut().unwrap().values_mut();
+        operations
+            .filter(|one| one.is_object())
+            .for_each(|one| one["security"] = json!([]));
+    }
+    let key = json!({"api_key": "k3y-value"});
+    let found = sent(&document, &auth("api_key: {to: 'header:X-New'}"), key).await;
+    assert_eq!(found, "x-new: k3y-value");
+    let mapping = auth("api_key: {scheme: main, to: 'header:X-New'}");
+    assert!(
+        model(&document, &mapping)
+            .1
+            .contains("`api_key` is never sent")
+    );
+    let block = json!({"endpoint": "http://127.0.0.1:1", "api_key": "k3y-value"});
+    let result = core(&document, &mapping, None).await.configure(block).await;
+    assert_fails(
+        result.map(drop),
+        &["`api_key` is set, but no request", "Remove it"],
+    );
+}
+
+#[tokio::test]
 async fn a_fetched_token_goes_where_to_says() {
     let [.., oauth] = schemes().map(document);
     let mapping = auth("oauth: {scheme: main, flow: client_credentials, to: 'cookie:session'}");

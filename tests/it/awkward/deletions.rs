@@ -39,12 +39,28 @@ fn lingering(mark: Json, reads: usize) -> impl Fn(&mut Store, &str, &Json) -> Re
 
 /// Creates and destroys a widget. Returns the number of requests after the delete, or the error.
 async fn destroyed(api: &mut Api) -> Result<usize, String> {
+    let requests = destroyed_with_warnings(api).await?;
+    assert_eq!(text_of(api.core.delete_warnings()), "");
+    Ok(requests)
+}
+
+/// The same for a widget that stays.
+async fn stayed(api: &mut Api) -> usize {
+    let requests = destroyed_with_warnings(api).await.unwrap();
+    let warning = text_of(api.core.delete_warnings());
+    assert!(
+        warning.contains("still returns the object") && !warning.contains("mapping"),
+        "{warning}"
+    );
+    requests
+}
+
+async fn destroyed_with_warnings(api: &mut Api) -> Result<usize, String> {
     api.store().count = 0;
     api.converges(&json!({"name": "a"})).await;
     let result = api.core.destroy(WIDGET).await;
     let lines = api.lines();
     result.map_err(|failure| failure.to_string())?;
-    assert_eq!(text_of(api.core.delete_warnings()), "");
     Ok(lines
         .iter()
         .rev()
@@ -100,13 +116,13 @@ async fn another_object_with_the_same_id_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn an_object_that_stays_without_a_sign_delays_one_destroy_and_fails_none() {
+async fn an_object_that_stays_without_a_sign_delays_one_destroy_and_warns() {
     let mut api = api(&plain(), "", lingering(json!({}), usize::MAX)).await;
     let started = Instant::now();
-    destroyed(&mut api).await.unwrap();
+    stayed(&mut api).await;
     assert!(started.elapsed() < Duration::from_secs(60));
     api.store().widgets.clear();
-    assert_eq!(destroyed(&mut api).await, Ok(1));
+    assert_eq!(stayed(&mut api).await, 1);
 }
 
 #[tokio::test]
@@ -141,7 +157,7 @@ async fn the_timeout_fails_only_a_deletion_that_shows_as_running() {
     );
     assert!(running.core.state(WIDGET).is_some());
     let mut unmarked = api(&plain(), BRIEF, lingering(json!({}), usize::MAX)).await;
-    destroyed(&mut unmarked).await.unwrap();
+    stayed(&mut unmarked).await;
 }
 
 #[tokio::test]

@@ -57,6 +57,7 @@ fn two_values() -> Json {
 async fn each_path_is_filled_in_a_query_and_in_a_body() {
     for (path, in_query, in_body) in [
         ("values.1.scope_name", "osd", r#""osd""#),
+        ("values.1.scopeName", "osd", r#""osd""#),
         ("values[1].scope_name", "osd", r#""osd""#),
         ("/values/1/scope_name", "osd", r#""osd""#),
         ("values.0.ref", "r1", r#""r1""#),
@@ -115,11 +116,11 @@ async fn a_missing_element_stops_the_request() {
 #[test]
 fn a_path_that_selects_nothing_is_an_error() {
     for (path, part) in [
-        ("values.0.scopeName", "the object has `ref`, `scope_name`"),
+        ("values.0.scope", "the object has `ref`, `scope_name`"),
         ("values.scope_name", "a list takes an index or `*`"),
         ("zones.0", "a set has no order"),
         ("name.0", "has no parts"),
-        ("valeus.0", "valeus"),
+        ("valeus.0", "available: `free`, `id`, `labels`"),
         ("Name", "write `\\\"{name}\\\"`"),
         ("values..0", "no valid placeholder"),
     ] {
@@ -139,7 +140,9 @@ fn a_placeholder_inside_a_string_warns_and_other_braces_are_constants() {
         assert!(model.is_some(), "{messages:?}");
         String::from_iter(messages.into_iter().map(|one| one.message))
     };
-    assert!(messages("old-{name}").contains("must be a whole string"));
+    for text in ["old-{name}", "{ name }"] {
+        assert!(messages(text).contains("must be a whole string"));
+    }
     for text in [
         "{}",
         "{\"a\":1}",
@@ -150,4 +153,26 @@ fn a_placeholder_inside_a_string_warns_and_other_braces_are_constants() {
     ] {
         assert_eq!(messages(text), "", "{text}");
     }
+}
+
+#[test]
+fn a_misspelled_member_in_a_create_is_no_new_argument() {
+    let limits = json!({"type": "object", "properties": {"maxCpu": {"type": "integer"}}});
+    let document = widgets("put", json!({"limits": limits}));
+    let create = |path: &str| {
+        mapping(
+            4,
+            &format!("create: {{body: {{x: '{{{path}}}', ...: '{{*}}'}}}}"),
+        )
+    };
+    for (path, part) in [
+        ("limits.max_cpus", "available: `max_cpu`"),
+        ("name.x", "has no parts"),
+    ] {
+        let text = errors(&document, &create(path));
+        assert!(text.contains(part), "{text}");
+    }
+    let model = lowered(&document, &create("limits.maxCpu")).0.unwrap();
+    let template = model.resources["acme_widget"].operations.create.template();
+    assert!(template.unwrap().contains("{limits.max_cpu}"));
 }

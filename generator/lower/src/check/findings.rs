@@ -79,6 +79,12 @@ impl<'a> Findings<'a> {
             .any(|(name, entry)| name == own || entry.variants.is_some() && own.starts_with(name))
     }
 
+    pub(super) fn has_attribute_entry(&self, type_name: &str, address: &str) -> bool {
+        let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        let resource = self.origins.mapping.resources.get(own);
+        resource.is_some_and(|one| entry(one, address).is_some())
+    }
+
     /// Whether the mapping gives the attribute the one value that it has.
     pub(super) fn has_constant(&self, subject: &str) -> bool {
         let found = subject.split_once('.').and_then(|(type_name, address)| {

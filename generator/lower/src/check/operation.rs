@@ -69,7 +69,7 @@ pub(super) fn check(
             for name in mentioned(text) {
                 if let Err(why) = selected(name, attributes) {
                     let what = format!("the body of `{call}` refers to `{{{name}}}`, {why}");
-                    findings.add(owner, key, &what);
+                    findings.add_with_fix(owner, key, &what, why.fix().as_deref());
                 }
             }
         }
@@ -141,16 +141,16 @@ fn there(
     let found = selected(name, attributes);
     match &found {
         Ok(_) => {}
-        Err(Unresolved::NoAttribute) => findings.add(
-            &format!("{owner}.{name}"),
-            "ignore",
-            &format!("`{call}` needs this attribute, but it is ignored or missing"),
-        ),
-        Err(why) => findings.add(
-            owner,
-            key,
-            &format!("`{call}` refers to `{{{name}}}`, {why}"),
-        ),
+        Err(Unresolved::NoAttribute(_)) if findings.has_attribute_entry(owner, name) => findings
+            .add(
+                &format!("{owner}.{name}"),
+                "ignore",
+                &format!("`{call}` needs this attribute, but it is ignored or missing"),
+            ),
+        Err(why) => {
+            let what = format!("`{call}` refers to `{{{name}}}`, {why}");
+            findings.add_with_fix(owner, key, &what, why.fix().as_deref());
+        }
     }
     found.ok()
 }

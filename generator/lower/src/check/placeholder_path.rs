@@ -6,7 +6,8 @@ use std::fmt;
 
 /// Why a path selects nothing.
 pub(crate) enum Unresolved {
-    NoAttribute,
+    /// With the names that there are.
+    NoAttribute(String),
     /// The step, and what it would have to be.
     Step(String, String),
 }
@@ -14,16 +15,39 @@ pub(crate) enum Unresolved {
 impl fmt::Display for Unresolved {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoAttribute => f.write_str("which is not an attribute"),
+            Self::NoAttribute(_) => f.write_str("which is not an attribute"),
             Self::Step(step, why) => write!(f, "but `{step}` selects nothing: {why}"),
         }
     }
 }
 
+/// `path` with Terraform's name for each member that it calls as the API does.
+pub(crate) fn respelled(path: &str, attributes: &AttributeMap) -> String {
+    let mut steps = path.split('.');
+    let first = steps.next().unwrap_or_default();
+    let (mut names, mut kind) = (vec![first], attributes.get(first).map(|one| &one.kind));
+    for mut step in steps {
+        kind = match kind {
+            Some(Kind::List(inner) | Kind::Set(inner) | Kind::Map(inner)) => Some(&**inner),
+            Some(Kind::Object(members)) => {
+                let mut all = members.iter().filter(|_| !members.contains_key(step));
+                step = all
+                    .find(|(_, one)| one.wire == step)
+                    .map_or(step, |(name, _)| name);
+                members.get(step).map(|one| &one.kind)
+            }
+            _ => None,
+        };
+        names.push(step);
+    }
+    names.join(".")
+}
+
 /// The type of the value at the dotted `path`.
 pub(crate) fn selected(path: &str, attributes: &AttributeMap) -> Result<Kind, Unresolved> {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
-    match &attributes.get(name).ok_or(Unresolved::NoAttribute)?.kind {
+    let lacking = || Unresolved::NoAttribute(listed(attributes));
+    match &attributes.get(name).ok_or_else(lacking)?.kind {
         Kind::Object(members) if !rest.is_empty() => selected(rest, members),
         kind => inside(kind, rest),
     }
@@ -42,10 +66,7 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
         Kind::Map(value) if step != "*" => return inside(value, rest),
         Kind::Object(members) => match members.get(step) {
             Some(member) => return inside(&member.kind, rest),
-            None => {
-                let names = Vec::from_iter(members.keys().map(String::as_str));
-                format!("the object has `{}`", names.join("`, `"))
-            }
+            None => format!("the object has {}", listed(members)),
         },
         Kind::List(_) => "a list takes an index or `*`".to_owned(),
         Kind::Set(_) => {
@@ -56,4 +77,20 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
         scalar => format!("{} has no parts", type_words(scalar)),
     };
     Err(Unresolved::Step(step.to_owned(), why))
+}
+
+fn listed(attributes: &AttributeMap) -> String {
+    let names = Vec::from_iter(attributes.keys().map(String::as_str));
+    format!("`{}`", names.join("`, `"))
+}
+
+impl Unresolved {
+    pub(super) fn fix(&self) -> Option<String> {
+        match self {
+            Self::NoAttribute(names) => Some(format!(
+                "correct the name, or do not ignore the attribute; available: {names}"
+            )),
+            Self::Step(..) => None,
+        }
+    }
 }

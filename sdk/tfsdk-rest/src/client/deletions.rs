@@ -12,6 +12,8 @@ pub(crate) struct Deletions(Mutex<BTreeMap<&'static str, Arc<Deleted>>>);
 pub(crate) struct Deleted {
     /// Whether the first one could still be read.
     pub lingers: OnceCell<bool>,
+    /// Whether the read finds an object for any id, as for a setting.
+    pub is_always_there: OnceCell<bool>,
     /// Whether one without a sign of its deletion has outlasted the wait for it.
     pub stays: AtomicBool,
 }

@@ -1,7 +1,7 @@
 //! Strings in braces that are no placeholders. Before version 4, a parameter's value such as `"{edges}"` is a constant
 //! unless an attribute has that name.
 
-use crate::check::placeholder_path::selected;
+use crate::check::placeholder_path::{respelled, selected};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::body::template;
 use crate::mapping::version::Rule;
@@ -27,8 +27,9 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
                     format!("`{text}` is no valid placeholder, and would be sent as text");
                 severity(Code::MappingValue, message).help(misspelling_help(&text))
             } else if embedded(&text).any(|path| path.split('.').next().is_some_and(is_attribute)) {
-                let message =
-                    format!("`{text}` is sent as text: a placeholder must be a whole string");
+                let message = format!(
+                    "`{text}` is sent as text: a placeholder must be a whole string, without spaces"
+                );
                 Diagnostic::warning(Code::MappingValue, message)
                     .help("to build a string from attributes, use a `before_request` hook or another argument")
             } else {
@@ -91,12 +92,20 @@ fn misspelling_help(text: &str) -> String {
 /// The paths of the placeholders in a longer string. Double braces belong to the server's own templates.
 fn embedded(text: &str) -> impl Iterator<Item = &str> {
     let starts = text.match_indices('{').filter(|_| !text.contains("{{"));
-    starts.filter_map(|(start, _)| {
-        placeholder::address(&text[start..=start + text[start..].find('}')?])
-    })
+    let inner = starts.filter_map(|(start, _)| Some(text[start + 1..].split_once('}')?.0.trim()));
+    inner.filter(|path| placeholder::address(&format!("{{{path}}}")).is_some())
 }
 
+/// Gives each placeholder Terraform's names, and makes a constant again of one that names no attribute.
 pub fn restore(provider: &mut Provider, mapping: &Mapping) {
+    let mut paths = mapping
+        .calls()
+        .flat_map(|own| own.placeholders().chain(own.named()));
+    if paths.any(|path| path.contains('.')) {
+        each_call(provider, |call, attributes| {
+            call.rename_attributes(&|path| respelled(path, attributes))
+        });
+    }
     let parameters = mapping
         .calls()
         .flat_map(|own| [&own.query, &own.headers, &own.cookies])
@@ -116,6 +125,11 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             }
         }
     };
+    each_call(provider, restore);
+}
+
+/// Visits each request with the attributes that fill it.
+fn each_call(provider: &mut Provider, visit: impl Fn(&mut Operation, &AttributeMap)) {
     for resource in provider.resources.values_mut() {
         let own = &mut resource.operations;
         let steps = [
@@ -131,7 +145,7 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             .chain([&mut own.create])
             .chain(own.then.iter_mut().map(|then| &mut then.call))
         {
-            restore(call, &resource.attributes);
+            visit(call, &resource.attributes);
         }
     }
     for source in provider.data_sources.values_mut() {
@@ -141,11 +155,11 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             .map(|search| &mut search.list)
             .chain([&mut source.read])
         {
-            restore(call, &source.arguments);
+            visit(call, &source.arguments);
         }
     }
     for action in provider.actions.values_mut() {
-        restore(&mut action.call, &action.arguments);
+        visit(&mut action.call, &action.arguments);
     }
     for one in provider.ephemeral.values_mut() {
         for call in one
@@ -154,7 +168,7 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             .chain(&mut one.close)
             .chain([&mut one.open])
         {
-            restore(call, &one.attributes);
+            visit(call, &one.attributes);
         }
     }
 }

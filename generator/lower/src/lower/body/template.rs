@@ -182,11 +182,10 @@ impl Request<'_> {
                     let inner =
                         inner.filter_map(|(other, steps)| Some((other.split_once('.')?.1, *steps)));
                     let flat = |one: &Property| Some(infer::flat(self.api, &one.schema));
-                    let members = self.properties(
-                        inner.collect(),
-                        &namesakes.by_direction(flat, flat),
-                        &object.child(&name),
-                    );
+                    let outer = namesakes.by_direction(flat, flat);
+                    let inner = Vec::from_iter(inner.filter(|slot| !self.is_stray(slot, &outer)));
+                    inner.first()?;
+                    let members = self.properties(inner, &outer, &object.child(&name));
                     let required = members.iter().any(|one| one.required);
                     (
                         required,
@@ -205,6 +204,17 @@ impl Request<'_> {
             })
         };
         slots.iter().filter_map(property).collect()
+    }
+
+    /// Whether the placeholder names a member that its described object lacks, at a place that the request lacks too.
+    fn is_stray(&self, (address, steps): &(&str, &[String]), object: &Shapes) -> bool {
+        let name = address.split('.').next().unwrap_or_default();
+        let is_described =
+            |one: &Rc<Schema>| !one.properties().is_empty() || infer::is_single(&one.shape);
+        let mut properties = object.all().flat_map(|one| one.properties());
+        object.all().any(is_described)
+            && !properties.any(|one| is_called(&one.name, name))
+            && self.slot(steps).is_none()
     }
 
     /// Whether the document requires the place that `steps` lead to, and its schema.

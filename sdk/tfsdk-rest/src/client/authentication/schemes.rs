@@ -157,10 +157,20 @@ impl Authenticator {
         let first = given.clone().next()?.parameters.first()?.source.0;
         let mut names = given.map(|one| one.declared.name());
         (!names.any(|name| unsent::is_ever_sent(declaration, name))).then(|| {
+            let mut usable = self.signing.clone();
+            usable.retain(|names| {
+                names
+                    .iter()
+                    .all(|name| unsent::is_ever_sent(declaration, name))
+            });
+            let advice = match self.ways_of(&usable).as_str() {
+                "" => "Remove it; if the API needs it, report this to the provider's maintainer"
+                    .to_owned(),
+                ways => format!("Set {ways} instead"),
+            };
             let message = format!(
                 "`{first}` is set, but no request of this provider sends it, so the API would get \
-                 no credentials. Set {} instead.",
-                self.ways()
+                 no credentials. {advice}."
             );
             Failure::of_attribute(first, message)
         })

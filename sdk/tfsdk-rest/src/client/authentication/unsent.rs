@@ -5,10 +5,11 @@ use crate::declaration::{Operation, Provider};
 /// Whether a request would have the scheme `name`. Hand-written types may send any request.
 pub(super) fn is_ever_sent(declaration: &Provider, name: &str) -> bool {
     let has_it = |signing: &[&[&str]]| signing.iter().any(|names| names.contains(&name));
-    declaration.signing.is_empty()
-        || declaration.custom.is_some()
-        || has_it(declaration.signing)
-        || operations(declaration).any(|operation| has_it(operation.signing))
+    let is_usual = declaration.signing.is_empty() || has_it(declaration.signing);
+    let mut all = operations(declaration).peekable();
+    declaration.custom.is_some()
+        || all.peek().is_none()
+        || all.any(|operation| !operation.anonymous && (is_usual || has_it(operation.signing)))
 }
 
 fn operations(declaration: &Provider) -> impl Iterator<Item = &Operation> {

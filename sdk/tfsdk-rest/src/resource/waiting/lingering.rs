@@ -117,8 +117,11 @@ impl RestResource {
         let (started, limit, lag) = (Instant::now(), time_left(exchange), self.lag(exchange));
         let mut retries = Retries::new(exchange, Some(lag.min(limit)));
         let stays = || deleted.stays.load(Ordering::Relaxed);
-        if seen == Deletion::Unmarked && !stays() && self.finds_any_id(exchange, known).await {
-            deleted.stays.store(true, Ordering::Relaxed);
+        if seen == Deletion::Unmarked {
+            let probe = || self.finds_any_id(exchange, known);
+            if *deleted.is_always_there.get_or_init(probe).await {
+                return Ok(());
+            }
         }
         loop {
             match &seen {
@@ -131,7 +134,7 @@ impl RestResource {
                 }
                 Deletion::Unmarked if stays() || started.elapsed() >= lag => {
                     deleted.stays.store(true, Ordering::Relaxed);
-                    return Ok(());
+                    break;
                 }
                 Deletion::Unmarked => {}
                 Deletion::Running(_) => _ = retries.extend(limit),
@@ -144,7 +147,7 @@ impl RestResource {
                 (false, Deletion::Running(sign)) => {
                     return self.still_deleting(exchange, sign, diagnostics);
                 }
-                (false, _) => return Ok(()),
+                (false, _) => break,
             }
             match self.deletion(exchange, known).await {
                 Ok(Some(next)) => seen = next,
@@ -152,6 +155,13 @@ impl RestResource {
                 Ok(None) | Err(_) => return Ok(()),
             }
         }
+        diagnostics.warning(
+            format!("{} can still be read after its deletion", self.declaration.type_name),
+            "The API accepted the delete, but still returns the object, without a sign that it is deleted or being \
+             deleted. It was removed from the state. Check in the API that it goes away. Until then, the objects that \
+             it uses may refuse their deletion: if they do, apply again later.",
+        );
+        Ok(())
     }
 
     /// Without a timeout that the user can raise, an error could block the destroy for good.

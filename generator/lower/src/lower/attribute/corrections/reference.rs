@@ -81,7 +81,7 @@ impl Reference {
             Shape::Array(_)
         );
         let keys = match self.key.as_str() {
-            "" => &id::OF_REFERENCES[..],
+            "" => id::OF_REFERENCES,
             key => &[key],
         };
         let key_in = |body: &Occurrence| {

@@ -92,6 +92,7 @@ pub fn ways(
         label: format!("{key} {index}"),
         schemes: schemes.clone(),
         entry: Some(stated.position.clone()),
+        is_everywhere: stated.scheme.is_none() && entry.carrier().is_some(),
         scoped: stated.scopes.is_some(),
         extension: entry.extension(&authentication),
         authentication,
@@ -114,8 +115,7 @@ impl Entry<'_> {
             || has_several && self.carrier() != Some(&Carrier::Basic)
     }
 
-    /// The schemes that it stands for. Without one, that is all if it says how it is sent, and otherwise all that want a
-    /// bearer token.
+    /// The schemes that it stands for: of a token without one and without `to`, all that want a bearer token.
     fn schemes(&self) -> Vec<String> {
         if let Some(scheme) = &self.stated.scheme {
             return vec![scheme.value.clone()];
@@ -123,7 +123,7 @@ impl Entry<'_> {
         let all = self.api.security_schemes.iter();
         let all = all.filter(|(name, _)| !self.api.scheme_origins.contains_key(*name));
         all.filter(|(name, scheme)| match self.stated.digest {
-            _ if self.carrier().is_some() => true,
+            _ if self.carrier().is_some() => false,
             true => {
                 **scheme == SecurityScheme::Basic
                     || self.api.mechanism(name) == Some(Mechanism::Digest)

@@ -1,5 +1,6 @@
 //! Security schemes as attributes of the provider block, and which of them a call needs.
 
+mod everywhere;
 mod keys;
 mod mapped;
 mod mechanism;
@@ -32,6 +33,8 @@ pub struct Way {
     extension: SchemeExtension,
     /// The entry of the mapping that gives it.
     entry: Option<Position>,
+    /// Whether every request gets it, whatever the document requires.
+    is_everywhere: bool,
     /// Whether the mapping says which scopes are asked for.
     scoped: bool,
 }

@@ -1,6 +1,6 @@
 //! Which ways to authenticate a call needs, and which of them together.
 
-use super::{Way, mechanism, token_format};
+use super::{Way, everywhere, mechanism, token_format};
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
 use crate::model::{Authentication, SchemeExtension};
@@ -77,7 +77,10 @@ impl Access {
         let Some(own) = operation.security.as_ref().filter(|_| !operation.anonymous) else {
             return Vec::new();
         };
-        let own = self.spelled(own);
+        let own = match self.is_elsewhere(operation) {
+            true => self.spelled(own),
+            false => everywhere::added(&self.ways, self.spelled(own)),
+        };
         match own == self.usual_in_full() {
             true => Vec::new(),
             false => own,
@@ -87,30 +90,41 @@ impl Access {
     /// Whether `operation` wants no credentials, or only such of another host as nothing can give.
     pub fn is_anonymous(&self, operation: &Operation) -> bool {
         let own = operation.security.as_deref().unwrap_or_default();
-        let elsewhere = own
-            .iter()
-            .flatten()
-            .any(|scheme| self.elsewhere.contains(scheme));
-        operation.anonymous || elsewhere && self.spelled(own).is_empty()
+        let is_overruled =
+            operation.servers.is_empty() && self.ways.iter().any(|way| way.is_everywhere);
+        operation.anonymous && !is_overruled
+            || self.is_elsewhere(operation) && self.spelled(own).is_empty()
+    }
+
+    fn is_elsewhere(&self, operation: &Operation) -> bool {
+        let mut schemes = operation.security.iter().flatten().flatten();
+        schemes.any(|scheme| self.elsewhere.contains(scheme))
     }
 
     /// Whether any request would have the credential of `way`.
     pub(super) fn sends(&self, api: &Api, way: &Way) -> bool {
-        let has_it = |signing: Signing| {
+        let has_it = |signing: &Signing| {
             signing
                 .iter()
                 .flatten()
                 .any(|name| name == way.authentication.name())
         };
         let usual = self.usual();
-        usual.is_empty() || has_it(usual) || api.operations.iter().any(|one| has_it(self.of(one)))
+        let is_usual = usual.is_empty() || has_it(&usual);
+        let mut authenticated = api.operations.iter().filter(|one| !self.is_anonymous(one));
+        authenticated.any(|one| is_usual || has_it(&self.of(one)))
     }
 
     fn usual_in_full(&self) -> Signing {
-        match &self.usual {
+        let others = self.ways.iter().filter(|way| !way.is_everywhere);
+        let usual = match &self.usual {
             Some(usual) => self.spelled(usual),
-            None => Vec::new(),
-        }
+            None if others.clone().count() == self.ways.len() => Vec::new(),
+            None => others
+                .map(|way| vec![way.authentication.name().to_owned()])
+                .collect(),
+        };
+        everywhere::added(&self.ways, usual)
     }
 
     /// Requirements in attributes, in the order of preference; those that cannot be met are left out.

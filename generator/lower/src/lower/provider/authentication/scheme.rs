@@ -147,6 +147,7 @@ fn way(scheme: &str, rank: u8, label: &str, authentication: Authentication) -> W
         label: label.to_owned(),
         schemes: vec![scheme.to_owned()],
         entry: None,
+        is_everywhere: false,
         scoped: false,
         authentication,
         extension: model::SchemeExtension::default(),

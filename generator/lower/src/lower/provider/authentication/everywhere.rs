@@ -1,0 +1,46 @@
+//! The credentials that the mapping sends with every request: entries with `to` and without `scheme`.
+
+use super::Way;
+use crate::model::{Authentication, KeyLocation};
+
+/// More of them are not combined.
+const MOST: usize = 5;
+
+/// Each of `alternatives`, and none of them, with each choice of those credentials. The provider takes the first that is
+/// set whole, so the longest come first.
+pub fn added(ways: &[Way], alternatives: Vec<Vec<String>>) -> Vec<Vec<String>> {
+    let everywhere = Vec::from_iter(ways.iter().filter(|way| way.is_everywhere));
+    if everywhere.is_empty() {
+        return alternatives;
+    }
+    let place_of = |name: &String| {
+        let way = ways.iter().find(|way| way.authentication.name() == name);
+        way.map(place)
+    };
+    let mut all = alternatives;
+    all.push(Vec::new());
+    for way in everywhere {
+        let is_free = |names: &&Vec<String>| {
+            names.len() < MOST && !names.iter().any(|name| place_of(name) == Some(place(way)))
+        };
+        let name = way.authentication.name().to_owned();
+        let longer = all.iter().filter(is_free).take(1 << MOST);
+        let longer =
+            Vec::from_iter(longer.map(|names| [&names[..], std::slice::from_ref(&name)].concat()));
+        all.extend(longer);
+    }
+    all.retain(|names| !names.is_empty());
+    all.sort_by_key(|names| std::cmp::Reverse(names.len()));
+    all
+}
+
+/// Two credentials for one header are alternatives.
+fn place(way: &Way) -> (KeyLocation, String) {
+    match &way.authentication {
+        Authentication::ApiKey { location, name, .. } => (*location, name.to_ascii_lowercase()),
+        Authentication::Granted(grant) if let Some(placed) = &grant.placement => {
+            (placed.location, placed.name.to_ascii_lowercase())
+        }
+        _ => (KeyLocation::Header, "authorization".to_owned()),
+    }
+}
