@@ -59,7 +59,7 @@ const ATTRIBUTE: &[Rule] = &[
     (&[("type", Reference), ("undocumented", True)], REFERENCE),
     (&[("type", Reference), ("extra", True)], REFERENCE),
     (
-        &[("default", Null), ("clear", Anything)],
+        &[("default", Null), ("clear", One(&["omit"]))],
         "an attribute that is removed from the configuration is sent as null",
     ),
     (&[("const", Anything), ("default", Anything)], FIXED),
