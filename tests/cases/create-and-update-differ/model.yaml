@@ -16,7 +16,7 @@
 # 20 |     Bed:
 #    |     ^^^ this schema
 #    |
-#    = help: describe it under `properties`, or give it an entry with `undocumented: true` under `attributes` in the mapping
+#    = help: describe it under `properties`, or set `undocumented` in an entry for it under `attributes` in the mapping
 # warning[G303]: `$$` is required, but no Terraform name can be derived from it
 #   --> openapi.yaml:30:9
 #    |

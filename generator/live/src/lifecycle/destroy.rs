@@ -27,8 +27,13 @@ impl Lifecycle<'_> {
         let address = self.subject.address.clone();
         let state = self.bench.terraform.state(&address);
         let before = self.look().await.found();
-        let result = self.expect_destroyed(before.as_ref()).await;
-        let is_destroyed = self.record(Step::Destroy, "", result);
+        // The raw read says more than a warning that the object can still be read.
+        let (result, warning) = match self.bench.terraform.destroy(&address).await {
+            Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),
+            warning => (self.expect_destroyed(before.as_ref()).await, warning),
+        };
+        let is_destroyed = result.is_ok();
+        self.record(Step::Destroy, "", result.and(warning));
         if self.recipe.is_singleton() {
             return self
                 .outcome
@@ -47,7 +52,6 @@ impl Lifecycle<'_> {
     }
 
     async fn expect_destroyed(&mut self, before: Option<&Json>) -> Checked {
-        self.bench.terraform.destroy(&self.subject.address).await?;
         self.expect_task_awaited().await?;
         let server = &self.context.server;
         let Some(index) = server.latest(&self.subject.marker) else {

@@ -79,10 +79,16 @@ impl<'a> Findings<'a> {
             .any(|(name, entry)| name == own || entry.variants.is_some() && own.starts_with(name))
     }
 
-    pub(super) fn has_attribute_entry(&self, type_name: &str, address: &str) -> bool {
+    /// Whether a placeholder of the mapping has `address`, and no entry explains why the attribute is missing.
+    pub(super) fn is_misspelled(&self, type_name: &str, address: &str) -> bool {
         let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
-        let resource = self.origins.mapping.resources.get(own);
-        resource.is_some_and(|one| entry(one, address).is_some())
+        let mapping = self.origins.mapping;
+        let has_entry =
+            (mapping.resources.get(own)).is_some_and(|one| entry(one, address).is_some());
+        !has_entry
+            && mapping
+                .calls()
+                .any(|call| call.placeholders().any(|one| one == address))
     }
 
     /// Whether the mapping gives the attribute the one value that it has.

@@ -141,12 +141,11 @@ fn there(
     let found = selected(name, attributes);
     match &found {
         Ok(_) => {}
-        Err(Unresolved::NoAttribute(_)) if findings.has_attribute_entry(owner, name) => findings
-            .add(
-                &format!("{owner}.{name}"),
-                "ignore",
-                &format!("`{call}` needs this attribute, but it is ignored or missing"),
-            ),
+        Err(Unresolved::NoAttribute(_)) if !findings.is_misspelled(owner, name) => findings.add(
+            &format!("{owner}.{name}"),
+            "ignore",
+            &format!("`{call}` needs this attribute, but it is ignored or missing"),
+        ),
         Err(why) => {
             let what = format!("`{call}` refers to `{{{name}}}`, {why}");
             findings.add_with_fix(owner, key, &what, why.fix().as_deref());
