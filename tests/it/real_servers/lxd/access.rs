@@ -18,7 +18,6 @@ const SERVER: Object = Object {
     import: "server",
     drift: Some(("PATCH", "", r#"{"config":{"user.owner":"drifted"}}"#)),
     read: "/1.0",
-    unseen: &["config"],
     remove: &[],
     gone: Gone::Never,
     ..NAMED
