@@ -12,7 +12,7 @@ fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
     attribute.default = Some(value.clone());
     attribute.example = None;
     attribute.replaces = false;
-    // What it breaks is told.
+    // Only the validators that reject the value stay, so that the model check reports them.
     attribute
         .validators
         .retain(|check| check.refuses(value).is_some());
@@ -84,7 +84,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     }
     attribute.clear = entry.clear.unwrap_or(attribute.clear);
     attribute.replaces_when.clone_from(&entry.replace_when);
-    // What is to happen when it is removed says that removing it means something.
+    // An entry that specifies a removal makes the attribute removable.
     let resets = entry.clear == Some(Clear::ByBody);
     let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit) && !resets
         || entry.replace_when.contains(&Change::Unset);
