@@ -100,7 +100,7 @@ const review = () => findings.filter(one => admits(one.kind) && matches(one.name
 const STEPS = ["create", "plan", "update", "remove", "rename", "reference", "import", "drift", "data_source", "list", "destroy", "disappears"];
 const FAULTS = { document: "fault of the document", values: "needs other values", server: "refused by the server", parent: "fault of a parent", gen: "limit of gen" };
 const problems = result => STEPS.flatMap(step => (result.steps[step]?.failed ?? []).map(one => ({ step, ...one })));
-const verdict = result => problems(result).length ? "failed" : result.skipped ? "skipped" : "passed";
+const verdict = result => result.verdict;
 const labelled = (label, text) => text && element("p", element("span.faint", `${label} `), element("code", text));
 const entry = (label, one) => labelled(label, one.evidence ? `${one.line}  # ${one.evidence}` : one.line);
 
@@ -116,7 +116,7 @@ function liveResult([name, result]) {
     labelled("Request", one.request), labelled("Response", one.response),
     one.suggestion.map(line => entry("Mapping", line)), labelled("Override", one.override),
   ];
-  const notes = [result.skipped, ...result.notes, ...result.unreturned.map(name => `No response shows \`${name}\`.`)];
+  const notes = [result.skipped, ...result.notes, ...Object.entries(result.unverified).map(([name, why]) => `\`${name}\` was not verified: ${why}`)];
   return disclosure([element("b", element("code", name)), badge(verdict(result))], () => [
     !result.skipped && element("div.steps", STEPS.map(step => stepBadge(step, result.steps[step]))),
     problems(result).map(problem), notes.filter(Boolean).map(note => element("p.faint", prose(note))),
@@ -124,11 +124,11 @@ function liveResult([name, result]) {
 }
 
 function live() {
-  const { url, passed, failed, skipped, stopped, fixes, leftovers, resources } = coverage.live;
-  const order = result => ["failed", "passed", "skipped"].indexOf(verdict(result));
+  const { url, passed, incomplete, failed, skipped, stopped, fixes, leftovers, resources } = coverage.live;
+  const order = result => ["failed", "incomplete", "passed", "skipped"].indexOf(verdict(result));
   const shown = Object.entries(resources).filter(([name, result]) => admits(verdict(result)) && matches(name));
   return [
-    element("p", `${passed} passed, ${failed} failed and ${skipped} skipped at `, element("code", url)),
+    element("p", `${passed} passed, ${incomplete} incomplete, ${failed} failed and ${skipped} skipped at `, element("code", url)),
     stopped && element("p.failed", "Stopped: ", prose(stopped)),
     leftovers.length && disclosure(element("b.failed", "Left on the server"), () => leftovers.map(one => labelled(one.type_name, `${one.path}: ${one.reason}`)), true),
     fixes.length && disclosure(element("b", "Added to the mapping"), () => fixes.map(one => entry("+", one)), true),
@@ -137,7 +137,7 @@ function live() {
 }
 
 const views = [
-  ...coverage.live ? [{ name: "live", title: `Live test ${Object.keys(coverage.live.resources).length}`, filters: ["passed", "failed", "skipped"], rows: live }] : [],
+  ...coverage.live ? [{ name: "live", title: `Live test ${Object.keys(coverage.live.resources).length}`, filters: ["passed", "incomplete", "failed", "skipped"], rows: live }] : [],
   { name: "operations", title: `Operations ${coverage.operations.length}`, filters: STATUSES, rows: operations },
   { name: "types", title: `Types ${coverage.types.length}`, filters: ["resource", "data_source", "action", "ephemeral_resource", "high", "medium", "low"], rows: types },
   { name: "review", title: `To review ${findings.length}`, filters: ["likely_secret", "not_generated", "doubtful"], rows: review },

@@ -181,6 +181,17 @@ pub fn get<'a>(object: &'a Json, path: &str) -> &'a Json {
     path.split('.').fold(object, |value, name| &value[name])
 }
 
+/// Whether `path` is `outer`, or the path of something inside it.
+pub fn is_within(path: &str, outer: &str) -> bool {
+    let rest = path.strip_prefix(outer);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}
+
+/// The top-level attribute of such a path.
+pub fn root(path: &str) -> &str {
+    path.split('.').next().unwrap_or(path)
+}
+
 /// Sets the value at such a path. Null removes it, and the objects that it leaves empty.
 pub fn set(object: &mut Json, path: &str, value: Json) {
     if !object.is_object() {
@@ -222,81 +233,6 @@ pub fn is_opaque(envelope: &str) -> bool {
 /// Whether a step of an envelope stands for the object's own name.
 pub fn is_name_step(step: &str) -> bool {
     step == "*" || step.starts_with('{')
-}
-
-/// What a raw response shows of one argument.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub enum Stored {
-    /// A property of the argument's name has this value.
-    Named(Json),
-    /// The value is at these keys, under another name.
-    Elsewhere(Vec<String>, Json),
-    #[default]
-    Absent,
-}
-
-impl Stored {
-    /// Looks for the property `keys`, or else for `sent` if `token` makes that value unique.
-    pub fn find(body: &Json, keys: &[String], sent: &Json, token: &str) -> Self {
-        let all = members(body);
-        let wanted: Vec<_> = keys.iter().map(|key| normalised(key)).collect();
-        let named = |depth: usize| {
-            let end = &wanted[wanted.len().saturating_sub(depth)..];
-            let mut alike = all.iter().filter(|one| {
-                let own: Vec<_> = one.keys.iter().map(|key| normalised(key)).collect();
-                own.ends_with(end)
-            });
-            // An envelope may have the argument's name, as in `data.data`.
-            let first = alike.next()?;
-            let inner = alike.find(|one| one.keys.starts_with(&first.keys));
-            Some(
-                inner
-                    .filter(|_| !covers(first.value, sent))
-                    .unwrap_or(first),
-            )
-        };
-        let named = named(2).or_else(|| named(1));
-        let is_unique = mentions(sent, token);
-        let holds = |one: &&Member| match sent {
-            Json::String(_) => one.value == sent,
-            _ => {
-                !one.value.is_string()
-                    && one.value.is_array() == sent.is_array()
-                    && covers(one.value, sent)
-            }
-        };
-        // Flags are often written as `admin` and returned as `is_admin`.
-        let is_alias = |one: &&Member| {
-            let last = wanted.last().map_or("", String::as_str);
-            ["is", "has"]
-                .iter()
-                .any(|start| one.key() == format!("{start}{last}"))
-        };
-        let elsewhere = match is_unique {
-            true => all.iter().find(holds),
-            false => all.iter().find(is_alias).filter(|_| named.is_none()),
-        };
-        match (named, elsewhere) {
-            (Some(one), None) => Self::Named(one.value.clone()),
-            (Some(one), _) if covers(one.value, sent) => Self::Named(one.value.clone()),
-            (_, Some(one)) => {
-                let keys = one.keys.iter().map(|&key| key.to_owned());
-                Self::Elsewhere(keys.collect(), one.value.clone())
-            }
-            (None, None) => Self::Absent,
-        }
-    }
-
-    pub fn value(&self) -> Option<&Json> {
-        match self {
-            Self::Named(value) | Self::Elsewhere(_, value) => Some(value),
-            Self::Absent => None,
-        }
-    }
-
-    pub fn covers(&self, sent: &Json) -> bool {
-        self.value().is_some_and(|stored| covers(stored, sent))
-    }
 }
 
 #[cfg(test)]

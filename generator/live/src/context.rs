@@ -29,7 +29,9 @@ const INTERRUPTED: i32 = 130;
 pub struct Context<'a> {
     pub options: &'a Options,
     pub server: Arc<Server>,
-    pub progress: &'a dyn Fn(&str),
+    progress: &'a dyn Fn(&str),
+    /// The test's step, and the line that it is trying.
+    activity: Rc<RefCell<[String; 2]>>,
     /// The URL for samples that the server may call.
     pub sink: String,
     url: Url,
@@ -69,6 +71,7 @@ impl<'a> Context<'a> {
             options,
             server,
             progress,
+            activity: Rc::default(),
             sink,
             url,
             confirmed: Rc::new(confirmed),
@@ -86,7 +89,40 @@ impl<'a> Context<'a> {
     pub fn lane(&self) -> Self {
         Self {
             server: self.server.new_lane(),
+            activity: Rc::default(),
             ..self.clone()
+        }
+    }
+
+    pub fn report(&self, step: String) {
+        self.activity.borrow_mut()[0] = step;
+        self.show("");
+    }
+
+    pub fn set_purpose(&self, purpose: &str) {
+        purpose.clone_into(&mut self.activity.borrow_mut()[1]);
+    }
+
+    /// Repeats the step each second, with the read that the provider or the test keeps sending.
+    pub async fn report_waits(&self) -> std::convert::Infallible {
+        loop {
+            tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+            let polled = self.server.polled();
+            self.show(
+                &polled
+                    .map(|line| format!("waiting for {line}"))
+                    .unwrap_or_default(),
+            );
+        }
+    }
+
+    fn show(&self, wait: &str) {
+        let [step, purpose] = &*self.activity.borrow();
+        let parts = [step, wait, purpose]
+            .into_iter()
+            .filter(|one| !one.is_empty());
+        if !step.is_empty() {
+            (self.progress)(&self.server.mask(&Vec::from_iter(parts).join(", ")));
         }
     }
 

@@ -1,9 +1,9 @@
 //! `gen test --live`: proves a provider on a real server, and derives the mapping that it needs.
 //!
-//! `plan` decides what to create. For each resource, `schedule` lets `search` find its operations, and `experiment`
-//! fill a `table` by raw requests. `derive` turns that into mapping entries, which `fix` writes, and `lifecycle`
-//! verifies the provider. They work on a `bench`, and reach the API only through `server`, which guards and journals
-//! every write.
+//! `plan` decides what to create, and `schedule` in which order. For each resource, `lifecycle` takes the provider
+//! through its checks, and gives an `outcome`. `search`, and `derive` with the `table` of the `experiment`, propose
+//! mapping lines. `repair` tries each in further lifecycles, and `fix` writes those that help. All work on a `bench`,
+//! and reach the API only through `server`, which guards and journals every write.
 
 mod bench;
 mod body;
@@ -18,6 +18,8 @@ mod marks;
 mod options;
 mod outcome;
 mod plan;
+mod repair;
+mod replay;
 mod report;
 mod schedule;
 mod search;
@@ -95,7 +97,7 @@ pub async fn replay(
     let journal = Journal::empty(&options.url, &log.token);
     let context = Context::start(options, journal, store, progress, BTreeSet::new()).await?;
     let mut fixer = Fixer::new(&context, analysis, rebuild);
-    schedule::replay(&context, &mut fixer, log)?;
+    replay::run(&context, &mut fixer, log)?;
     fixer.generalise();
     Ok(Report::of_replay(&context, &fixer))
 }

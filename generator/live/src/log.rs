@@ -1,10 +1,12 @@
-//! What a run has observed, from which `--replay` derives the same entries without a server.
+//! What a run has observed and written, from which `--replay` adds the same entries without a server.
 
+use crate::derive::Fix;
 use crate::plan::TOKEN_LENGTH;
 use crate::table::Table;
 use serde::{Deserialize, Serialize};
 
-const FORMAT: u32 = 1;
+/// Format 1 has no trials, so its entries are derived again.
+const FORMAT: u32 = 2;
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -26,10 +28,25 @@ pub struct Event {
 pub enum Observed {
     Search(Vec<gen_search::Entry>),
     Experiment(Box<Table>),
-    /// The server has rejected the provider's create with the entries for the attributes.
+    /// The entries that have passed their trials, each as JSON text with its evidence.
+    Written(Vec<(String, String)>),
+    /// Format 1: the server has rejected the provider's create with the entries for the attributes.
     Rejection,
-    /// The provider could not create and destroy an object with the entries of the search.
+    /// Format 1: the provider could not create and destroy an object with the entries of the search.
     Failure,
+}
+
+impl Observed {
+    /// As text, because the value of a key such as `password` would be taken for a secret.
+    pub fn written(fixes: &[Fix]) -> Self {
+        let line = |fix: &Fix| {
+            (
+                serde_json::json!(fix.entries).to_string(),
+                fix.evidence.clone(),
+            )
+        };
+        Self::Written(fixes.iter().map(line).collect())
+    }
 }
 
 impl Log {
@@ -38,12 +55,16 @@ impl Log {
     pub fn parse(text: &str) -> Result<Self, String> {
         let log: Self = serde_json::from_str(text).map_err(|error| error.to_string())?;
         match (log.format, log.token.len()) {
-            (FORMAT, TOKEN_LENGTH..) => Ok(log),
-            (FORMAT, _) => Err("its `token` does not identify its objects".to_owned()),
+            (1..=FORMAT, TOKEN_LENGTH..) => Ok(log),
+            (1..=FORMAT, _) => Err("its `token` does not identify its objects".to_owned()),
             (other, _) => Err(format!(
-                "it has format {other}, and this version reads format {FORMAT}"
+                "it has format {other}, and this version reads formats 1 to {FORMAT}"
             )),
         }
+    }
+
+    pub(crate) fn has_trials(&self) -> bool {
+        self.format > 1
     }
 
     pub(crate) fn new(token: String, events: Vec<Event>) -> Self {

@@ -1,12 +1,10 @@
-//! The order of the tests, and the test of one resource: measure, derive, verify.
+//! The order of the tests, some of which run at the same time.
 
 use crate::context::Context;
-use crate::fix::{Fixer, Suggestion};
-use crate::log::{Event, Log, Observed};
+use crate::fix::Fixer;
 use crate::options::Selection;
-use crate::outcome::{Cause, Failure, Outcome, Step};
-use crate::table::Table;
-use crate::{derive, experiment, lifecycle, search};
+use crate::outcome::{Cause, Outcome};
+use crate::repair::{self, Tested};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,12 +15,6 @@ const USUAL_JOBS: usize = 4;
 
 /// A test of the selection: its resource, and the types that it creates.
 type Test = (String, Vec<String>);
-
-pub struct Tested {
-    pub outcome: Outcome,
-    pub suggestions: Vec<Suggestion>,
-    pub requests: u32,
-}
 
 /// The result of each resource that was begun, or why it has none.
 pub async fn run(
@@ -78,27 +70,6 @@ pub async fn run(
     results
 }
 
-/// Draws the conclusions of a run again.
-///
-/// # Errors
-/// The log belongs to another document or mapping.
-pub fn replay(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String> {
-    for Event { resource, observed } in &log.events {
-        if !fixer.analysis.model.resources.contains_key(resource) {
-            return Err(format!(
-                "the log has `{resource}`, and the provider does not"
-            ));
-        }
-        match observed {
-            Observed::Search(entries) => search::replay(context, fixer, resource, entries)?,
-            Observed::Experiment(table) => drop(fixer.fix(resource, table)),
-            Observed::Rejection => drop(fixer.withdraw(resource)),
-            Observed::Failure => drop(fixer.take_back(resource)),
-        }
-    }
-    Ok(())
-}
-
 /// Whether the other tests may have caused a failure, so that this one is repeated alone.
 fn may_be_overloaded(outcome: &Outcome) -> bool {
     outcome.failures().any(|(.., failure)| {
@@ -126,135 +97,10 @@ async fn test(
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
 ) -> Result<Tested, String> {
-    let miss = Box::pin(search::run(context, fixer, type_name)).await?;
-    let may_switch = fixer.borrow().may_write();
-    let (mut table, mut suggestions) = measure(context, fixer, type_name, may_switch).await?;
-    if may_switch && table.needs_put.is_some() && !table.has_children {
-        (table, suggestions) = measure(context, fixer, type_name, false).await?;
+    tokio::select! {
+        result = Box::pin(repair::run(context, fixer, type_name)) => result,
+        never = context.report_waits() => match never {},
     }
-    let mut outcome = verify(context, fixer, type_name, &table).await?;
-    let is_rejected = |(step, _, failure): (Step, &str, &Failure)| {
-        step == Step::Create && failure.cause == Cause::Rejected
-    };
-    let is_worse = table.created.is_some() && outcome.failures().any(is_rejected);
-    if is_worse && fixer.borrow_mut().withdraw(type_name) {
-        context.note(type_name, || Observed::Rejection);
-        outcome = verify(context, fixer, type_name, &table).await?;
-        let note = "the entries for its attributes were taken back, because the server rejected a create with them";
-        outcome.notes.push(note.to_owned());
-    }
-    if outcome.failures().any(loses_objects)
-        && let Some(lines) = fixer.borrow_mut().take_back(type_name)
-    {
-        context.note(type_name, || Observed::Failure);
-        let lines = Vec::from_iter(lines.iter().map(|one| one.suggestion().line()));
-        outcome.notes.push(format!(
-            "these entries were tried and taken back: {}",
-            lines.join("; ")
-        ));
-    }
-    // The lifecycle changes one argument at a time, so it may miss an update that erases the others.
-    if let Some(evidence) = suggestions.iter().find_map(Suggestion::about_update)
-        && outcome.failures().all(|(step, ..)| step != Step::Update)
-    {
-        outcome.record(
-            Step::Update,
-            "",
-            Err(Failure::new(Cause::Overwritten, evidence)),
-        );
-    }
-    if outcome.failures().next().is_some() {
-        outcome
-            .notes
-            .extend(miss.map(|why| format!("the search for other operations ended: {why}")));
-    } else {
-        let unwritten = suggestions.iter().flat_map(|one| &one.additions);
-        outcome.notes.extend(unwritten.map(|one| {
-            format!(
-                "the measurement calls for {}: {}",
-                one.suggestion(),
-                one.evidence
-            )
-        }));
-    }
-    Ok(Tested {
-        outcome,
-        suggestions,
-        requests: context.server.requests_in_lane(),
-    })
-}
-
-/// Runs the experiment, and writes the entries that it calls for. Also returns those that are left to the user.
-async fn measure(
-    context: &Context<'_>,
-    fixer: &RefCell<Fixer<'_>>,
-    type_name: &str,
-    may_switch: bool,
-) -> Result<(Table, Vec<Suggestion>), String> {
-    let analysis = fixer.borrow().analysis.clone();
-    let (recipes, may_fix) = (
-        context.recipes(&analysis, type_name)?,
-        fixer.borrow().may_write(),
-    );
-    let table = Box::pin(experiment::run(
-        context, &analysis, &recipes, may_fix, may_switch,
-    ))
-    .await?;
-    // What fails after the run has stopped says nothing about the server.
-    if context.server.stopped().is_some() {
-        return Ok((table, Vec::new()));
-    }
-    context.note(type_name, || Observed::Experiment(table.clone().into()));
-    let suggestions = fixer.borrow_mut().fix(type_name, &table);
-    Ok((table, suggestions))
-}
-
-/// Whether the provider cannot find or delete what it creates.
-fn loses_objects((step, _, failure): (Step, &str, &Failure)) -> bool {
-    matches!(
-        (step, failure.cause),
-        (Step::Create, Cause::WrongId) | (Step::Destroy, Cause::NotDestroyed | Cause::Rejected)
-    )
-}
-
-/// One lifecycle with the mapping as it is now.
-async fn verify(
-    context: &Context<'_>,
-    fixer: &RefCell<Fixer<'_>>,
-    type_name: &str,
-    table: &Table,
-) -> Result<Outcome, String> {
-    let analysis = fixer.borrow().analysis.clone();
-    let recipes = context.recipes(&analysis, type_name)?;
-    let standings = recipes
-        .last()
-        .map(|own| derive::standings(table, &analysis, own));
-    let mut outcome = Box::pin(lifecycle::run(
-        context,
-        &analysis,
-        &recipes,
-        standings.unwrap_or_default(),
-    ))
-    .await?;
-    let unread = recipes
-        .last()
-        .map(|own| derive::unread(table, &analysis, own));
-    for (path, place) in unread.unwrap_or_default() {
-        let reason = format!("responses have it at `{place}`, which the provider does not read");
-        if outcome.unreturned.remove(&path) {
-            outcome.unverified.insert(path, reason);
-        } else if outcome.has_passed(Step::Reference, &path) {
-            // The lifecycle lets no reference drift.
-            let failure = Failure::new(
-                Cause::NotRead,
-                format!("`{path}` would drift unnoticed: {reason}"),
-            );
-            outcome.record(Step::Drift, &path, Err(failure.of(&path)));
-        }
-    }
-    let note = |own| derive::note_on_refresh(table, &analysis, own);
-    outcome.notes.extend(recipes.last().and_then(note));
-    Ok(outcome)
 }
 
 #[cfg(test)]

@@ -12,8 +12,12 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The searches of a run.
 #[derive(Default)]
 pub struct Searches {
-    /// Those that have not ended, by type name.
-    pending: RefCell<BTreeMap<String, Family>>,
+    /// The operations near each create, by type name.
+    families: BTreeMap<String, Family>,
+    /// The types that may be searched when their lifecycle has failed.
+    searchable: BTreeSet<String>,
+    /// Those that are searched first, until that has ended.
+    pending: RefCell<BTreeSet<String>>,
     /// Entries that make a resource of each create that has none, so that it can be planned. They are never written.
     pub assumed: Vec<Addition>,
     /// The creates for which no resource was found, with the reason.
@@ -23,10 +27,7 @@ pub struct Searches {
 impl Searches {
     /// Also returns the analysis with the assumed entries. `is_limited` says that the command line names resources.
     pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
-        let operations = &analysis.api.operations;
-        let families = gen_search::families(&analysis.api, |index| {
-            !analysis.is_ignored(&operations[index])
-        });
+        let families = families(&analysis);
         let mut searches = Self::default();
         let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
         let mut names = Vec::new();
@@ -64,18 +65,74 @@ impl Searches {
         }
         let analysis = drafted.unwrap_or(analysis);
         searches.assumed = assumed;
-        let paired = families.into_iter().filter(Family::is_complete);
-        let paired = paired.filter_map(|one| pair(&analysis, one, &searches.assumed));
-        searches.pending = RefCell::new(paired.collect());
+        searches.pair(&analysis, families, true);
         (searches, analysis)
     }
 
-    pub fn pending(&self) -> BTreeSet<String> {
-        self.pending.borrow().keys().cloned().collect()
+    /// For a run without `--fix`, which searches only for the remedy of a failure.
+    pub fn after_failures(analysis: &Analysis) -> Self {
+        let mut searches = Self::default();
+        searches.pair(analysis, families(analysis), false);
+        searches
     }
 
+    /// Gives each family to the resources that have its create. A search takes only single requests.
+    fn pair(&mut self, analysis: &Analysis, families: Vec<Family>, may_be_first: bool) {
+        let pairs = families
+            .iter()
+            .flat_map(|family| created_by(analysis, family).map(move |one| (family, one)));
+        for (family, (name, resource)) in pairs {
+            let (mut family, is_alone) =
+                (family.clone(), created_by(analysis, family).count() == 1);
+            let (short, operations) = (analysis.short(name), &resource.operations);
+            let is_assumed = self.assumed.iter().any(|one| one.keys[1] == short);
+            let entry = analysis
+                .mapping
+                .resources
+                .get(short)
+                .filter(|_| !is_assumed);
+            let is_plain = resource.element.is_none()
+                && resource.waiting.waits.is_empty()
+                && resource.protected_by.is_empty()
+                && !matches!(resource.on_destroy, OnDestroy::Reset(_))
+                && entry.is_none_or(|one| one.on_destroy.is_none());
+            if family.is_complete() && (is_plain || is_assumed) {
+                let is_stated = entry.is_some_and(|one| {
+                    one.read.is_some() && one.delete.is_some() || !one.then.is_empty()
+                });
+                self.searchable.insert(name.clone());
+                self.pending
+                    .get_mut()
+                    .extend((may_be_first && is_alone && !is_stated).then(|| name.clone()));
+            }
+            let steps = [&operations.read, &operations.update, &operations.delete];
+            if !is_assumed {
+                family.prefer(
+                    steps
+                        .into_iter()
+                        .filter_map(|one| analysis.index_of(one.as_ref()?))
+                        .collect(),
+                );
+            }
+            self.families.insert(name.clone(), family);
+        }
+    }
+
+    pub fn pending(&self) -> BTreeSet<String> {
+        self.pending.borrow().clone()
+    }
+
+    pub(crate) fn is_pending(&self, type_name: &str) -> bool {
+        self.pending.borrow().contains(type_name)
+    }
+
+    pub(crate) fn may_search(&self, type_name: &str) -> bool {
+        self.searchable.contains(type_name)
+    }
+
+    /// The operations that the run may try for the resource.
     pub fn family(&self, type_name: &str) -> Option<Family> {
-        self.pending.borrow().get(type_name).cloned()
+        self.families.get(type_name).cloned()
     }
 
     pub fn finish(&self, type_name: &str) {
@@ -83,7 +140,9 @@ impl Searches {
     }
 
     pub fn report(&self, family: &Family, why: &str) {
-        (self.unresolved.borrow_mut()).insert(family.create.call(), why.to_owned());
+        let mut all = self.unresolved.borrow_mut();
+        all.entry(family.create.call())
+            .or_insert_with(|| why.to_owned());
     }
 
     pub fn unresolved(&self) -> BTreeMap<String, String> {
@@ -176,36 +235,27 @@ fn name(
     })
 }
 
-/// The family with the only resource that has its create, unless that needs more than single requests.
-fn pair(analysis: &Analysis, mut family: Family, assumed: &[Addition]) -> Option<(String, Family)> {
-    let [(name, resource)] = Vec::from_iter(created_by(analysis, &family))[..] else {
-        return None;
-    };
-    if assumed
-        .iter()
-        .any(|one| one.keys[1] == analysis.short(name))
-    {
-        return Some((name.clone(), family));
-    }
-    let (operations, entry) = (
-        &resource.operations,
-        analysis.mapping.resources.get(analysis.short(name)),
-    );
-    let is_stated = entry.is_some_and(|one| {
-        one.on_destroy.is_some()
-            || one.read.is_some() && one.delete.is_some()
-            || !one.then.is_empty()
-    });
-    let is_plain = resource.element.is_none()
-        && resource.waiting.waits.is_empty()
-        && resource.protected_by.is_empty()
-        && !matches!(resource.on_destroy, OnDestroy::Reset(_));
-    let steps = [&operations.read, &operations.update, &operations.delete];
-    family.prefer(
-        steps
-            .into_iter()
-            .filter_map(|one| analysis.index_of(one.as_ref()?))
-            .collect(),
-    );
-    (is_plain && !is_stated).then(|| (name.clone(), family))
+fn families(analysis: &Analysis) -> Vec<Family> {
+    let operations = &analysis.api.operations;
+    gen_search::families(&analysis.api, |index| {
+        !analysis.is_ignored(&operations[index])
+    })
+}
+
+/// Whether the resource sends the operation with this index.
+pub(crate) fn uses(analysis: &Analysis, resource: &Resource, index: usize) -> bool {
+    let all = &resource.operations;
+    let steps = [
+        &all.read,
+        &all.update,
+        &all.delete,
+        &all.list,
+        &resource.find,
+    ];
+    let mut own = steps
+        .into_iter()
+        .flatten()
+        .chain([&all.create])
+        .chain(all.then.iter().map(|one| &one.call));
+    own.any(|one| analysis.index_of(one) == Some(index))
 }

@@ -3,12 +3,14 @@
 mod cases;
 mod fix;
 pub(crate) mod hazards;
+mod proof;
 mod real;
 mod refresh;
 mod report;
 mod safety;
 mod search;
 pub(crate) mod shop;
+mod trials;
 mod updates;
 
 use serde_json::Value as Json;
@@ -89,6 +91,12 @@ pub(crate) fn serve(respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'st
         });
     });
     started.recv().expect("a server")
+}
+
+/// How many resources have no failure, whether or not all their checks were tried.
+pub(crate) fn sound(report: &Json) -> u64 {
+    let counts = ["passed", "incomplete"].map(|key| report[key].as_u64().expect(key));
+    counts.iter().sum()
 }
 
 fn printed(output: &Output) -> String {

@@ -8,12 +8,16 @@ use tests::preview::Preview;
 use tests::real_server::RealServer;
 use tfsdk_testing::terraform::Workspace;
 
-/// `--fix` makes every resource pass, and a second run adds nothing.
+/// After `--fix` no resource fails, and a second run adds nothing.
 #[track_caller]
 fn converge(project: &Project, resources: &str) {
     let words = format!("{resources} --overrides overrides.yaml --fix");
     let report = project.json(&words, 0);
-    assert_eq!(report["passed"], resources.split(' ').count(), "{report}");
+    assert_eq!(
+        super::sound(&report) as usize,
+        resources.split(' ').count(),
+        "{report}"
+    );
     assert_ne!(report["fixes"], json!([]));
     assert_eq!(project.json(&words, 0)["fixes"], json!([]));
 }
@@ -210,7 +214,7 @@ fn the_tour_of_the_readme_passes_on_prefect() {
     let document = include_str!("../../../specs/prefect/openapi.yaml");
     let project = Project::new(document, &format!("{}/api", server.url()), &[]);
     let report = project.json("--fix", 0);
-    assert_eq!(report["passed"], 4, "{report}");
+    assert_eq!(super::sound(&report), 4, "{report}");
     assert!(!report["fixes"].to_string().contains("replace"), "{report}");
 }
 

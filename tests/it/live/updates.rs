@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 const LABELS: &str = "labels: {type: object, additionalProperties: {type: string}}";
 
 /// A shop whose vans and shelves also have `properties`, and a `PUT` beside their `PATCH` if `has_put`.
-fn shop(
+pub(super) fn shop(
     properties: &str,
     has_put: bool,
     behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
@@ -37,7 +37,7 @@ fn with_merge_patch(shop: &Shop) {
     shop.project.write("openapi.yaml", &document.to_string());
 }
 
-fn entry(shop: &Shop, resource: &str) -> Json {
+pub(super) fn entry(shop: &Shop, resource: &str) -> Json {
     let mapping = shop.project.read("mapping.yaml").unwrap_or_default();
     serde_yaml::from_str::<Json>(&mapping).unwrap_or_default()["resources"][resource].clone()
 }
@@ -256,7 +256,7 @@ fn a_constant_suffix_gets_the_accepting_line() {
     });
     assert!(
         shop.project
-            .json("van", 0)
+            .json("van", 1)
             .to_string()
             .contains("a similar value")
     );

@@ -9,7 +9,7 @@ use gen_model::model::Kind;
 use serde_json::{Value as Json, json};
 
 impl Bench<'_> {
-    pub const MOST_TRIES: usize = 12;
+    pub const MOST_TRIES: usize = 16;
 
     /// Creates what `recipe` needs, and what that needs in turn.
     pub async fn create_parents(&mut self, recipe: &Recipe) -> Checked {
@@ -63,13 +63,10 @@ impl Bench<'_> {
     /// The inner result is the provider's first warning.
     pub async fn create(&mut self, recipe: &Recipe, instance: &mut Instance) -> Checked<Checked> {
         let server = &self.context.server;
-        self.created.push(instance.clone());
         let initial = self.context.adjustments(&recipe.type_name);
-        // A child may inherit a parent's texts.
-        let is_bare = recipe.type_name != self.recipe.type_name && recipe.name.is_some();
         let (mut reported, mut has_learned) = (Failure::new(Cause::Rejected, ""), true);
         for _ in 0..Self::MOST_TRIES {
-            self.configure(recipe, instance, is_bare).await?;
+            self.configure(recipe, instance).await?;
             server.take_traffic();
             let result = self.apply_creating(recipe, instance).await;
             let traffic = server.traffic();
@@ -117,8 +114,24 @@ impl Bench<'_> {
         server.object(index).stage == Stage::Rejected
     }
 
-    /// Gives the instance a valid configuration, and creates what that refers to.
-    pub async fn configure(
+    /// Gives the instance the smallest configuration that has its marker, and creates what that refers to.
+    pub async fn configure(&mut self, recipe: &Recipe, instance: &mut Instance) -> Checked {
+        // Without a delete there is no second object for the texts. A child may inherit those of a parent.
+        let may_lack_texts = recipe.can_delete() || recipe.type_name != self.recipe.type_name;
+        if may_lack_texts && !self.context.adjustments(&recipe.type_name).needs_texts {
+            let result = self.configure_with(recipe, instance, true).await;
+            if result.is_err() || body::mentions(&instance.config, &instance.marker) {
+                return result;
+            }
+        }
+        let mut adjustments = self.context.adjustments(&recipe.type_name);
+        adjustments.needs_texts = true;
+        self.context.adjust(&recipe.type_name, adjustments);
+        self.configure_with(recipe, instance, false).await
+    }
+
+    /// With `is_bare`, it has no optional texts.
+    async fn configure_with(
         &mut self,
         recipe: &Recipe,
         instance: &mut Instance,
@@ -176,6 +189,8 @@ impl Bench<'_> {
         recipe: &Recipe,
         instance: &Instance,
     ) -> Checked<Checked> {
+        self.created.retain(|one| one.marker != instance.marker);
+        self.created.push(instance.clone());
         self.context
             .server
             .expect_create(Some(intent(recipe, instance)));

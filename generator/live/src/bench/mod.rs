@@ -9,13 +9,13 @@ mod terraform;
 
 pub use create::intent;
 pub use rejection::{Lesson, asked_for, is_demanded};
-pub use terraform::Terraform;
+pub use terraform::{State, Terraform};
 
 use crate::context::Context;
-use crate::plan::{Recipe, Sampler};
+use crate::plan::{Probe, Recipe, Sampler};
 use crate::server::{Object, Stage};
 use gen_lower::report::Analysis;
-use gen_model::model::{LifeStep, Provider, Sign, Wait};
+use gen_model::model::{LifeStep, Provider, Sign, Wait, When};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -70,7 +70,8 @@ impl<'a> Bench<'a> {
     }
 
     pub fn report(&self, activity: impl std::fmt::Display) {
-        (self.context.progress)(&format!("{}: {activity}", self.recipe.type_name));
+        self.context
+            .report(format!("{}: {activity}", self.recipe.type_name));
     }
 
     /// An instance with a marker of its own, and no configuration yet.
@@ -106,6 +107,11 @@ impl<'a> Bench<'a> {
         })
     }
 
+    /// The values to try for an argument of the resource under test.
+    pub fn probe(&self, marker: &str, path: &str) -> Option<Probe> {
+        self.with_sampler(self.recipe, marker, false, |sampler| sampler.probe(path))
+    }
+
     /// Notes a value that an instance of the resource under test is sent beyond its first configuration.
     pub fn note_change(&self, instance: &Instance, path: &str, value: &Json) {
         let mut changes = self.context.changes.borrow_mut();
@@ -137,7 +143,11 @@ impl<'a> Bench<'a> {
         if matches!(object.stage, Stage::Created | Stage::Uncertain)
             && !self.is_deleted_later(&object)
         {
-            let _ = self.terraform.destroy(&instance.address).await;
+            if self.terraform.attributes(&instance.address).is_null() {
+                self.delete_in_steps(index).await;
+            } else {
+                let _ = self.terraform.destroy(&instance.address).await;
+            }
             self.settle(instance).await;
             if server
                 .remove(index, self.context.options.timeout)
@@ -148,6 +158,19 @@ impl<'a> Bench<'a> {
             }
         }
         self.terraform.forget(&instance.address);
+    }
+
+    /// Deletes an object that has no state, if a single request cannot. Returns whether it has.
+    pub async fn delete_in_steps(&mut self, index: usize) -> bool {
+        let object = self.context.server.object(index);
+        let mut then = self
+            .model
+            .resources
+            .get(&object.type_name)
+            .into_iter()
+            .flat_map(|one| &one.operations.then);
+        then.any(|one| one.when == When::BeforeDelete)
+            && self.terraform.destroy_unmanaged(&self.model, &object).await
     }
 
     /// Whether the deletion is slow and holds up nothing, so that only the end of the run waits for it.

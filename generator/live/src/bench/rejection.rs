@@ -87,11 +87,14 @@ impl Bench<'_> {
                 adjustments.style += 1;
                 Lesson::Guess
             }
+            _ if !adjustments.is_bare && !adjustments.needs_texts => {
+                (adjustments.needs_texts, adjustments.style) = (true, 0);
+                Lesson::Guess
+            }
             _ if !adjustments.is_bare => {
                 (adjustments.is_bare, adjustments.style) = (true, 0);
                 Lesson::Guess
             }
-
             _ => return None,
         };
         self.context.adjust(&recipe.type_name, adjustments);

@@ -1,7 +1,11 @@
 //! Terraform's commands on the in-process provider, each with a time limit. A warning is a failure.
 
+use crate::body;
 use crate::context::Context;
+use crate::draft::edit;
 use crate::outcome::{Cause, Checked, Failure};
+use crate::plan::import_id;
+use crate::server::{Object, Stage};
 use gen_model::model::Provider;
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -47,17 +51,8 @@ impl Terraform {
         })
     }
 
-    pub async fn plan(&mut self, address: &str, config: &Json) -> Checked<Summary> {
-        let (summary, warned) = self.plan_and_warning(address, config).await?;
-        warned.map(|()| summary)
-    }
-
     /// Returns the provider's first warning beside the plan, whose changes may explain it.
-    pub async fn plan_and_warning(
-        &mut self,
-        address: &str,
-        config: &Json,
-    ) -> Checked<(Summary, Checked)> {
+    pub async fn plan(&mut self, address: &str, config: &Json) -> Checked<(Summary, Checked)> {
         let (summary, warnings) = match &mut self.binary {
             Some(binary) => within(self.limit, binary.plan(address, config)).await?,
             None => {
@@ -116,6 +111,25 @@ impl Terraform {
                 without(self.core.delete_warnings())
             }
         }
+    }
+
+    /// Imports and destroys an object, for the provider knows the API's steps. Returns whether that has worked.
+    pub async fn destroy_unmanaged(&mut self, model: &Provider, object: &Object) -> bool {
+        let Some(resource) = model
+            .resources
+            .get(&object.type_name)
+            .filter(|_| object.stage == Stage::Created)
+        else {
+            return false;
+        };
+        let (mut state, address) = (Json::Null, format!("{}.leftover", object.type_name));
+        for (name, value) in object.id() {
+            body::set(&mut state, name, value.as_str().into());
+        }
+        self.import(&address, &import_id(resource, &state))
+            .await
+            .is_ok()
+            && self.destroy(&address).await.is_ok()
     }
 
     pub async fn read_data_source(&mut self, type_name: &str, config: Json) -> Checked<Json> {
@@ -209,8 +223,28 @@ fn without(warnings: &[Message]) -> Checked {
 }
 
 fn of_message(cause: Cause, message: &Message) -> Box<Failure> {
-    Failure::new(cause, format!("{}: {}", message.summary, message.detail))
-        .of(&plain_path(&message.path))
+    let (mut text, mut advice) = (Vec::new(), Vec::new());
+    // A line is printed only when it has been tried.
+    for paragraph in message.detail.split("\n\n") {
+        let quoted = paragraph.split('`').skip(1).step_by(2);
+        let entry = |line| {
+            Some(
+                edit::parse(line)?
+                    .get("resources")?
+                    .as_object()?
+                    .values()
+                    .next()?
+                    .clone(),
+            )
+        };
+        match Vec::from_iter(quoted.filter_map(entry)) {
+            entries if entries.is_empty() => text.push(paragraph),
+            entries => advice.extend(entries),
+        }
+    }
+    let mut failure = Failure::new(cause, format!("{}: {}", message.summary, text.join(" ")));
+    failure.advice = advice;
+    failure.of(&plain_path(&message.path))
 }
 
 /// `rules[0].port` as the mapping spells it: `rules.port`.

@@ -248,7 +248,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
             &format!("{} finds the object by {place}", call(read)),
         )
     };
-    let mut fixes = Vec::new();
+    let (mut fixes, mut last) = (Vec::new(), Vec::new());
     for member in members(&created.response.body)
         .into_iter()
         .filter(|one| is_id(one.value))
@@ -261,6 +261,10 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
             .iter()
             .find(|(_, one)| normalised(&one.wire) == member.key());
         fixes.extend(attribute.map(|(name, _)| fix(name, &place)));
+        let own = facts.resource.import.last().zip(member.keys.last());
+        last.extend(
+            own.map(|(name, key)| Fix::attribute(name, "from", *key, &fix("", &place).evidence)),
+        );
         let create = &facts.resource.operations.create;
         fixes.push(overlay::with_property(
             facts,
@@ -299,7 +303,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
             "the create returns no id, and the list has the object",
         ));
     }
-    Some(Need(fixes))
+    Some(Need([fixes, last].concat()))
 }
 
 /// Whether the provider would take the right id from the create.

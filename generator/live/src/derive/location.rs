@@ -3,9 +3,10 @@
 use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
 use crate::body::{self, covers};
-use crate::plan::{DEEPEST, arguments};
+use crate::plan::{DEEPEST, Recipe, arguments};
 use crate::table::trace::{EACH, Trace, select};
-use crate::table::{Argument, Write};
+use crate::table::{Argument, Table, Write};
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Kind, Presence, Sent};
 use gen_search::tree;
 use serde_json::Value as Json;
@@ -193,6 +194,26 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
         .then(|| relocation(facts, &sighting, &keys))?
 }
 
+/// The ways of reading the argument from the place `keys` of a raw read.
+pub fn relocations(
+    table: &Table,
+    analysis: &Analysis,
+    recipe: &Recipe,
+    path: &str,
+    keys: &[String],
+) -> Vec<Fix> {
+    let sighting = recipe.attribute(path).map(|attribute| Sighting {
+        path: path.to_owned(),
+        attribute,
+        value: &Json::Null,
+        read: &Json::Null,
+        trace: Trace::At(keys.to_vec()),
+    });
+    let need =
+        sighting.and_then(|one| relocation(&Facts::new(table, analysis, recipe), &one, keys));
+    need.map(|need| need.0).unwrap_or_default()
+}
+
 fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Need> {
     let (path, inside) = (sighting.path.as_str(), facts.inside(keys)?);
     let around = sighting.unread_around(facts);
@@ -261,6 +282,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
             .as_str()
             .is_some_and(|text| text.contains(' '));
     let applies = attribute.is_readable()
+        && !is_stated(attribute, &["from"])
         && !attribute.sensitive
         && is_created
         && is_valid

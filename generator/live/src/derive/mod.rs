@@ -1,7 +1,7 @@
 //! From a [`Table`] to the mapping entries that it calls for. Nothing here sends a request.
 //!
 //! A rule lists what the table shows and the model does not explain. An entry is kept only if the model that is built
-//! with it leaves that rule with nothing to say, so a mapping that is right gets no line.
+//! with it leaves that rule with nothing to say. It is still only a candidate, which `repair` tries on the server.
 
 mod absence;
 mod address;
@@ -17,9 +17,12 @@ mod update;
 mod values;
 mod waits;
 
-pub use refresh::{add_refresh, note_on_refresh};
-pub use standing::{Standing, standings, unread};
+pub use location::relocations;
+pub use refresh::{note_on_refresh, refresh};
+pub use standing::{Standing, standings};
+pub use values::setting;
 
+use crate::draft::ACTIONS;
 use crate::plan::Recipe;
 use crate::table::Table;
 use crate::table::trace::Tracer;
@@ -97,6 +100,34 @@ impl Fix {
         self
     }
 
+    /// Whether no other resource can change by it. One may share an overlay's schema, or lose an operation.
+    pub fn is_local(&self) -> bool {
+        self.entries.iter().all(|(keys, value)| match &keys[..] {
+            [section, ..] if section == "attributes" => true,
+            [_] if value.as_str().is_some_and(|call| call.contains(" /")) => false,
+            _ => {
+                value.get("call").is_none()
+                    && !keys
+                        .iter()
+                        .any(|key| [ACTIONS[0], "then", "call", "list"].contains(&key.as_str()))
+            }
+        })
+    }
+
+    /// Whether both set one key, or decide what the removal of one attribute means.
+    pub fn overlaps(&self, other: &Self) -> bool {
+        let is_removal =
+            |keys: &[String]| keys.len() == 3 && values::DECISIVE.contains(&keys[2].as_str());
+        let pairs = self
+            .entries
+            .iter()
+            .flat_map(|(own, _)| other.entries.iter().map(move |(keys, _)| (own, keys)));
+        let mut pairs = pairs.filter(|(own, _)| own.last().is_some_and(|key| key != "-"));
+        pairs.any(|(own, keys)| {
+            own == keys || is_removal(own) && is_removal(keys) && own[..2] == keys[..2]
+        })
+    }
+
     /// The attribute that it is about; `None` for the whole object.
     pub fn attribute_path(&self) -> Option<&str> {
         match &self.entries.first()?.0[..] {
@@ -119,10 +150,7 @@ impl Need {
     fn is_about_the_same(&self, other: &Self) -> bool {
         let subject = |need: &Self| {
             let (keys, value) = need.0.first()?.entries.first()?;
-            Some((
-                keys.clone(),
-                (*keys == crate::draft::ACTIONS).then(|| value.clone()),
-            ))
+            Some((keys.clone(), (*keys == ACTIONS).then(|| value.clone())))
         };
         subject(self) == subject(other)
     }
@@ -147,6 +175,9 @@ pub struct Derived {
     pub fixes: Vec<Fix>,
     /// Entries that only the user can add.
     pub refused: Vec<Fix>,
+    /// Other ways of stating what the table shows.
+    pub alternatives: Vec<Fix>,
+    pub refresh: Option<Fix>,
     /// With `fixes`.
     pub analysis: Rc<Analysis>,
 }
@@ -155,6 +186,8 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
     let mut derived = Derived {
         fixes: Vec::new(),
         refused: Vec::new(),
+        alternatives: Vec::new(),
+        refresh: None,
         analysis,
     };
     let mut tried: [Vec<Need>; STAGES.len()] = Default::default();
@@ -173,6 +206,8 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         stage.meet(&needs, &mut derived);
         tried[at].extend(needs);
     }
+    let all = tried.into_iter().flatten().flat_map(|need| need.0);
+    derived.alternatives = all.filter(|fix| !derived.fixes.contains(fix)).collect();
     if let Some(recipe) = table
         .has_children
         .then(|| drafts.recipe(&derived.analysis))
@@ -310,7 +345,7 @@ impl<'a> Facts<'a> {
 }
 
 /// Whether the mapping sets one of these keys for the attribute.
-fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
+pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
     let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
     let mut stated = attribute
         .reasons

@@ -7,29 +7,23 @@ use crate::table::{Listed, Table};
 use gen_lower::report::Analysis;
 use gen_model::model::{AttributeMap, Fact, Kind, Presence};
 use serde_json::Value as Json;
-use std::rc::Rc;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Adds `refresh: list` if the table bears it out. It only saves time, so it is never a suggestion.
-pub fn add_refresh(table: &Table, derived: &mut Derived, drafts: &dyn Drafts) {
-    let Some(recipe) = drafts.recipe(&derived.analysis) else {
-        return;
-    };
+/// `refresh: list`, if the table bears it out. It only saves time, so it is never a suggestion.
+pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<Fix> {
+    let recipe = drafts.recipe(&derived.analysis)?;
     let facts = Facts::new(table, &derived.analysis, &recipe);
     if !is_open(&derived.analysis, &recipe) || objection(&facts).is_some() {
-        return;
+        return None;
     }
     let evidence = "after each write that was compared, the list showed the object as its read did";
-    let mut fixes = derived.fixes.clone();
-    fixes.push(Fix::new(&["refresh"], "list", evidence));
+    let fix = Fix::new(&["refresh"], "list", evidence);
+    let analysis = drafts
+        .analyse(&[&derived.fixes[..], std::slice::from_ref(&fix)].concat())
+        .ok()?;
     // The document may show that the list lacks an argument.
-    let is_in_effect = |analysis: &Analysis| {
-        let recipe = drafts.recipe(analysis);
-        recipe.is_some_and(|one| Fact::RefreshesFromList.is_among(&one.resource.reasons))
-    };
-    if let Some(analysis) = drafts.analyse(&fixes).ok().filter(is_in_effect) {
-        (derived.fixes, derived.analysis) = (fixes, Rc::new(analysis));
-    }
+    let reasons = drafts.recipe(&analysis)?.resource.reasons;
+    Fact::RefreshesFromList.is_among(&reasons).then_some(fix)
 }
 
 /// What speaks against a `refresh: list` that the mapping has, or that `--fix` would have written.

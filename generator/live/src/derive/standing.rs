@@ -1,14 +1,13 @@
 //! What the table says of each argument under one model, which tells the lifecycle what is left to verify.
 
-use super::location::{is_listed_for_others, sighting, sightings};
+use super::Facts;
+use super::location::{is_listed_for_others, sighting};
 use super::update::{in_create, in_update, updates_anything};
 use super::values::{side_effects, usual_removal, working_removals};
-use super::{Facts, is_stated};
 use crate::plan::Recipe;
 use crate::table::trace::Trace;
 use crate::table::{Argument, Table, Write};
 use gen_lower::report::Analysis;
-use gen_search::tree;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -34,20 +33,6 @@ pub fn standings(
         .iter()
         .filter_map(|(path, argument)| Some((path.clone(), standing(&facts, path, argument)?)));
     all.collect()
-}
-
-/// The arguments that responses have and the provider does not see, each with its pointer.
-pub fn unread(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Vec<(String, String)> {
-    let facts = Facts::new(table, analysis, recipe);
-    let unread = sightings(&facts)
-        .into_iter()
-        .filter_map(|one| match &one.trace {
-            Trace::At(keys) if !one.is_read(&facts) && !is_stated(one.attribute, &["read"]) => {
-                Some((one.path.clone(), tree::pointer(keys)))
-            }
-            _ => None,
-        });
-    unread.collect()
 }
 
 fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Standing> {

@@ -4,14 +4,16 @@ use super::location::sighting;
 use super::update::in_update;
 use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, is_blank};
+use crate::plan::{Recipe, is_setting};
 use crate::table::trace::select;
-use crate::table::{Argument, Removal, Style};
+use crate::table::{Argument, Removal, Style, Table};
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Reset, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
 /// Who has written one of these has decided what removal means.
-const DECISIVE: [&str; 8] = [
+pub const DECISIVE: [&str; 8] = [
     "default",
     "computed",
     "optional",
@@ -91,6 +93,16 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
         .filter_map(optional)
         .map(Need::from)
         .collect()
+}
+
+/// The value that two new objects had for the argument, unless it may be a reference, a name or a time.
+pub fn setting(table: &Table, analysis: &Analysis, recipe: &Recipe, path: &str) -> Option<Json> {
+    let facts = Facts::new(table, analysis, recipe);
+    let [first, twin] = [table.first_read()?, table.twin.as_ref()?]
+        .map(|read| body::get(&facts.decoded(read), path).clone());
+    let is_unset = body::get(facts.config(), path).is_null() && !recipe.is_reference(path);
+    (is_unset && first == twin && is_setting(path, recipe.attribute(path)?, &first))
+        .then_some(first)
 }
 
 /// The lists of objects that only an update has set, each with its first element as it was sent and as it was read.
@@ -283,13 +295,16 @@ impl Optional<'_> {
     fn default(&self, initial: &Json) -> Option<Fix> {
         let is_choice =
             crate::plan::choices(self.attribute).is_some() || self.assumed_default().is_some();
-        let is_setting = match initial {
+        let is_plain = match initial {
             Json::Bool(_) => true,
             Json::Number(_) => !self.path.ends_with("id"),
-            Json::String(text) => (is_choice || self.is_free_text) && text != "server",
+            Json::String(text) => {
+                (is_choice || self.is_free_text || is_setting(&self.path, self.attribute, initial))
+                    && text != "server"
+            }
             _ => false,
         };
-        let applies = is_setting && (self.is_constant || is_blank(initial)) && !self.is_derived;
+        let applies = is_plain && (self.is_constant || is_blank(initial)) && !self.is_derived;
         applies.then(|| {
             self.entry(
                 "default",
@@ -350,8 +365,10 @@ impl Optional<'_> {
         let is_chosen_again = [Removal::Plain, Removal::Null, Removal::Empty]
             .into_iter()
             .any(|one| self.works(one));
-        let needs_value =
-            attribute.kind == Kind::Boolean || self.works(Removal::Initial) && !is_chosen_again;
+        // Where no removal could be tried, only the value itself is sure to restore it.
+        let needs_value = attribute.kind == Kind::Boolean
+            || self.works(Removal::Initial) && !is_chosen_again
+            || self.working.is_none() && is_setting(&self.path, attribute, initial);
         match self.default(initial).filter(|_| needs_value) {
             _ if attribute.is_enforced() && is_computed => None,
             Some(fix) => Some(fix),
@@ -365,7 +382,8 @@ impl Optional<'_> {
                 "server",
                 "the server fills in a value, and no request makes it do so again",
             )),
-            None => Some(self.entry("clear", "reset", evidence)),
+            None if is_chosen_again => Some(self.entry("clear", "reset", evidence)),
+            None => Some(self.entry("default", "server", evidence)),
         }
     }
 

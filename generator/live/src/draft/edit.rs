@@ -66,7 +66,8 @@ pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
     }
     let mut expected = parse(&text)?;
     for addition in additions {
-        expect(&mut expected, addition)?;
+        let place = place(&mut expected, addition).filter(|place| place.is_null())?;
+        *place = addition.value.clone();
         let whole = 0..text.len();
         insert_in_block(&mut text, whole, 0, addition, 0)?;
     }
@@ -79,7 +80,28 @@ pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
     })
 }
 
-fn expect(mut value: &mut Json, addition: &Addition) -> Option<()> {
+/// The additions as one line.
+pub fn line(additions: &[Addition]) -> String {
+    let all = overrule("", additions)
+        .and_then(|text| parse(&text))
+        .unwrap_or_default();
+    let all = all.as_object().into_iter().flatten();
+    let line = all.fold(Suggestion::at::<&str>([]), |line, (key, value)| {
+        line.set(key, yaml::suggested(value))
+    });
+    line.line()
+}
+
+/// The mapping as JSON, with the additions in place of the values that it has.
+pub fn overrule(mapping: &str, additions: &[Addition]) -> Option<String> {
+    let mut all = parse(mapping)?;
+    for addition in additions {
+        *place(&mut all, addition)? = addition.value.clone();
+    }
+    Some(all.to_string())
+}
+
+fn place<'a>(mut value: &'a mut Json, addition: &Addition) -> Option<&'a mut Json> {
     for (depth, key) in addition.keys.iter().enumerate() {
         match &*value {
             Json::Null => *value = if key == ITEM { json!([]) } else { json!({}) },
@@ -94,7 +116,7 @@ fn expect(mut value: &mut Json, addition: &Addition) -> Option<()> {
             value.as_object_mut()?.entry(key).or_insert(Json::Null)
         };
     }
-    value.is_null().then(|| *value = addition.value.clone())
+    Some(value)
 }
 
 fn is_content(line: &str) -> bool {

@@ -13,7 +13,7 @@ use serde_json::Value as Json;
 /// Without `--attributes`.
 const MOST_ARGUMENTS: usize = 80;
 /// Each needs an object of its own.
-const MOST_REFERENCES: usize = 4;
+const MOST_REFERENCES: usize = 6;
 const MOST_CHOICES: usize = 8;
 
 impl Experiment<'_> {
@@ -49,12 +49,7 @@ impl Experiment<'_> {
     /// For a singleton that others rely on: only its texts, and what the overrides give.
     pub(super) async fn update_texts(&mut self) {
         for path in candidates(self.recipe) {
-            let probe = self.bench.with_sampler(
-                self.recipe,
-                &self.subject.instance.marker,
-                false,
-                |sampler| sampler.probe(&path),
-            );
+            let probe = self.bench.probe(&self.subject.instance.marker, &path);
             if probe.is_some_and(|one| one.is_text() || one.is_given)
                 && let Some(value) = self.sample(&path)
             {
@@ -86,11 +81,7 @@ impl Experiment<'_> {
     /// A value that the subject does not have.
     pub(super) fn sample(&self, path: &str) -> Option<Json> {
         let instance = &self.subject.instance;
-        let probe = self
-            .bench
-            .with_sampler(self.recipe, &instance.marker, false, |sampler| {
-                sampler.probe(path)
-            })?;
+        let probe = self.bench.probe(&instance.marker, path)?;
         let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
         let stored = own.map(|keys| select(&self.subject.read, &keys));
         probe.new_value(
@@ -102,7 +93,7 @@ impl Experiment<'_> {
 
     /// `None` if no object is left to go on with.
     async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
-        if self.is_stopped() || self.is_switching() {
+        if self.is_stopped() {
             return None;
         }
         let is_elsewhere = |then: &gen_model::model::Then| {

@@ -27,13 +27,7 @@ impl Experiment<'_> {
     pub(super) async fn create_first(&mut self) -> Option<()> {
         let mut instance = self.bench.instance(self.recipe);
         let initial = self.context.adjustments(&self.recipe.type_name);
-        let mut exchange = self.create_valid(&mut instance).await;
-        if exchange.is_none() && self.is_bare && self.bench.is_rejected(&instance).await {
-            self.forget_lessons(initial.clone());
-            self.is_bare = false;
-            exchange = self.create_valid(&mut instance).await;
-        }
-        let Some(exchange) = exchange else {
+        let Some(exchange) = self.create_valid(&mut instance).await else {
             self.forget_lessons(initial);
             return None;
         };
@@ -95,16 +89,7 @@ impl Experiment<'_> {
 
     /// `None` if the values are invalid, or a parent cannot be created. The lifecycle reports that.
     async fn configure(&mut self, instance: &mut Instance) -> Option<()> {
-        self.bench
-            .configure(self.recipe, instance, self.is_bare)
-            .await
-            .ok()?;
-        if !body::mentions(&instance.config, &instance.marker) {
-            self.bench
-                .configure(self.recipe, instance, false)
-                .await
-                .ok()?;
-        }
+        self.bench.configure(self.recipe, instance).await.ok()?;
         if let Some(name) = &self.table.refused_id {
             body::set(&mut instance.config, name, Json::Null);
         }
@@ -295,7 +280,19 @@ impl Experiment<'_> {
     pub(super) async fn compare_with_twin(&mut self) -> Option<bool> {
         // Without a value of its own, a create may address the first object again.
         let instance = &self.subject.instance;
-        if !body::mentions(&instance.config, &instance.marker) {
+        let id = Json::from_iter(
+            self.recipe
+                .resource
+                .import
+                .iter()
+                .map(|name| body::get(&instance.config, name).clone()),
+        );
+        let is_literal = self.recipe.name.as_ref() == self.recipe.resource.import.last()
+            && self.recipe.name.is_some();
+        if !body::mentions(
+            if is_literal { &id } else { &instance.config },
+            &instance.marker,
+        ) {
             return None;
         }
         let twin = self.create_another(&[]).await.ok()?;

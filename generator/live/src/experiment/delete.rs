@@ -30,7 +30,7 @@ impl Experiment<'_> {
                 delete.headers.push(("if-match".to_owned(), etag.clone()));
                 deleted = self.write(&delete).await;
             }
-            if deleted.is_ok() {
+            if deleted.is_ok() || self.bench.delete_in_steps(subject.index).await {
                 self.table.deletion = self.watch_deletion(&subject, &read).await;
             }
         }

@@ -44,12 +44,8 @@ struct Experiment<'a> {
     bench: Bench<'a>,
     requests: Requests<'a>,
     subject: Subject,
-    /// Whether its objects are created without optional texts.
-    is_bare: bool,
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
-    /// Whether it ends as soon as it has found that the resource needs another update.
-    may_switch: bool,
     /// How long a read may take to show an update.
     patience: Duration,
     /// All objects that it has tried to create.
@@ -57,8 +53,7 @@ struct Experiment<'a> {
     table: Table,
 }
 
-/// Measures the last of `recipes`, and removes what it created. With `may_switch`, a table that calls for the `PUT` has
-/// nothing else, because all else would be about the `PATCH`.
+/// Measures the last of `recipes`, and removes what it created.
 ///
 /// # Errors
 /// The provider cannot be configured.
@@ -67,19 +62,15 @@ pub async fn run(
     analysis: &Analysis,
     recipes: &[Recipe],
     may_fix: bool,
-    may_switch: bool,
 ) -> Result<Table, String> {
     let bench = Bench::start(context, analysis, recipes).await?;
     let mut experiment = Experiment {
         context,
         recipe: bench.recipe,
         requests: Requests::new(bench.recipe, &analysis.model),
-        // Without a delete there is no second object for the tracers.
-        is_bare: bench.recipe.can_delete(),
         compares_list: bench.recipe.resource.why_read_singly().is_none()
             && (may_fix || Fact::RefreshesFromList.is_among(&bench.recipe.resource.reasons)),
         bench,
-        may_switch,
         subject: Subject::default(),
         patience: update::FIRST_PATIENCE,
         instances: Vec::new(),
@@ -113,14 +104,6 @@ impl Experiment<'_> {
         self.spare_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.update_arguments().await;
-        if self.is_switching() {
-            self.table = Table {
-                token: std::mem::take(&mut self.table.token),
-                needs_put: self.table.needs_put.take(),
-                ..Table::default()
-            };
-            return;
-        }
         self.write_invalid().await;
         let pending = self.pending_tracers();
         self.rename().await;
@@ -135,10 +118,6 @@ impl Experiment<'_> {
             }
             self.create_with_tracers(pending).await;
         }
-    }
-
-    fn is_switching(&self) -> bool {
-        self.may_switch && self.table.needs_put.is_some() && !self.table.has_children
     }
 
     fn is_stopped(&self) -> bool {

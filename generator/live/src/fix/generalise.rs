@@ -22,7 +22,13 @@ impl Fixer<'_> {
             additions = generalised(&additions, addition, &self.measured).unwrap_or(additions);
         }
         if additions != self.additions
-            && let Ok(analysis) = self.analyse(&additions, None)
+            && self.can_write(&additions)
+            && let Some(analysis) = self.draft("", &additions, None)
+            && analysis
+                .model
+                .resources
+                .keys()
+                .eq(self.analysis.model.resources.keys())
         {
             (self.additions, self.analysis) = (additions, analysis.into());
             self.save();

@@ -1,10 +1,10 @@
-//! Collects the entries of a run, and saves those that give a valid model.
+//! Builds the model with further entries, and saves those that are accepted.
 
 mod generalise;
 mod structure;
 
 use crate::context::Context;
-use crate::derive::{self, Drafts, Fix, Refusal};
+use crate::derive::{self, Derived, Drafts, Fix, Refusal};
 use crate::draft::{ACTIONS, Addition, Draft, EMPTY_OVERLAY, Rebuild, edit, split};
 use crate::plan::Recipe;
 use crate::table::Table;
@@ -12,35 +12,14 @@ use gen_lower::report::Analysis;
 use serde_json::Value as Json;
 use std::rc::Rc;
 
-/// An entry that was not written, and the attribute that it is about.
-pub struct Suggestion {
-    pub attribute: Option<String>,
-    pub additions: Vec<Addition>,
-}
-
-impl Suggestion {
-    /// Its evidence, if it changes what an update sends.
-    pub fn about_update(&self) -> Option<&str> {
-        let mut all = self.additions.iter();
-        let body = all.find(|one| {
-            one.keys
-                .get(2..)
-                .is_some_and(|keys| keys == ["update", "body"])
-        })?;
-        Some(&body.evidence)
-    }
-}
-
 pub struct Fixer<'a> {
     context: &'a Context<'a>,
     rebuild: Option<Rebuild<'a>>,
     /// With the additions so far.
     pub analysis: Rc<Analysis>,
     pub additions: Vec<Addition>,
-    /// Those of the assumed entries whose search has not ended.
+    /// Those of the assumed entries whose test has not ended.
     assumed: Vec<Addition>,
-    /// The types whose operations a search has changed.
-    restructured: Vec<String>,
     /// How many actions of this run an analysis already finds in the overlay's file.
     saved_actions: usize,
     /// The mapping's names of the resources whose object was read.
@@ -55,7 +34,6 @@ impl<'a> Fixer<'a> {
             analysis: Rc::new(analysis),
             additions: Vec::new(),
             assumed: context.options.searches.assumed.clone(),
-            restructured: Vec::new(),
             saved_actions: 0,
             measured: Vec::new(),
         }
@@ -66,55 +44,91 @@ impl<'a> Fixer<'a> {
         self.rebuild.as_ref().is_some_and(|one| one.save.is_some())
     }
 
-    /// Writes the entries that the table calls for, and returns those that are left to the user.
-    pub fn fix(&mut self, type_name: &str, table: &Table) -> Vec<Suggestion> {
-        let Some(rebuild) = &self.rebuild else {
-            return Vec::new();
-        };
+    /// Whether the inputs can be read again.
+    pub fn can_draft(&self) -> bool {
+        self.rebuild.is_some()
+    }
+
+    pub fn note_measured(&mut self, type_name: &str, table: &Table) {
+        let short = self.analysis.short(type_name).to_owned();
+        self.measured.extend(table.first_read().map(|_| short));
+    }
+
+    /// The entries that the table calls for beside `given`, with which the model is that of `analysis`.
+    pub fn derive(
+        &self,
+        type_name: &str,
+        table: &Table,
+        given: &[Fix],
+        analysis: Rc<Analysis>,
+    ) -> Derived {
         let drafts = ResourceDrafts {
             fixer: self,
             type_name,
+            given,
+            before: &analysis,
         };
-        let mut derived = derive::derive(table, self.analysis.clone(), &drafts);
-        match rebuild.save {
-            Some(_) => derive::add_refresh(table, &mut derived, &drafts),
-            None => derived.refused.append(&mut derived.fixes),
+        let mut derived = derive::derive(table, analysis.clone(), &drafts);
+        if self.may_write() {
+            derived.refresh = derive::refresh(table, &derived, &drafts);
         }
-        let suggestion = |fix: &Fix| Suggestion {
-            attribute: fix.attribute_path().map(str::to_owned),
-            additions: self.located(type_name, fix),
-        };
-        let suggestions = derived.refused.iter().map(suggestion).collect();
-        self.measured.extend(
-            table
-                .first_read()
-                .map(|_| self.analysis.short(type_name).to_owned()),
-        );
-        if !derived.fixes.is_empty() {
-            self.additions = self.with(type_name, &derived.fixes);
-            self.analysis = derived.analysis;
-            self.save();
-        }
-        suggestions
+        derived
     }
 
-    /// Takes back the resource's entries that change what a create sends. Returns whether there were any.
-    pub fn withdraw(&mut self, type_name: &str) -> bool {
-        let short = self.analysis.short(type_name);
-        let mut kept = self.additions.clone();
-        kept.retain(|one| match &one.keys[..] {
-            [_, name, key, ..] if name == short => !["attributes", "then"].contains(&key.as_str()),
-            _ => true,
-        });
-        if kept.len() == self.additions.len() {
-            return false;
+    /// The analysis with these entries, also where the user has others. `before` differs only in this resource.
+    pub fn trial(
+        &self,
+        type_name: &str,
+        fixes: &[Fix],
+        before: Option<&Analysis>,
+    ) -> Option<Analysis> {
+        let is_printable = fixes.iter().all(|fix| self.is_printable(fix));
+        let additions = is_printable.then(|| self.with(type_name, fixes))?;
+        self.draft(type_name, &additions, before)
+    }
+
+    /// Ends the test of a resource, and writes its entries.
+    pub fn accept(&mut self, type_name: &str, fixes: &[Fix]) {
+        if !fixes.is_empty() || self.is_assumed(type_name) {
+            let is_local = fixes.iter().all(Fix::is_local) && !self.is_assumed(type_name);
+            self.replace(type_name, self.with(type_name, fixes), is_local);
         }
-        let Ok(analysis) = self.analyse(&kept, None) else {
-            return false;
+    }
+
+    /// Takes back the resource's entries whose first key is accepted by `is_meant`.
+    pub fn withdraw(&mut self, type_name: &str, is_meant: fn(&str) -> bool) {
+        let (short, mut kept) = (self.analysis.short(type_name), self.additions.clone());
+        kept.retain(
+            |one| !matches!(&one.keys[..], [_, name, key, ..] if name == short && is_meant(key)),
+        );
+        self.replace(type_name, kept, false);
+    }
+
+    fn replace(&mut self, type_name: &str, additions: Vec<Addition>, is_local: bool) {
+        let analysis = self.draft(
+            type_name,
+            &additions,
+            Some(&*self.analysis).filter(|_| is_local),
+        );
+        let short = self.analysis.short(type_name).to_owned();
+        self.assumed.retain(|one| one.keys[1] != short);
+        let Some(analysis) = analysis.filter(|_| self.can_write(&additions)) else {
+            let reason = format!("the entries for `{type_name}` do not fit the mapping");
+            return self.context.server.stop(&reason);
         };
-        (self.additions, self.analysis) = (kept, analysis.into());
-        self.save();
-        true
+        self.analysis = analysis.into();
+        if std::mem::replace(&mut self.additions, additions) != self.additions {
+            self.save();
+        }
+    }
+
+    fn can_write(&self, additions: &[Addition]) -> bool {
+        (self.rebuild.as_ref()).is_some_and(|one| one.files(additions).is_some())
+    }
+
+    /// Whether the user's mapping has left these keys to the test.
+    pub fn is_open(&self, type_name: &str, fix: &Fix) -> bool {
+        self.is_printable(fix) && self.can_write(&self.with(type_name, std::slice::from_ref(fix)))
     }
 
     /// A run that is killed later keeps these entries. A file that cannot be written stops the run.
@@ -132,7 +146,7 @@ impl<'a> Fixer<'a> {
     }
 
     /// The entries of a fix as additions to the whole mapping, which knows attributes by their names before `rename`.
-    fn located(&self, type_name: &str, fix: &Fix) -> Vec<Addition> {
+    pub fn located(&self, type_name: &str, fix: &Fix) -> Vec<Addition> {
         let short = self.analysis.short(type_name);
         let mapping = self
             .rebuild
@@ -177,28 +191,29 @@ impl<'a> Fixer<'a> {
         all
     }
 
-    /// Entries must not add or remove a resource. `only` is the one resource that the new ones affect.
-    fn analyse(&self, additions: &[Addition], only: Option<&str>) -> Result<Analysis, Refusal> {
-        let analysis = self.draft(additions, only)?;
-        let names = self.analysis.model.resources.keys();
-        let is_alike = analysis.model.resources.keys().eq(names);
-        is_alike.then_some(analysis).ok_or(Refusal::Invalid)
-    }
-
-    fn draft(&self, additions: &[Addition], only: Option<&str>) -> Result<Analysis, Refusal> {
-        let rebuild = self.rebuild.as_ref().ok_or(Refusal::Invalid)?;
-        rebuild.files(additions).ok_or(Refusal::Taken)?;
+    /// Without the assumed entries of the resource. `before` differs only in that resource.
+    fn draft(
+        &self,
+        type_name: &str,
+        additions: &[Addition],
+        before: Option<&Analysis>,
+    ) -> Option<Analysis> {
+        let rebuild = self.rebuild.as_ref()?;
         let (actions, mut entries) = split(additions);
-        entries.extend(self.assumed.iter().cloned());
-        let actions = &actions[self.saved_actions..];
+        let assumed = self
+            .assumed
+            .iter()
+            .filter(|one| one.keys[1] != self.analysis.short(type_name));
+        entries.extend(assumed.cloned());
+        let actions = actions.get(self.saved_actions..).unwrap_or_default();
         let overlay = edit::apply(EMPTY_OVERLAY, actions).filter(|_| !actions.is_empty());
-        let mapping = edit::apply(&rebuild.mapping, &entries).ok_or(Refusal::Taken)?;
-        let analysis = (rebuild.analyse)(&Draft {
+        let mapping = edit::apply(&rebuild.mapping, &entries)
+            .or_else(|| edit::overrule(&rebuild.mapping, &entries))?;
+        (rebuild.analyse)(&Draft {
             mapping: &mapping,
             overlay: overlay.as_deref(),
-            change: only.map(|type_name| (&*self.analysis, type_name)),
-        });
-        analysis.ok_or(Refusal::Invalid)
+            change: before.map(|before| (before, type_name)),
+        })
     }
 
     /// Whether the entries have neither a secret nor a value of this run.
@@ -215,23 +230,32 @@ impl<'a> Fixer<'a> {
 struct ResourceDrafts<'a> {
     fixer: &'a Fixer<'a>,
     type_name: &'a str,
+    given: &'a [Fix],
+    /// With `given`.
+    before: &'a Analysis,
 }
 
 impl Drafts for ResourceDrafts<'_> {
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal> {
-        // Another resource may share an overlay's schema, or lose an operation that an entry names.
-        let mut keys = fixes
-            .iter()
-            .flat_map(|fix| &fix.entries)
-            .flat_map(|(keys, _)| keys);
-        let is_local = !keys.any(|key| [ACTIONS[0], "then", "call"].contains(&key.as_str()));
-        let additions = self.fixer.with(self.type_name, fixes);
-        match fixes.iter().all(|fix| self.fixer.is_printable(fix)) {
-            true => self
-                .fixer
-                .analyse(&additions, is_local.then_some(self.type_name)),
-            false => Err(Refusal::Invalid),
+        let all = [self.given, fixes].concat();
+        let own = Vec::from_iter(
+            all.iter()
+                .filter(|fix| fixes.contains(fix) || self.fixer.is_open(self.type_name, fix))
+                .cloned(),
+        );
+        if !self.fixer.can_write(&self.fixer.with(self.type_name, &own)) {
+            return Err(Refusal::Taken);
         }
+        let before = Some(self.before).filter(|_| fixes.iter().all(Fix::is_local));
+        // Entries must not remove a resource.
+        let has_own = |all: &Analysis| {
+            let mut names = self.before.model.resources.keys();
+            names.all(|name| all.model.resources.contains_key(name) || self.fixer.was_assumed(name))
+        };
+        self.fixer
+            .trial(self.type_name, &all, before)
+            .filter(has_own)
+            .ok_or(Refusal::Invalid)
     }
 
     fn recipe(&self, analysis: &Analysis) -> Option<Recipe> {

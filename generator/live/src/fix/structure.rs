@@ -2,8 +2,8 @@
 
 use super::Fixer;
 use crate::derive::Fix;
-use crate::draft::Addition;
 use gen_lower::report::Analysis;
+use std::rc::Rc;
 
 /// An entry for one operation may change what is inferred for the others.
 const MOST_ROUNDS: usize = 3;
@@ -16,60 +16,43 @@ impl Fixer<'_> {
         self.assumed.iter().any(|one| one.keys[1] == short)
     }
 
-    /// Drops the assumed entry of the resource.
-    pub fn retract(&mut self, type_name: &str) {
-        let short = self.analysis.short(type_name).to_owned();
-        self.assumed.retain(|one| one.keys[1] != short);
-        if let Ok(analysis) = self.draft(&self.additions, None) {
-            self.analysis = analysis.into();
-        }
+    pub(super) fn was_assumed(&self, type_name: &str) -> bool {
+        let (short, all) = (
+            self.analysis.short(type_name),
+            &self.context.options.searches.assumed,
+        );
+        all.iter().any(|one| one.keys[1] == short)
     }
 
-    /// Writes what `needed` asks of a model until it asks for nothing: first the least, and else all operations.
+    /// The analysis with the resource as the mapping has it, if at all.
+    pub fn without_assumption(&self, type_name: &str) -> Rc<Analysis> {
+        let own = self
+            .is_assumed(type_name)
+            .then(|| self.trial(type_name, &[], None));
+        own.flatten().map_or_else(|| self.analysis.clone(), Rc::new)
+    }
+
+    /// What `needed` asks of a model until it asks for nothing: first the least, and else all operations.
     ///
     /// # Errors
     /// The entries for all operations, which give no valid model.
-    pub fn restructure(
-        &mut self,
+    pub fn structure(
+        &self,
         type_name: &str,
         needed: impl Fn(&Analysis, bool) -> Vec<Fix>,
-    ) -> Result<(), Vec<Addition>> {
+    ) -> Result<Vec<Fix>, Vec<Fix>> {
         let is_assumed = self.is_assumed(type_name);
         if !is_assumed && needed(&self.analysis, false).is_empty() {
-            return Ok(());
+            return Ok(Vec::new());
         }
-        let short = self.analysis.short(type_name).to_owned();
-        self.assumed.retain(|one| one.keys[1] != short);
         let mut ways = [false, true]
             .into_iter()
             .filter(|is_whole| *is_whole || !is_assumed);
         let found = ways.find_map(|is_whole| {
             self.converge(type_name, needed(&self.analysis, is_whole), &needed)
         });
-        let Some((additions, analysis)) = found else {
-            let whole = needed(&self.analysis, true);
-            return Err(whole
-                .iter()
-                .flat_map(|fix| self.located(type_name, fix))
-                .collect());
-        };
-        self.restructured.push(type_name.to_owned());
-        let (additions, analysis) = self.shortened(type_name, additions, analysis);
-        (self.additions, self.analysis) = (self.joined(additions), analysis.into());
-        self.save();
-        Ok(())
-    }
-
-    /// Removes all entries of a resource whose operations the search has changed, and returns them.
-    pub fn take_back(&mut self, type_name: &str) -> Option<Vec<Addition>> {
-        let short = self.analysis.short(type_name);
-        let is_own = |one: &Addition| one.keys[0] == "resources" && one.keys[1] == short;
-        let (own, kept): (Vec<_>, Vec<_>) = self.additions.iter().cloned().partition(is_own);
-        self.restructured.iter().find(|one| *one == type_name)?;
-        self.analysis = self.draft(&kept, None).ok()?.into();
-        self.additions = kept;
-        self.save();
-        Some(own)
+        let (fixes, analysis) = found.ok_or_else(|| needed(&self.analysis, true))?;
+        Ok(self.joined(type_name, self.shortened(type_name, fixes, &analysis)))
     }
 
     fn converge(
@@ -77,16 +60,17 @@ impl Fixer<'_> {
         type_name: &str,
         mut fixes: Vec<Fix>,
         needed: &impl Fn(&Analysis, bool) -> Vec<Fix>,
-    ) -> Option<(Vec<Addition>, Analysis)> {
+    ) -> Option<(Vec<Fix>, Analysis)> {
         fixes.retain(|fix| self.is_open(type_name, fix));
         for _ in 0..MOST_ROUNDS {
-            let additions = self.with(type_name, &fixes);
-            let analysis = self.draft(&additions, None).ok()?;
+            self.can_write(&self.with(type_name, &fixes))
+                .then_some(())?;
+            let analysis = self.trial(type_name, &fixes, None)?;
             analysis.model.resources.get(type_name)?;
             let mut more = needed(&analysis, false);
             more.retain(|fix| self.is_open(type_name, fix));
             if more.is_empty() {
-                return Some((additions, analysis));
+                return Some((fixes, analysis));
             }
             more.retain(|fix| !fixes.contains(fix));
             more.first()?;
@@ -95,21 +79,13 @@ impl Fixer<'_> {
         None
     }
 
-    /// Without the new additions that the resource is the same without.
-    fn shortened(
-        &self,
-        type_name: &str,
-        mut additions: Vec<Addition>,
-        mut analysis: Analysis,
-    ) -> (Vec<Addition>, Analysis) {
+    /// Without the entries that the resource is the same without.
+    fn shortened(&self, type_name: &str, mut fixes: Vec<Fix>, analysis: &Analysis) -> Vec<Fix> {
         let essence = |analysis: &Analysis| {
             let resource = analysis.model.resources.get(type_name)?;
-            let kinds = Vec::from_iter(
-                resource
-                    .attributes
-                    .iter()
-                    .map(|(name, one)| (name.clone(), one.presence, one.replaces)),
-            );
+            let kinds = resource.attributes.iter();
+            let kinds =
+                Vec::from_iter(kinds.map(|(name, one)| (name.clone(), one.presence, one.replaces)));
             Some((
                 resource.operations.clone(),
                 resource.find.clone(),
@@ -117,60 +93,49 @@ impl Fixer<'_> {
                 kinds,
             ))
         };
-        for at in (self.additions.len()..additions.len()).rev() {
-            let fewer = [&additions[..at], &additions[at + 1..]].concat();
-            if let Some(same) = self
-                .draft(&fewer, None)
-                .ok()
-                .filter(|one| essence(one) == essence(&analysis))
-            {
-                (additions, analysis) = (fewer, same);
+        for own in (0..fixes.len()).rev() {
+            for at in (0..fixes[own].entries.len()).rev() {
+                let mut fewer = fixes.clone();
+                fewer[own].entries.remove(at);
+                if self
+                    .trial(type_name, &fewer, None)
+                    .is_some_and(|one| essence(&one) == essence(analysis))
+                {
+                    fixes = fewer;
+                }
             }
         }
-        (additions, analysis)
+        fixes.retain(|fix| !fix.entries.is_empty());
+        fixes
     }
 
-    /// With one addition for each operation that the mapping does not have yet.
-    fn joined(&self, additions: Vec<Addition>) -> Vec<Addition> {
-        let (old, new) = additions.split_at(self.additions.len());
-        let mut all = old.to_vec();
-        let is_of_operation =
-            |one: &Addition| one.keys.len() == 4 && STEPS.contains(&one.keys[2].as_str());
-        for parts in
-            new.chunk_by(|one, other| is_of_operation(one) && one.keys[..3] == other.keys[..3])
-        {
-            let whole = Addition {
-                keys: parts[0].keys[..3].to_vec(),
-                value: parts
-                    .iter()
-                    .filter_map(|one| Some((one.keys.get(3)?.clone(), one.value.clone())))
-                    .collect(),
-                evidence: parts[0].evidence.clone(),
-            };
-            let rest = new
+    /// With one entry for each operation that the mapping does not have yet.
+    fn joined(&self, type_name: &str, fixes: Vec<Fix>) -> Vec<Fix> {
+        let step = |fix: &Fix| match &fix.entries[0].0[..] {
+            [step, _] if STEPS.contains(&step.as_str()) => Some(step.clone()),
+            _ => None,
+        };
+        let mut all = Vec::new();
+        for parts in fixes.chunk_by(|one, other| step(one).is_some() && step(one) == step(other)) {
+            let entries = Vec::from_iter(parts.iter().flat_map(|fix| &fix.entries));
+            let members = entries
                 .iter()
-                .filter(|one| !parts.contains(one) && !all.contains(one));
-            let tried = Vec::from_iter(all.iter().chain([&whole]).chain(rest).cloned());
-            match parts.len() > 1
-                && self
-                    .rebuild
-                    .as_ref()
-                    .is_some_and(|one| one.files(&tried).is_some())
+                .filter_map(|(keys, value)| Some((keys.get(1)?.clone(), value.clone())));
+            let whole = Fix::new(
+                &[&entries[0].0[0]],
+                serde_json::Value::from_iter(members),
+                &parts[0].evidence,
+            );
+            let is_first = fixes.iter().find(|one| step(one) == step(&parts[0])) == Some(&parts[0]);
+            match entries.len() > 1
+                && step(&parts[0]).is_some()
+                && is_first
+                && self.is_open(type_name, &whole)
             {
                 true => all.push(whole),
                 false => all.extend_from_slice(parts),
             }
         }
         all
-    }
-
-    /// Whether the user's mapping has left these keys to the test.
-    fn is_open(&self, type_name: &str, fix: &Fix) -> bool {
-        let additions = self.located(type_name, fix);
-        self.is_printable(fix)
-            && self
-                .rebuild
-                .as_ref()
-                .is_some_and(|one| one.files(&additions).is_some())
     }
 }

@@ -1,13 +1,9 @@
 //! The end of a run, and `--cleanup`.
 
 use crate::bench::Terraform;
-use crate::body;
 use crate::context::Context;
 use crate::outcome::Leftover;
-use crate::plan::import_id;
-use crate::server::Stage;
 use gen_model::model::Provider;
-use serde_json::Value as Json;
 
 /// Deletes every object in the journal, and returns those that remain.
 ///
@@ -27,32 +23,20 @@ pub async fn clean_up(context: &Context<'_>, model: &Provider) -> Result<Vec<Lef
         .iter()
         .map(|(_, one)| one.type_name.as_str())
         .collect();
-    let model = context.provider_for(model, &types);
+    let mut model = model.clone();
+    model.resources.extend(server.working_resources());
+    let model = context.provider_for(&model, &types);
     let mut terraform = Terraform::start(context, &model).await?;
     server.set_cleaning(true);
     let mut reasons = Vec::new();
     for (index, _) in &objects {
         let mut result = server.remove(*index, limit).await;
-        let object = server.object(*index);
-        if let (Err(_), Some(resource), Stage::Created) = (
-            &result,
-            model.resources.get(&object.type_name),
-            object.stage,
-        ) {
-            let mut state = Json::Null;
-            object
-                .id()
-                .iter()
-                .for_each(|(name, value)| body::set(&mut state, name, value.as_str().into()));
-            let address = format!("{}.leftover", object.type_name);
-            if terraform
-                .import(&address, &import_id(resource, &state))
+        if result.is_err()
+            && terraform
+                .destroy_unmanaged(&model, &server.object(*index))
                 .await
-                .is_ok()
-                && terraform.destroy(&address).await.is_ok()
-            {
-                result = server.remove(*index, limit).await;
-            }
+        {
+            result = server.remove(*index, limit).await;
         }
         reasons.extend(result.err().map(|reason| (*index, reason)));
     }

@@ -1,52 +1,101 @@
-//! The create step, and replacing the object after a failure.
+//! Creating objects: the first with the smallest configuration, and the last with all other arguments.
 
 use super::Lifecycle;
-use crate::body::{self, Stored};
-use crate::outcome::{Cause, Checked, Failure};
+use super::groups::Groups;
+use super::samples::{Sample, Source};
+use super::update::with_advice;
+use crate::body;
+use crate::outcome::{Cause, Cell, Checked, Step};
+use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
+use tfsdk_testing::Action;
+
+/// For the groups of arguments. Creates are costly on some servers.
+const MOST_CREATES: usize = 24;
 
 impl Lifecycle<'_> {
-    /// The inner result is a failure after which the object can still be tested.
-    pub(super) async fn create_subject(&mut self) -> Checked<Checked> {
+    /// Returns whether there is an object to go on with.
+    pub(super) async fn create_first(&mut self) -> bool {
+        self.begin(Step::Create);
+        let warning = match self.create_subject().await {
+            Ok(warning) => warning,
+            Err(failure) => {
+                self.record(Step::Create, "", Err(failure));
+                return false;
+            }
+        };
+        self.record(Step::Create, "", Cell::Proven);
+        self.initial = self.read().await;
+        for row in self.configured_rows("") {
+            let read = self.initial.clone();
+            match self.expect_stored(Step::Create, &row, &Json::Null, [&Json::Null, &read]) {
+                Ok(()) => self.prove(Step::Create, &row),
+                failure => self.record(Step::Create, &row, failure),
+            }
+        }
+        if let Err(failure) = warning {
+            let path = self.known_path(&failure.attribute).to_owned();
+            let step = if path.is_empty() {
+                Step::Create
+            } else {
+                Step::Plan
+            };
+            self.record(step, &path, Err(failure));
+        }
+        if self.applies(Step::Plan) {
+            let result = self.first_plan().await;
+            self.record(Step::Plan, "", result);
+        }
+        true
+    }
+
+    /// Records each attribute that the plan changes.
+    async fn first_plan(&mut self) -> Checked {
+        let (plan, warning) = self
+            .bench
+            .terraform
+            .plan(&self.subject.address, &self.subject.config)
+            .await?;
+        if plan.action != Action::NoOp && plan.changes.is_empty() {
+            return Err(self.unexpected(&plan, "after the create"));
+        }
+        for change in &plan.changes {
+            let mut own = plan.clone();
+            own.changes = vec![change.clone()];
+            let failure = self
+                .unexpected(&own, "after the create")
+                .with_values(&change.2, &change.1);
+            self.record(Step::Plan, &failure.attribute.clone(), Err(failure));
+        }
+        match warning {
+            Err(failure) if !failure.attribute.is_empty() => {
+                self.record(
+                    Step::Plan,
+                    self.known_path(&failure.attribute.clone()),
+                    Err(failure),
+                );
+                Ok(())
+            }
+            warning => warning,
+        }
+    }
+
+    /// The inner result is the provider's warning.
+    async fn create_subject(&mut self) -> Checked<Checked> {
         let mut subject = self.bench.instance(self.recipe);
         if self.recipe.is_singleton() {
-            self.bench
-                .configure(self.recipe, &mut subject, false)
-                .await?;
+            self.bench.configure(self.recipe, &mut subject).await?;
             self.remember_original(&subject).await;
         }
         let result = self.bench.create(self.recipe, &mut subject).await;
-        self.subject = subject;
+        (self.base, self.subject) = (subject.config.clone(), subject);
         let warning = result?;
+        // An object cannot be read before its task has ended.
         let awaited = self.expect_awaited().await;
         self.bench
             .expect_identified(self.recipe, &self.subject)
             .await?;
-        let object = self.look().await.found();
-        let stored = object.map_or(Ok(()), |one| self.expect_created_as_configured(&one));
-        Ok(awaited.and(stored).and(warning))
-    }
-
-    fn expect_created_as_configured(&self, object: &Json) -> Checked {
-        for (name, value) in self.subject.config.as_object().into_iter().flatten() {
-            let Stored::Named(stored) = self.stored(object, name, value) else {
-                continue;
-            };
-            let is_exact = value.is_boolean() && stored.is_boolean() || body::is_empty(&stored);
-            let is_hidden = self
-                .recipe
-                .attribute(name)
-                .is_some_and(|one| one.sensitive || !one.is_readable());
-            if is_exact && !is_hidden && !body::covers(&stored, value) {
-                let message = format!(
-                    "`{name}` was created as {}, but the server has {}",
-                    self.show(name, value),
-                    self.show(name, &stored)
-                );
-                return Err(Failure::new(Cause::NotStored, message).of(name));
-            }
-        }
-        Ok(())
+        Ok(awaited.and(warning))
     }
 
     pub(super) fn can_renew(&self) -> bool {
@@ -57,6 +106,15 @@ impl Lifecycle<'_> {
 
     /// Replaces the subject after a failure, whose traces would make later steps fail too.
     pub(super) async fn renew(&mut self) -> bool {
+        if !self.make_room().await || self.create_subject().await.is_err() {
+            return false;
+        }
+        self.initial = self.read().await;
+        true
+    }
+
+    /// Deletes the subject, because the next object may have the same name.
+    async fn make_room(&mut self) -> bool {
         if self.is_over() || !self.can_renew() {
             return false;
         }
@@ -64,8 +122,136 @@ impl Lifecycle<'_> {
         if self.recipe.is_singleton() {
             self.bench.parents.clear();
         }
-        let is_renewed = self.create_subject().await.is_ok();
-        self.context.server.take_traffic();
-        is_renewed
+        self.can_renew()
+    }
+
+    /// Creates objects with the arguments that the first one lacked, and imports them.
+    pub(super) async fn create_with_arguments(&mut self) {
+        let (mut paths, rows) = (self.sampled_paths(), self.rows());
+        paths.retain(|path| {
+            let is_rejected = matches!(
+                self.outcome.cell(Step::Update, path),
+                Some(Cell::NotTried(_))
+            );
+            !is_rejected && (body::get(&self.base, path).is_null() || !rows.contains(path))
+        });
+        let unchanged = rows.into_iter().filter(|row| {
+            !paths.contains(row) && body::get(&self.base, row).is_null() && self.is_in_scope(row)
+        });
+        let unchanged = Vec::from_iter(unchanged.filter(|row| self.initial_sample(row).is_some()));
+        let suspects = self.suspects(&paths);
+        paths.retain(|path| !suspects.contains(path));
+        // A create may fill in the members that an object lacks, so each object is also created with only one.
+        let mut members = paths.clone();
+        members.retain(|path| path.contains('.') && self.base[body::root(path)].is_null());
+        members.sort_by_key(|path| body::root(path).to_owned());
+        let objects = members.chunk_by(|one, other| body::root(one) == body::root(other));
+        let ends = |all: &[String]| (all[0].clone(), all[all.len() - 1].clone());
+        let (first, mut last): (Vec<_>, Vec<_>) =
+            objects.map(ends).filter(|_| paths.len() > 1).unzip();
+        last.retain(|path| !first.contains(path));
+        let alone = suspects.into_iter().map(|path| vec![path]);
+        let mut groups =
+            Groups::from_iter([paths, first, last, unchanged].into_iter().chain(alone));
+        groups.retain(|group| !group.is_empty());
+        for _ in 0..MOST_CREATES {
+            let Some(group) = groups
+                .pop_front()
+                .filter(|_| !self.outcome.has_failed(Step::Destroy, ""))
+            else {
+                return;
+            };
+            if !self.make_room().await || !self.configure_another().await {
+                return;
+            }
+            let mut samples = self.samples(&group).await;
+            let rest = group
+                .iter()
+                .filter(|path| samples.iter().all(|one| one.path != **path));
+            let rest = Vec::from_iter(rest.filter_map(|path| self.initial_sample(path)));
+            samples.extend(rest);
+            if samples.is_empty() {
+                continue;
+            }
+            let result = self.create_with(&samples).await;
+            let mut result = self.judge(Step::Create, &samples, result);
+            if result.is_ok() {
+                self.import().await;
+                self.data_sources().await;
+                // The provider has not seen what this object would have had without them.
+                samples.retain(|one| self.outcome.is_proven(Step::Remove, &one.path));
+                result = self.remove(&samples).await;
+            }
+            match result {
+                Ok(()) => {}
+                Err(failure) if failure.cause == Cause::Timeout => return,
+                Err(failure) => self.split(&samples, &failure, &mut groups),
+            }
+        }
+    }
+
+    /// Samples have what the document requires only of an update, but users may leave it out.
+    pub(super) async fn update_without_needed(&mut self) -> Option<()> {
+        let mut needed = self.rows();
+        needed.retain(|row| {
+            let is_needed =
+                |one: &Attribute| one.is(Fact::Needed) && one.presence != Presence::Required;
+            self.recipe.attribute(row).is_some_and(is_needed) && !self.recipe.is_overridden(row)
+        });
+        let mut paths = self
+            .sampled_paths()
+            .into_iter()
+            .chain(self.recipe.name.clone());
+        let path = paths
+            .find(|path| !needed.contains(path) && self.outcome.is_proven(Step::Update, path))?;
+        (!needed.is_empty() && self.make_room().await && self.configure_another().await)
+            .then_some(())?;
+        for row in &needed {
+            body::set(&mut self.subject.config, row, Json::Null);
+        }
+        self.create_with(&[]).await.ok()?;
+        let samples = self.samples(&[path]).await;
+        let result = self.update(&samples).await;
+        self.judge(Step::Update, &samples, result).ok()
+    }
+
+    async fn configure_another(&mut self) -> bool {
+        self.subject = self.bench.instance(self.recipe);
+        self.bench
+            .configure(self.recipe, &mut self.subject)
+            .await
+            .is_ok()
+    }
+
+    async fn create_with(&mut self, samples: &[Sample]) -> Checked {
+        self.begin(Step::Create);
+        for sample in samples {
+            body::set(&mut self.subject.config, &sample.path, sample.value.clone());
+        }
+        self.context.server.learn_secrets(&self.subject.config);
+        self.bench
+            .terraform
+            .validate(&self.subject.address, &self.subject.config)
+            .await?;
+        let applied = self.bench.apply_creating(self.recipe, &self.subject).await;
+        self.note_changes(samples);
+        let applied = applied.map_err(|failure| self.with_evidence(failure));
+        self.bench.is_rejected(&self.subject).await;
+        let warning = self.unless_known(applied?);
+        self.bench.settle(&self.subject).await;
+        self.bench
+            .expect_identified(self.recipe, &self.subject)
+            .await?;
+        let (initial, read) = (self.initial.clone(), self.read().await);
+        let stored = (samples.iter()).try_for_each(|one| {
+            self.expect_stored(Step::Create, &one.path, &Json::Null, [&initial, &read])
+        });
+        with_advice(stored.and_then(|()| self.expect_read(samples)), warning)?;
+        self.expect_stable("after the create").await?;
+        // The server would have its initial value without the request.
+        for sample in samples.iter().filter(|one| one.source != Source::Initial) {
+            self.prove(Step::Create, &sample.path);
+        }
+        Ok(())
     }
 }

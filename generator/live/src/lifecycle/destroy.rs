@@ -3,7 +3,7 @@
 use super::Lifecycle;
 use crate::bench::status::Pauses;
 use crate::body;
-use crate::outcome::{Cause, Checked, Failure, Step};
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::server::Lookup;
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -16,8 +16,11 @@ impl Lifecycle<'_> {
     pub(super) async fn destroy(&mut self) {
         if !self.recipe.can_delete() || self.original.is_some() {
             for step in [Step::Destroy, Step::Disappears] {
-                self.outcome
-                    .not_applicable(step, "the object cannot be deleted, or existed before");
+                self.record(
+                    step,
+                    "",
+                    Cell::not_applicable("the object cannot be deleted, or existed before"),
+                );
             }
             return;
         }
@@ -33,11 +36,17 @@ impl Lifecycle<'_> {
             warning => (self.expect_destroyed(before.as_ref()).await, warning),
         };
         let is_destroyed = result.is_ok();
-        self.record(Step::Destroy, "", result.and(warning));
+        self.record(
+            Step::Destroy,
+            "",
+            super::update::with_advice(result, warning),
+        );
         if self.recipe.is_singleton() {
-            return self
-                .outcome
-                .not_applicable(Step::Disappears, "the object always exists");
+            return self.record(
+                Step::Disappears,
+                "",
+                Cell::not_applicable("the object always exists"),
+            );
         }
         // To an older state, this delete is one that happened outside Terraform.
         if is_destroyed && self.applies(Step::Disappears) {

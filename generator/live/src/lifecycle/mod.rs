@@ -1,27 +1,38 @@
-//! One run of the provider through all steps. Each result is checked by a raw request.
+//! One run of the provider through all checks, with raw reads as the witness.
+//!
+//! An object with the smallest configuration is created, imported and listed. `groups` then takes its arguments through
+//! `update`, `import`, `drift` and `remove`, many at a time. After its destroy, `create` tries them in new objects.
+//! `account` gives a reason for each cell that is left.
 
-mod arguments;
-mod change;
+mod account;
 mod cleanup;
 mod create;
 mod destroy;
-mod read;
+mod drift;
+mod groups;
+mod import;
+mod lists;
 mod remove;
+mod samples;
 mod singleton;
+mod update;
 mod wait;
+mod witness;
 
 use crate::bench::{Bench, Instance};
-use crate::body::{self, Stored};
+use crate::body;
 use crate::context::Context;
-use crate::derive::Standing;
-use crate::outcome::{Cause, Checked, Failure, Outcome, Step};
+use crate::derive::{self, Standing};
+use crate::outcome::{Cause, Cell, Checked, Failure, Key, Outcome, Step};
 use crate::plan::Recipe;
 use crate::server::{Lookup, MASK};
+use crate::table::Table;
 use gen_lower::report::Analysis;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
+use witness::Seen;
 
 pub use cleanup::clean_up;
 
@@ -29,21 +40,27 @@ struct Lifecycle<'a> {
     context: &'a Context<'a>,
     recipe: &'a Recipe,
     bench: Bench<'a>,
+    table: &'a Table,
     /// What the experiment has shown of each argument.
     standings: BTreeMap<String, Standing>,
     subject: Instance,
-    /// The state and the raw body of a singleton before the test changed it.
-    original: Option<(Json, Json)>,
-    /// The attributes that the first plan changes. That is reported once, and not by every later step.
-    unstable: BTreeSet<String>,
+    /// The smallest configuration, and the raw read of a new object with it.
+    base: Json,
+    initial: Json,
+    /// The values of references, each for an object of its own.
+    targets: BTreeMap<String, Json>,
+    /// How the raw read showed each argument's latest value.
+    seen: BTreeMap<String, Seen>,
+    /// The checks that went well, but whose result no raw read shows.
+    unseen: BTreeSet<Key>,
+    /// The state of a singleton before the test changed it.
+    original: Option<Json>,
     /// The first made-up value that the server rejected.
-    rejection: Option<(String, Box<Failure>)>,
-    /// Whether the server has accepted an update in place.
-    has_updated: bool,
+    rejection: Option<Box<Failure>>,
     outcome: Outcome,
 }
 
-/// Tests the last of `recipes`, and removes what it created.
+/// Tests the last of `recipes`, and removes what it created. `scope` limits the arguments that are tried.
 ///
 /// # Errors
 /// The provider cannot be configured.
@@ -51,23 +68,36 @@ pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
     recipes: &[Recipe],
-    standings: BTreeMap<String, Standing>,
+    table: &Table,
+    scope: Option<BTreeSet<String>>,
 ) -> Result<Outcome, String> {
     let bench = Bench::start(context, analysis, recipes).await?;
+    let recipe = bench.recipe;
+    let names = recipe.name.iter().map(|path| (path, Step::Rename));
+    let references = recipe.references.keys().chain(recipe.untried.keys());
+    let own_steps = names.chain(references.map(|path| (path, Step::Reference)));
     let mut lifecycle = Lifecycle {
         context,
-        recipe: bench.recipe,
+        recipe,
         bench,
-        standings,
+        table,
+        standings: derive::standings(table, analysis, recipe),
         subject: Instance::default(),
+        base: Json::Null,
+        initial: Json::Null,
+        targets: BTreeMap::new(),
+        seen: BTreeMap::new(),
+        unseen: BTreeSet::new(),
         original: None,
-        unstable: BTreeSet::new(),
         rejection: None,
-        has_updated: false,
-        outcome: Outcome::default(),
+        outcome: Outcome {
+            scope,
+            own_steps: own_steps.map(|(path, step)| (path.clone(), step)).collect(),
+            ..Outcome::default()
+        },
     };
-    lifecycle.steps().await;
-    lifecycle.account_for_arguments();
+    let exists = lifecycle.steps().await;
+    lifecycle.account(exists);
     context.server.set_cleaning(true);
     lifecycle.restore_original().await;
     lifecycle.bench.tear_down(vec![lifecycle.subject]).await;
@@ -75,43 +105,22 @@ pub async fn run(
 }
 
 impl Lifecycle<'_> {
-    async fn steps(&mut self) {
-        self.begin(Step::Create);
-        let created = self.create_subject().await;
-        let exists = created.is_ok();
-        self.record(Step::Create, "", created.flatten());
-        if !exists {
-            return;
+    /// Returns whether an object could be created.
+    async fn steps(&mut self) -> bool {
+        if !self.create_first().await {
+            return false;
         }
-        self.first_plan().await;
         self.import().await;
-        self.data_source().await;
-        self.list().await;
-        if self.change_arguments().await && self.change_reference().await {
-            self.rename().await;
-        }
-        if self.look().await.found().is_some() || self.outcome.failures().next().is_none() {
+        self.data_sources().await;
+        self.lists().await;
+        let is_sound = self.change_arguments().await;
+        if is_sound || self.look().await.found().is_some() {
             self.destroy().await;
         }
-    }
-
-    async fn first_plan(&mut self) {
-        if !self.applies(Step::Plan) {
-            return;
-        }
-        let stable = self.expect_stable("after the create").await;
-        if !self.record(Step::Plan, "", stable) {
-            let plan = self
-                .bench
-                .terraform
-                .plan_and_warning(&self.subject.address, &self.subject.config)
-                .await;
-            let changes = plan
-                .into_iter()
-                .filter(|(plan, _)| plan.action == Action::Update)
-                .flat_map(|(plan, _)| plan.changes);
-            self.unstable = changes.map(|(path, ..)| path).collect();
-        }
+        self.create_with_arguments().await;
+        self.update_without_needed().await;
+        self.outcome.is_finished = !self.is_over();
+        true
     }
 
     fn is_over(&self) -> bool {
@@ -123,50 +132,66 @@ impl Lifecycle<'_> {
         self.bench.report(step);
     }
 
-    /// Begins the step, unless the resource or the overrides rule it out.
-    fn applies(&mut self, step: Step) -> bool {
-        let resource = &self.recipe.resource;
+    /// The cell of a step that the resource or the overrides rule out.
+    fn waiver(&self, step: Step) -> Option<Cell> {
         let needs_read = matches!(
             step,
             Step::Plan | Step::Import | Step::Drift | Step::Disappears
         );
-        let reason = match self.recipe.overrides["not_applicable"][step.to_string()].as_str() {
-            Some(reason) => reason,
-            None if needs_read && resource.operations.read.is_none() => {
-                "the resource has no read operation"
-            }
-            None => {
-                self.begin(step);
-                return !self.is_over();
-            }
-        };
-        self.outcome.not_applicable(step, reason);
-        false
+        match self.recipe.overrides["not_applicable"][step.to_string()].as_str() {
+            Some(reason) => Some(Cell::not_tried(reason)),
+            None => (needs_read && self.recipe.resource.operations.read.is_none())
+                .then(|| Cell::not_applicable("the resource has no read operation")),
+        }
+    }
+
+    /// Begins the step, unless it is ruled out.
+    fn applies(&self, step: Step) -> bool {
+        let applies = self.waiver(step).is_none() && !self.is_over();
+        if applies {
+            self.begin(step);
+        }
+        applies
     }
 
     fn with_evidence(&self, mut failure: Box<Failure>) -> Box<Failure> {
-        let server = &self.context.server;
-        failure.config = self.subject.config.clone();
-        failure.traffic.extend(server.take_traffic());
+        if failure.config.is_null() {
+            failure.config = self.subject.config.clone();
+            failure.traffic.extend(self.context.server.traffic());
+        }
+        if let Some(Seen::Unread(keys)) = self.seen.get(&failure.attribute) {
+            failure.place.get_or_insert_with(|| keys.clone());
+        }
+        // The provider may quote an error's properties, and a short secret is known only by its name.
+        for member in failure
+            .traffic
+            .iter()
+            .flat_map(|one| body::members(&one.body))
+        {
+            if let Some((name, text)) = member.keys.last().zip(body::text(member.value))
+                && self.context.server.is_hidden(name, member.value)
+            {
+                failure.message = failure
+                    .message
+                    .replace(&format!("{name}: {text}"), &format!("{name}: {MASK}"));
+            }
+        }
         if failure.cause == Cause::ProviderError && failure.rejection().is_some() {
             failure.cause = Cause::Rejected;
         }
         failure
     }
 
-    /// Returns whether the check passed.
-    fn record(&mut self, step: Step, subject: &str, result: Checked) -> bool {
-        let server = &self.context.server;
-        let result = match result {
-            Ok(()) => Ok(()),
-            Err(failure) => Err(self.with_evidence(failure)),
+    fn record(&mut self, step: Step, subject: &str, cell: impl Into<Cell>) {
+        let cell = match cell.into() {
+            Cell::Proven => Cell::Proven,
+            // What fails after the run has stopped says nothing about the provider.
+            _ if self.is_over() => return,
+            Cell::Failed(failure) => Cell::Failed(self.with_evidence(failure)),
+            Cell::Limited(failure) => Cell::Limited(self.with_evidence(failure)),
+            cell => cell,
         };
-        let has_passed = result.is_ok();
-        // What fails after the run has stopped says nothing about the provider.
-        if has_passed || server.stopped().is_none() {
-            self.outcome.record(step, subject, result);
-        }
-        has_passed
+        self.outcome.record(step, subject, cell);
     }
 
     async fn look(&self) -> Lookup {
@@ -176,35 +201,9 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// What `object`, a raw response, shows of the argument at `path`.
-    fn stored(&self, object: &Json, path: &str, value: &Json) -> Stored {
-        let keys = self.recipe.wire_keys(path);
-        let attribute = self.recipe.attribute(path);
-        if attribute.is_some_and(|one| one.wire_forms().iter().any(Option::is_some))
-            && !object.is_null()
-        {
-            let decoded = self
-                .recipe
-                .decoded(object.pointer(&self.recipe.envelope()).unwrap_or(object));
-            return Stored::Named(body::get(&decoded, path).clone());
-        }
-        match keys.iter().all(String::is_empty) {
-            true if object.is_null() => Stored::Absent,
-            true => Stored::Named(object.clone()),
-            false => {
-                // What stands beside the envelope may have the same names, as a table of labels does.
-                let find = |within| Stored::find(within, &keys, value, &self.context.server.token);
-                let inside = object.pointer(&self.recipe.envelope()).map(find);
-                inside
-                    .filter(|one| *one != Stored::Absent)
-                    .unwrap_or_else(|| find(object))
-            }
-        }
-    }
-
-    async fn read_argument(&self, path: &str, value: &Json) -> Stored {
-        let object = self.look().await.found();
-        object.map_or(Stored::Absent, |object| self.stored(&object, path, value))
+    /// The raw read; null if there is none.
+    async fn read(&self) -> Json {
+        self.look().await.found().unwrap_or_default()
     }
 
     fn state(&self) -> Json {
@@ -212,19 +211,32 @@ impl Lifecycle<'_> {
     }
 
     async fn plan(&mut self) -> Checked<Summary> {
-        self.bench
-            .terraform
-            .plan(&self.subject.address, &self.subject.config)
-            .await
+        let Instance {
+            address, config, ..
+        } = &self.subject;
+        let (plan, warning) = self.bench.terraform.plan(address, config).await?;
+        self.unless_known(warning).map(|()| plan)
+    }
+
+    /// A fault of the first object is reported once, and not by every later step.
+    fn is_known(&self, path: &str) -> bool {
+        !path.is_empty() && self.outcome.has_failed(Step::Plan, self.known_path(path))
+    }
+
+    fn unless_known(&self, warning: Checked) -> Checked {
+        warning.or_else(|one| self.is_known(&one.attribute).then_some(()).ok_or(one))
     }
 
     async fn expect_stable(&mut self, when: &str) -> Checked {
+        if self.recipe.resource.operations.read.is_none() {
+            return Ok(());
+        }
         let mut plan = self.plan().await?;
-        plan.changes
-            .retain(|(path, ..)| !self.unstable.contains(path));
+        let count = plan.changes.len();
+        plan.changes.retain(|(path, ..)| !self.is_known(path));
         match plan.action {
             Action::NoOp => Ok(()),
-            Action::Update if plan.changes.is_empty() && !self.unstable.is_empty() => Ok(()),
+            Action::Update if plan.changes.is_empty() && count > 0 => Ok(()),
             _ => Err(self.unexpected(&plan, when)),
         }
     }
@@ -238,17 +250,12 @@ impl Lifecycle<'_> {
             Action::Delete => "deletes the object",
         };
         let changes = plan.changes.iter().take(5).map(|(path, before, after)| {
-            format!(
-                "; {path}: {} -> {}",
-                self.show(path, before),
-                self.show(path, after)
-            )
+            let [before, after] = [before, after].map(|one| self.show(path, one));
+            format!("; {path}: {before} -> {after}")
         });
         let message = format!("{when}, the plan {action}{}", changes.collect::<String>());
-        let first = plan
-            .changes
-            .first()
-            .map_or("", |(path, ..)| self.known_path(path));
+        let first = plan.changes.first();
+        let first = first.map_or("", |(path, ..)| self.known_path(path));
         Failure::new(Cause::UnexpectedPlan, message).of(first)
     }
 

@@ -1,140 +1,179 @@
-//! The step that removes an argument from the configuration.
+//! Removing arguments from the configuration, after which they must be as in a new object.
 
 use super::Lifecycle;
-use crate::body::{self, Stored, covers};
-use crate::outcome::{Cause, Checked, Failure, Step};
-use crate::plan::Probe;
-use gen_model::model::{Fact, Kind, Presence, Validator};
+use super::samples::Sample;
+use super::update::with_advice;
+use super::witness::Seen;
+use crate::body::{self, covers};
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::trace::select;
+use gen_model::model::{Fact, Kind, Presence};
 use serde_json::Value as Json;
-use tfsdk_conventions::suggestion::Suggestion;
-use tfsdk_testing::Action;
+
+pub(super) const KEEPS_NAME: &str = "an object keeps its name";
 
 impl Lifecycle<'_> {
-    /// `before` is what the server had before the test set the argument.
-    pub(super) async fn remove(&mut self, probe: &Probe, before: Stored) -> bool {
-        let path = probe.path.as_str();
-        let value = body::get(&self.subject.config, path).clone();
-        let is_optional = self.recipe.attribute(path).is_some_and(|one| {
-            let is_needed = one.is(Fact::Needed);
-            one.presence != Presence::Required && !one.sensitive && !one.replaces && !is_needed
-        });
-        let is_asked_for = self
-            .context
-            .adjustments(&self.recipe.type_name)
-            .added
-            .iter()
-            .any(|name| name == path);
-        let is_given_at_create = self.recipe.overrides["create"].get(path).is_some();
-        // The overrides give such values because a create needs them, whatever the document says.
-        let is_needed =
-            is_given_at_create && (value.is_string() || value.is_object()) && !probe.is_text();
-        if value.is_null()
-            || !is_optional
-            || is_asked_for
-            || is_needed
-            || !self.applies(Step::Remove)
-        {
-            return true;
-        }
-        let config = self.subject.config.clone();
-        body::set(&mut self.subject.config, path, Json::Null);
-        if self
-            .bench
-            .terraform
-            .validate(&self.subject.address, &self.subject.config)
-            .await
-            .is_err()
-        {
-            self.subject.config = config;
-            return true;
-        }
-        let result = self.expect_removed(path, &value, &before).await;
-        let traffic = self.context.server.traffic();
-        let is_rejected = traffic
-            .iter()
-            .rfind(|one| one.is_write())
-            .is_some_and(|one| matches!(one.status, 400 | 422 | 500));
-
-        match result {
-            Err(_) if is_rejected && is_given_at_create && !probe.is_text() => {
-                let resource = self.bench.analysis.model.entry_of(&self.recipe.type_name);
-                let line = Suggestion::attribute(resource, path).set("required", true);
-                let note = format!(
-                    "the server rejects the removal of `{path}`; if the API always needs it, add \
-                     {line} to the mapping"
-                );
-                self.outcome.notes.push(note);
-                self.subject.config = config;
-                self.expect_settled("").await.is_ok()
+    /// The cell of an argument that is not removed.
+    pub(super) fn why_not_removed(&self, path: &str) -> Option<Cell> {
+        let attribute = self.recipe.attribute(path)?;
+        let given = body::get(&self.recipe.overrides["create"], path);
+        let is_text = self.bench.probe("", path).is_some_and(|one| one.is_text());
+        let added = self.context.adjustments(&self.recipe.type_name).added;
+        Some(match () {
+            () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
+                Cell::not_applicable("it is required")
             }
-            Ok(Some(note)) => {
-                self.outcome.notes.push(note);
-                true
+            () if attribute.sensitive => Cell::not_applicable("a secret is not removed"),
+            () if added.iter().any(|name| name == path) => {
+                let message = "the server rejects a create without it, although it is optional";
+                Cell::Limited(Failure::new(Cause::Rejected, message).of(path))
             }
-            result => {
-                let result = result.map(drop).map_err(|failure| failure.of(path));
-                let is_removed = self.record(Step::Remove, path, result);
-                if !is_removed || !is_given_at_create || probe.is_text() {
-                    return is_removed;
-                }
-                // A later replacement may need what the overrides give to a create.
-                self.subject.config = config;
-                matches!(self.apply(Action::Update).await, Ok(Ok(())))
+            () if self.recipe.name.as_deref() == Some(path) && !self.has_assigned_id() => {
+                Cell::not_applicable(KEEPS_NAME)
             }
-        }
+            () if (given.is_string() || given.is_object()) && !is_text => {
+                Cell::not_tried("the overrides give it to every new object")
+            }
+            () => return self.waiver(Step::Remove),
+        })
     }
 
-    /// Returns a note if the provider keeps the value by design.
-    async fn expect_removed(
-        &mut self,
-        path: &str,
-        value: &Json,
-        before: &Stored,
-    ) -> Checked<Option<String>> {
-        let action = self.plan().await?.action;
-        let warning = self.apply(action).await?;
-        let stored = self.read_argument(path, value).await;
-        let is_restored = match (stored.value(), before.value()) {
-            (None, _) => true,
-            (Some(now), Some(before)) => {
-                covers(now, before) && covers(before, now)
-                    || !value.is_boolean() && body::is_empty(before) && !covers(now, value)
-            }
-            (Some(now), None) => !covers(now, value),
-        };
-        let Some(attribute) = self.recipe.attribute(path).filter(|_| !is_restored) else {
-            warning?;
-            return self
-                .expect_settled("after the removal")
-                .await
-                .map(|()| None);
-        };
-        let is_choice = attribute
-            .validators
+    fn has_assigned_id(&self) -> bool {
+        let resource = &self.recipe.resource;
+        let id = resource
+            .import
+            .last()
+            .and_then(|name| self.recipe.attribute(name));
+        let is_read_by_id = resource
+            .operations
+            .read
             .iter()
-            .any(|check| matches!(check, Validator::OneOf(_)));
-        let may_be_default =
-            before.value().is_none() && !body::mentions(value, &self.context.server.token);
-        let is_kept_by_mapping = attribute.is_mapped()
-            && attribute.presence == Presence::OptionalComputed
-            && attribute.reset.is_none()
-            && attribute.default.is_none();
-        let is_scalar_choice = matches!(attribute.kind, Kind::Integer | Kind::Number)
-            || is_choice && attribute.kind == Kind::String;
-        if warning.is_ok()
-            && (is_kept_by_mapping || may_be_default || is_scalar_choice && action == Action::NoOp)
-        {
-            self.expect_settled("after the removal").await?;
-            return Ok(Some(format!(
-                "`{path}` keeps its value when it is removed from the configuration"
-            )));
+            .any(|read| read.among.is_empty());
+        id.is_some_and(|one| one.presence == Presence::Computed)
+            && is_read_by_id
+            && !body::mentions(&self.id().into(), &self.context.server.token)
+    }
+
+    /// The first argument goes alone, so that one update must keep all others.
+    pub(super) async fn remove(&mut self, samples: &[Sample]) -> Checked {
+        let mut removed = samples.to_vec();
+        removed.retain(|one| self.why_not_removed(&one.path).is_none());
+        let Some((first, rest)) = removed.split_first() else {
+            return Ok(());
+        };
+        for part in [std::slice::from_ref(first), rest] {
+            if !part.is_empty() && self.applies(Step::Remove) {
+                let result = self.unset(part).await;
+                self.judge(Step::Remove, samples, result)?;
+            }
         }
-        let mut message = format!(
-            "`{path}` was removed, but the server has {}",
-            self.show(path, stored.value().unwrap_or(&Json::Null))
-        );
-        // The provider's warning has the line to try.
-        message.extend(warning.err().map(|one| format!(". {}", one.message)));
-        Err(Failure::new(Cause::NotRemoved, message))
+        self.import().await;
+        Ok(())
+    }
+
+    async fn unset(&mut self, samples: &[Sample]) -> Checked {
+        let (config, id, before) = (self.subject.config.clone(), self.id(), self.read().await);
+        let state = self.bench.terraform.state(&self.subject.address);
+        let rows = samples
+            .iter()
+            .flat_map(|one| self.configured_rows(&one.path));
+        let rows = Vec::from_iter(rows);
+        let paths = Vec::from_iter(samples.iter().map(|one| one.path.as_str()));
+        for path in &paths {
+            body::set(&mut self.subject.config, path, Json::Null);
+        }
+        let warning = self.apply_in_place().await?;
+        let after = self.read().await;
+        let cells = samples
+            .iter()
+            .map(|one| self.removal(one, &after, warning.is_ok()));
+        let cells = cells.collect::<Checked<Vec<_>>>();
+        let kept = self.expect_others_kept(&paths, [&before, &after]);
+        with_advice(cells.clone().and(kept), warning)?;
+        self.expect_stable("after the removal").await?;
+        let mut drifted = Vec::new();
+        for (sample, cell) in samples.iter().zip(cells?) {
+            let has_drifted = matches!(cell, Cell::Proven) && self.is_visible(&sample.path);
+            for row in rows.iter().filter(|row| body::is_within(row, &sample.path)) {
+                match self.is_visible(&sample.path) {
+                    true => self.record(Step::Remove, row, cell.clone()),
+                    false => drop(self.unseen.insert((Step::Remove, row.clone()))),
+                }
+            }
+            let known = self.outcome.cell(Step::Drift, &sample.path);
+            drifted
+                .extend((has_drifted && known.is_none_or(Cell::is_open)).then(|| sample.clone()));
+        }
+        // To the earlier state, the removal is a change outside Terraform. It serves where there is no second value.
+        if !drifted.is_empty() && self.id() == id && self.waiver(Step::Drift).is_none() {
+            let current = self.bench.terraform.state(&self.subject.address);
+            self.expect_noticed(&drifted, state, config).await?;
+            self.bench
+                .terraform
+                .set_state(&self.subject.address, current);
+        }
+        Ok(())
+    }
+
+    /// Compares the argument in `read` with that of a new object.
+    fn removal(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
+        let Sample { path, value, .. } = sample;
+        let [now, initial] = [read, &self.initial].map(|read| match self.seen.get(path) {
+            Some(Seen::Unread(keys)) => select(read, keys),
+            _ => self.decoded(read, path),
+        });
+        // Without a new object that lacks the argument, any other value will do.
+        let is_unknown = self.table.is_borrowed || !body::get(&self.base, path).is_null();
+        let is_generated = !is_unknown
+            && !body::is_blank(&initial)
+            && self.table.first_read().is_some()
+            && self.constant(path).is_none();
+        let is_restored = covers(&now, &initial) && covers(&initial, &now)
+            || now.is_null()
+            || !covers(&now, value)
+                && (is_unknown || is_generated || body::is_blank(&initial) && !value.is_boolean());
+        let own = self.tracer(path, value).own_keys(&self.initial);
+        if now == false && own.is_some_and(|keys| select(&self.initial, &keys).is_null()) {
+            let message = "it is false when it is removed, and null in a new object";
+            return Ok(Cell::Limited(
+                Failure::new(Cause::NotRemoved, message).of(path),
+            ));
+        }
+        let Some(attribute) = self.recipe.attribute(path).filter(|_| !is_restored) else {
+            return Ok(Cell::Proven);
+        };
+        let is_choice = crate::plan::choices(attribute).is_some() && attribute.kind == Kind::String;
+        let is_kept = attribute.presence == Presence::OptionalComputed
+            && attribute.effective_reset().is_none()
+            && attribute.default.is_none()
+            && (attribute.is_mapped()
+                || is_choice
+                || matches!(attribute.kind, Kind::Integer | Kind::Number));
+        let may_be_default =
+            (is_unknown || initial.is_null()) && !body::mentions(value, &self.context.server.token);
+        let failure = |message: String| {
+            Failure::new(Cause::NotRemoved, message)
+                .of(path)
+                .with_values(&Json::Null, &now)
+        };
+        match is_silent && (is_kept || may_be_default) {
+            true if self.recipe.name.as_ref() == Some(path) => Ok(Cell::not_applicable(KEEPS_NAME)),
+            true if is_generated => Ok(Cell::not_applicable(
+                "the server generates it, and keeps it when it is removed",
+            )),
+            true => Ok(Cell::Limited(failure(
+                "it keeps its value when it is removed from the configuration".to_owned(),
+            ))),
+            false => {
+                let mut message = format!(
+                    "`{path}` was removed, but the server has {}",
+                    self.show(path, &now)
+                );
+                if !is_unknown {
+                    message += &format!("; a new object has {}", self.show(path, &initial));
+                }
+                Err(failure(message))
+            }
+        }
     }
 }

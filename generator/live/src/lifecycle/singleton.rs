@@ -27,30 +27,24 @@ impl Lifecycle<'_> {
             return;
         }
         let address = format!("{}.original", self.recipe.type_name);
-        let found = server
-            .send(&request)
-            .await
-            .ok()
-            .filter(|one| one.is_success() && !body::is_empty(&one.body));
-        if let Some(found) = found {
-            let imported = self
-                .bench
-                .terraform
+        let found = server.send(&request).await;
+        if found.is_ok_and(|one| one.is_success() && !body::is_empty(&one.body)) {
+            let terraform = &mut self.bench.terraform;
+            let imported = terraform
                 .import(&address, &import_id(resource, &instance.config))
                 .await;
-            self.original = Some((
+            self.original = Some(
                 imported
-                    .map(|()| self.bench.terraform.attributes(&address))
+                    .map(|()| terraform.attributes(&address))
                     .unwrap_or_default(),
-                found.body,
-            ));
+            );
         }
     }
 
     /// Writes back every argument through the provider, which knows the API's steps. `Server::remove` then restores
     /// and verifies all that the server returned.
     pub(super) async fn restore_original(&mut self) {
-        let Some((state, _)) = self.original.clone() else {
+        let Some(state) = self.original.clone() else {
             return;
         };
         let arguments: Vec<_> = self

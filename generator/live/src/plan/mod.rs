@@ -8,10 +8,10 @@ mod suspects;
 mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
-pub use probes::{DEEPEST, Probe, Quotas, candidates, is_harmless, unsorted};
+pub use probes::{DEEPEST, Probe, candidates, is_harmless, unsorted};
 pub use references::Reference;
 pub use suspects::Changes;
-pub use values::{Adjustments, Sampler, choices, fits};
+pub use values::{Adjustments, Sampler, choices, fits, is_setting};
 
 use crate::body::{as_pointer, is_opaque};
 use gen_model::model::{
@@ -57,7 +57,7 @@ pub struct Planner<'a> {
 impl Planner<'_> {
     pub fn recipe(&self, type_name: &str) -> Option<Recipe> {
         let resource = self.model.resources.get(type_name)?;
-        let overrides = self.overrides["resources"][type_name].clone();
+        let overrides = values::for_resource(&self.overrides["resources"][type_name], resource);
         let is_set = |setting: &String| {
             let parameter = self.model.parameters.get(setting);
             parameter.is_some_and(|one| std::env::var_os(&one.environment).is_some())
@@ -215,6 +215,15 @@ impl Recipe {
                 .is_some_and(|one| !one.replaces && one.sent != Sent::OnCreate)
         };
         self.resource.operations.update.is_some() && is_sent(root) && is_sent(path)
+    }
+
+    /// Whether every change of the argument replaces the object.
+    pub fn replaces(&self, path: &str) -> bool {
+        let mut ends = path
+            .match_indices('.')
+            .map(|(end, _)| end)
+            .chain([path.len()]);
+        ends.any(|end| self.attribute(&path[..end]).is_some_and(|one| one.replaces))
     }
 
     /// The optional argument by which an object refers to another one of its type.

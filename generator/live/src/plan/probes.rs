@@ -1,14 +1,16 @@
-//! The changes that a test tries: those of the overrides, and a few arguments of each kind.
+//! The changes that a test tries: those of the overrides, and a made-up value where that is safe.
 
 use super::values::{choices, has_form, in_days, is_deadline};
 use super::{Recipe, Sampler, arguments};
 use crate::body::{self, normalised};
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
 
 /// How many objects may lie around an argument that is changed.
 pub const DEEPEST: usize = 2;
+
+/// The key of each sample of a map, and the end of its value. An update must remove the other key.
+const KEYS: [(&str, &str); 2] = [("tfacc", "a"), ("tfaccb", "b")];
 
 const TEXTS: [&str; 11] = [
     "description",
@@ -192,34 +194,6 @@ impl Class {
                 }
             }
             _ => Self::Other,
-        }
-    }
-}
-
-/// Limits the arguments of each class that are tried without `--attributes`.
-#[derive(Default)]
-pub struct Quotas {
-    tried: BTreeMap<Class, usize>,
-    tested: BTreeMap<Class, usize>,
-}
-
-impl Quotas {
-    pub fn allow(&self, probe: &Probe) -> bool {
-        let quota = match probe.class {
-            Class::Text | Class::Flag | Class::Word => 3,
-            Class::Labels | Class::Choice | Class::Number | Class::Words => 2,
-            Class::Deadline => 1,
-            Class::Other => usize::from(self.tested.is_empty()),
-        };
-        let count = |all: &BTreeMap<Class, usize>| all.get(&probe.class).copied().unwrap_or(0);
-        probe.is_given || count(&self.tested) < quota && count(&self.tried) < 3 * quota
-    }
-
-    /// A rejected sample leaves its turn to another argument.
-    pub fn count(&mut self, probe: &Probe, is_tested: bool) {
-        *self.tried.entry(probe.class).or_default() += 1;
-        if is_tested {
-            *self.tested.entry(probe.class).or_default() += usize::from(!probe.is_given);
         }
     }
 }
@@ -432,14 +406,11 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                     .filter(|value| body::mentions(value, marker))
             })
             .collect(),
-        (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => {
-            ["a", "b"]
-                .map(|end| json!({"tfacc": format!("{marker}{end}")}))
-                .into()
-        }
+        (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
+            .map(|(key, end)| json!({key: format!("{marker}{end}")}))
+            .into(),
         (_, Kind::Map(element)) if **element == Kind::Json && attribute.validators.is_empty() => {
-            ["a", "b"]
-                .map(|end| json!({"tfacc": format!("\"{marker}{end}\"")}))
+            KEYS.map(|(key, end)| json!({key: format!("\"{marker}{end}\"")}))
                 .into()
         }
         // In descending order, which shows a server that sorts.
@@ -452,12 +423,8 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             vec![unsorted(marker), json!([format!("{marker}c")])]
         }
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
-        (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]
-            .map(|end| {
-                json!({"tfacc": format!("{marker}{end}")})
-                    .to_string()
-                    .into()
-            })
+        (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
+            .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())
             .into(),
         _ => sample().into_iter().collect(),
     }

@@ -19,6 +19,19 @@ pub struct Reference {
     pub is_certain: bool,
 }
 
+impl Reference {
+    /// An optional one, which only a name suggests.
+    pub fn to(type_name: &str, attribute: &str) -> Self {
+        Self {
+            type_name: type_name.to_owned(),
+            attribute: attribute.to_owned(),
+            is_needed: false,
+            is_parent: false,
+            is_certain: false,
+        }
+    }
+}
+
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
     let operations = &resource.operations;
     let mut found = by_path(model, type_name, &operations.create);

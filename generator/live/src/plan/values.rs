@@ -4,14 +4,17 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::{is_amount, is_id};
+pub use meaning::{is_amount, is_id, is_setting};
+pub(super) use overrides::for_resource;
 
 use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};
 use crate::body;
 use gen_emit::view;
-use gen_model::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Sent, Validator};
+use gen_model::model::{
+    Attribute, AttributeMap, Fact, Form, Kind, Literal, Presence, Sent, Validator,
+};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
@@ -30,7 +33,9 @@ pub struct Adjustments {
     pub values: BTreeMap<String, Json>,
     /// The same for updates.
     pub samples: BTreeMap<String, Json>,
-    /// Whether optional texts are left out of the create.
+    /// Whether the smallest configuration has optional texts too.
+    pub needs_texts: bool,
+    /// Whether optional texts are left out of every create.
     pub is_bare: bool,
     /// Whether no optional argument is added for the marker alone.
     pub is_unmarked: bool,
@@ -108,8 +113,13 @@ impl Sampler<'_> {
     fn required_values(&self, given: &Json) -> Result<Json, String> {
         let (recipe, resource) = (self.recipe, &self.recipe.resource);
         let mut attributes = AttributeMap::clone(&resource.attributes);
-        attributes.retain(|name, _| {
-            !recipe.references.contains_key(name) && !recipe.provided.contains(name)
+        attributes.retain(|name, one| {
+            let is_defaulted = one.default.is_some()
+                && one.is(Fact::Needed)
+                && !self.adjustments.added.iter().any(|own| own == name);
+            !recipe.references.contains_key(name)
+                && !recipe.provided.contains(name)
+                && !is_defaulted
         });
         overrides::leave_open(&mut attributes, given);
         let in_path = resource.operations.create.path_parameters.values();

@@ -35,10 +35,12 @@ impl Report {
             ],
         );
         let resources = self.resources.iter().map(|(name, one)| {
-            suite(
-                name,
-                &Step::ALL.map(|step| (step.to_string(), case(one, step))),
-            )
+            let steps = Step::ALL.map(|step| (step.to_string(), case(one, step)));
+            let untried = one
+                .unverified
+                .iter()
+                .map(|(path, why)| (format!("argument {path}"), Case::Skipped(why.clone())));
+            suite(name, &Vec::from_iter(steps.into_iter().chain(untried)))
         });
         let suites: String = resources.chain([run]).collect();
         format!(
@@ -54,7 +56,7 @@ fn case(resource: &ResourceReport, step: Step) -> Case {
         Some(Verdict::Failed(all)) => {
             let details = all
                 .iter()
-                .map(|one| format!("{}\n{}\n", one.detail, one.lines().join("\n")));
+                .map(|one| format!("{}\n{}\n", one.detail, one.lines(true).join("\n")));
             Case::Failed(
                 all.first()
                     .map(|one| one.detail.clone())
@@ -95,8 +97,10 @@ fn suite(name: &str, cases: &[(String, Case)]) -> String {
                 escaped(details)
             ),
         };
-        text +=
-            &format!("    <testcase classname=\"{name}\" name=\"{step}\">{result}</testcase>\n");
+        text += &format!(
+            "    <testcase classname=\"{name}\" name=\"{}\">{result}</testcase>\n",
+            escaped(step)
+        );
     }
     text + "  </testsuite>\n"
 }

@@ -1,28 +1,25 @@
 //! The result of a live run as data, free of secrets. `text` and `junit` print it.
 
 mod junit;
+mod resource;
 mod text;
 
-use crate::body;
 use crate::context::Context;
 use crate::draft::Addition;
 use crate::fix::Fixer;
 use crate::options::Selection;
-use crate::outcome::{Cause, Failure, Leftover, Outcome, Step, StepOutcome};
-use crate::schedule::Tested;
-use crate::server::Exchange;
+use crate::outcome::{Cause, Leftover, Step};
+use crate::repair::Tested;
 use gen_lower::report::one_line;
-use serde::Serialize;
-use serde_json::Value as Json;
+use resource::Writer;
+use serde::{Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
 
-const LONGEST_BODY: usize = 600;
-/// An error is shown whole, unless it is a page of its own.
-const LONGEST_ERROR: usize = 8000;
-
 #[derive(Debug, Default, Serialize)]
+#[serde(remote = "Self")]
 pub struct Report {
     pub url: String,
+    /// Without those that are [incomplete](Self::incomplete).
     pub passed: usize,
     pub failed: usize,
     pub skipped: usize,
@@ -50,11 +47,57 @@ pub struct Report {
     pub log: Option<String>,
 }
 
+/// A further field would break programs that construct a report.
+impl Serialize for Report {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Counted<'a> {
+            #[serde(flatten, with = "Report")]
+            report: &'a Report,
+            incomplete: usize,
+        }
+        let incomplete = self.incomplete();
+        Counted {
+            report: self,
+            incomplete,
+        }
+        .serialize(serializer)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Status {
+    Passed,
+    /// Nothing has failed, and a check was not tried.
+    Incomplete,
+    Failed,
+    #[default]
+    Skipped,
+}
+
+/// The result of one check of one argument.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Check {
+    Proven,
+    Failed(String),
+    NotTried(String),
+    NotApplicable(String),
+}
+
 #[derive(Debug, Default, Serialize)]
 pub struct ResourceReport {
+    pub verdict: Status,
     pub skipped: Option<String>,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
+    /// By the argument's path.
+    pub arguments: BTreeMap<String, BTreeMap<Step, Check>>,
+    /// The steps of the whole object that the overrides rule out, with the reason.
+    pub waived: BTreeMap<Step, String>,
+    /// The operations near it that no resource uses.
+    pub unused: Vec<String>,
     pub notes: Vec<String>,
     /// Arguments that no response showed, so that their drift goes unnoticed.
     pub unreturned: BTreeSet<String>,
@@ -83,7 +126,7 @@ pub enum Fault {
     Server,
     /// The test of another resource shows the cause.
     Parent,
-    /// No mapping entry follows from the measurements.
+    /// No mapping entry that was tried has helped.
     Gen,
 }
 
@@ -95,8 +138,14 @@ pub struct Problem {
     pub detail: String,
     pub request: Option<String>,
     pub response: Option<String>,
-    /// Mapping entries that the experiment calls for, and that were not written.
+    pub configuration: Option<String>,
+    /// The argument's value in the request, and in the server's object.
+    pub sent: Option<String>,
+    pub stored: Option<String>,
+    /// Mapping entries with which the check has passed, and that were not written.
     pub suggestion: Vec<Entry>,
+    /// Those that have not helped, each with what happened as its evidence.
+    pub tried: Vec<Entry>,
     /// The entry of the overrides file to fill in.
     pub r#override: Option<String>,
     /// All requests of the step, with their responses.
@@ -185,7 +234,7 @@ impl Report {
                 .map(|(name, reason)| (name.clone(), skipped(reason))),
         );
         for (name, _) in &selection.tests {
-            let mut resource = match results.get(name) {
+            let resource = match results.get(name) {
                 Some(Ok(tested)) => Writer {
                     context,
                     fixer,
@@ -194,31 +243,13 @@ impl Report {
                 }
                 .resource(),
                 Some(Err(reason)) => skipped(reason),
-                None => ResourceReport::default(),
+                None => skipped(resource::STOPPED),
             };
-            // An unfinished test has not passed.
-            if resource.problems().next().is_none() && resource.steps.len() < Step::ALL.len() {
-                let reason = if report.stopped.is_some() {
-                    "the run stopped before its test had finished; run it again"
-                } else {
-                    "a second test object could not be created"
-                };
-                resource.skipped.get_or_insert_with(|| reason.to_owned());
-            }
             report.resources.insert(name.clone(), resource);
         }
         report.set_unresolved(context, fixer);
-        report.failed = report
-            .resources
-            .values()
-            .filter(|one| one.problems().next().is_some())
-            .count();
-        report.skipped = report
-            .resources
-            .values()
-            .filter(|one| one.skipped.is_some())
-            .count();
-        report.passed = report.resources.len() - report.failed - report.skipped;
+        [report.passed, report.failed, report.skipped] =
+            [Status::Passed, Status::Failed, Status::Skipped].map(|one| report.count(one));
         report.log = context.log();
         report.fixes = fixer.additions.iter().map(Entry::from).collect();
         report
@@ -231,7 +262,7 @@ impl Report {
             let family = options
                 .searches
                 .family(name)
-                .filter(|_| fixer.is_assumed(name));
+                .filter(|_| fixer.is_assumed(name) || !resources.contains_key(name));
             if let Some((family, why)) = family.zip(resource.skipped.as_ref()) {
                 options.searches.report(&family, why);
             }
@@ -245,223 +276,23 @@ impl Report {
             .collect();
     }
 
+    fn count(&self, status: Status) -> usize {
+        self.resources
+            .values()
+            .filter(|one| one.verdict == status)
+            .count()
+    }
+
+    /// How many resources have no failure, but a check that was not tried.
+    pub fn incomplete(&self) -> usize {
+        self.count(Status::Incomplete)
+    }
+
     /// A run in which everything was skipped has proved nothing.
     pub fn is_success(&self) -> bool {
-        let has_worked = self.passed > 0
+        let has_worked = self.passed + self.incomplete() > 0
             || self.journaled.is_some()
             || self.replayed && (self.unresolved.is_empty() || !self.fixes.is_empty());
         has_worked && self.failed == 0 && self.stopped.is_none() && self.leftovers.is_empty()
-    }
-}
-
-struct Writer<'a> {
-    context: &'a Context<'a>,
-    fixer: &'a Fixer<'a>,
-    tested: &'a Tested,
-    type_name: &'a str,
-}
-
-impl Writer<'_> {
-    fn resource(&self) -> ResourceReport {
-        let outcome = &self.tested.outcome;
-        let steps = outcome
-            .steps
-            .iter()
-            .map(|(step, one)| (*step, self.verdict(*step, one)));
-        let unverified = outcome
-            .unverified
-            .iter()
-            .map(|(path, why)| (path.clone(), self.clean(why)));
-        ResourceReport {
-            skipped: self
-                .shortfall(outcome)
-                .filter(|_| outcome.failures().next().is_none()),
-            steps: steps.collect(),
-            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
-            unreturned: outcome.unreturned.clone(),
-            unverified: unverified.collect(),
-            requests: self.tested.requests,
-        }
-    }
-
-    /// Why a test in which nothing failed has proved too little to pass.
-    fn shortfall(&self, outcome: &Outcome) -> Option<String> {
-        let has_run = |step: Step| {
-            let is_waived =
-                self.context.options.overrides["resources"][self.type_name]["not_applicable"]
-                    [step.to_string()]
-                .is_string();
-            is_waived
-                || outcome
-                    .steps
-                    .get(&step)
-                    .is_none_or(|one| !one.passed.is_empty())
-        };
-        let resource = self.fixer.analysis.model.resources.get(self.type_name)?;
-        let is_updatable = |path: &String| {
-            resource
-                .attributes
-                .find(path)
-                .is_some_and(|one| !one.replaces)
-        };
-        let has_changed = [Step::Update, Step::Rename, Step::Reference]
-            .into_iter()
-            .any(has_run);
-        let reason = match () {
-            () if !has_run(Step::Plan) => {
-                "no operation reads the object, so nothing shows that the server stored it; set `read` in the mapping"
-            }
-            () if !has_changed && outcome.unverified.keys().any(is_updatable) => {
-                "no update was verified; give a value under `update` in the `--overrides` file"
-            }
-            () => return None,
-        };
-        Some(reason.to_owned())
-    }
-
-    fn verdict(&self, step: Step, outcome: &StepOutcome) -> Verdict {
-        let failures = outcome.failures.iter();
-        let problems: Vec<_> = failures.map(|(_, one)| self.problem(step, one)).collect();
-        match (problems.is_empty(), outcome.passed.is_empty()) {
-            (true, false) => Verdict::Passed,
-            (true, true) => {
-                Verdict::NotApplicable(self.clean(outcome.reason.as_deref().unwrap_or_default()))
-            }
-            (false, _) => Verdict::Failed(problems),
-        }
-    }
-
-    fn problem(&self, step: Step, failure: &Failure) -> Problem {
-        let all = self.tested.suggestions.iter();
-        let own = all.filter(|one| {
-            one.attribute
-                .as_ref()
-                .is_none_or(|path| failure.attribute.is_empty() || *path == failure.attribute)
-        });
-        let suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
-        let status = failure.rejection().map_or(0, |one| one.status);
-        let fault = match (failure.cause, status) {
-            (Cause::Parent, _) => Fault::Parent,
-            (_, 401..=403 | 429) | (Cause::Timeout, _) => Fault::Server,
-            (Cause::InvalidConfiguration, _) => Fault::Values,
-            (_, 400 | 404 | 409 | 422) if step == Step::Create => Fault::Values,
-            // The guard has refused the create.
-            (Cause::ProviderError, _)
-                if step == Step::Create && !failure.traffic.iter().any(|one| one.is_write()) =>
-            {
-                Fault::Values
-            }
-            _ if !suggestion.is_empty() => Fault::Document,
-            (_, 400 | 409 | 422) if step != Step::Destroy => Fault::Values,
-            (_, 404 | 405 | 501) => Fault::Document,
-            (_, 500..) => Fault::Server,
-            _ => Fault::Gen,
-        };
-        let exchange = failure
-            .exchange()
-            .filter(|_| failure.cause != Cause::Parent);
-        let wants_value = fault == Fault::Values || step == Step::Create && status >= 500;
-        Problem {
-            cause: failure.cause,
-            fault,
-            attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
-            detail: self.clean(&failure.message),
-            request: exchange.map(|one| self.request(one)),
-            response: exchange.map(|one| self.response(one)),
-            suggestion: suggestion.into_iter().map(Entry::from).collect(),
-            r#override: match failure.cause {
-                _ if wants_value => Some(self.override_for(step, failure, "VALUE")),
-                Cause::NotStored | Cause::NotRemoved | Cause::SharedCollection
-                    if fault == Fault::Gen && step != Step::Create =>
-                {
-                    Some(self.override_for(step, failure, "null"))
-                }
-                _ => None,
-            },
-            traffic: failure
-                .traffic
-                .iter()
-                .flat_map(|one| [self.request(one), format!("  {}", self.response(one))])
-                .collect(),
-        }
-    }
-
-    /// Names the argument that the server's message mentions.
-    fn override_for(&self, step: Step, failure: &Failure, value: &str) -> String {
-        let error = failure
-            .rejection()
-            .map_or_else(|| failure.message.as_str().into(), |one| one.body.clone());
-        let mut words = body::words(&error);
-        // The keys of the error body name no argument.
-        for key in body::members(&error)
-            .iter()
-            .filter(|one| !one.value.is_array())
-            .map(body::Member::key)
-        {
-            if let Some(index) = words.iter().position(|word| *word == key) {
-                words.swap_remove(index);
-            }
-        }
-        let attributes = self
-            .fixer
-            .analysis
-            .model
-            .resources
-            .get(self.type_name)
-            .into_iter()
-            .flat_map(|one| &*one.attributes);
-        let mut mentioned: Vec<_> = attributes
-            .filter(|(_, one)| words.contains(&body::normalised(&one.wire)))
-            .map(|(name, _)| name.as_str())
-            .collect();
-        mentioned.sort_by_key(|name| failure.config.get(name).is_none());
-        let own = match value {
-            "null" => Some(failure.attribute.as_str()),
-            _ => failure
-                .attribute
-                .split('.')
-                .next()
-                .filter(|name| !name.is_empty()),
-        };
-        let key = if step == Step::Create {
-            "create"
-        } else {
-            "update"
-        };
-        format!(
-            "resources: {{{}: {{{key}: {{{}: {value}}}}}}}",
-            self.type_name,
-            own.or(mentioned.first().copied()).unwrap_or("ARGUMENT")
-        )
-    }
-
-    fn clean(&self, text: &str) -> String {
-        one_line(&self.context.server.mask(text))
-    }
-
-    fn request(&self, exchange: &Exchange) -> String {
-        self.with_body(&exchange.line(), &exchange.sent, LONGEST_BODY)
-    }
-
-    fn response(&self, exchange: &Exchange) -> String {
-        let limit = if exchange.is_success() {
-            LONGEST_BODY
-        } else {
-            LONGEST_ERROR
-        };
-        self.with_body(&exchange.status.to_string(), &exchange.body, limit)
-    }
-
-    fn with_body(&self, start: &str, body: &Json, limit: usize) -> String {
-        let body = if body.is_null() {
-            String::new()
-        } else {
-            self.context.server.show(body)
-        };
-        let text = self.clean(&format!("{start} {body}"));
-        match text.char_indices().nth(limit) {
-            Some((end, _)) => format!("{}…", &text[..end]),
-            None => text,
-        }
     }
 }

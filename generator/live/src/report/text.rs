@@ -1,13 +1,13 @@
 //! The report for a terminal.
 
-use super::{Fault, Problem, Report, ResourceReport, Verdict};
+use super::{Check, Fault, Problem, Report, ResourceReport, Status, Verdict};
 use crate::draft::OVERLAY;
 use crate::outcome::Step;
 use gen_model::diagnostic::harmless;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Report {
-    /// `verbose` adds why steps do not apply, and all requests of a failed one.
+    /// `verbose` adds all arguments, each failed check with its requests, and why steps do not apply.
     pub fn text(&self, verbose: bool) -> String {
         let mut text = String::new();
         if !self.resources.is_empty() {
@@ -63,75 +63,93 @@ impl Report {
                 self.fixes.len()
             ),
             None => format!(
-                "\n{} passed, {} failed, {} skipped; {} requests\n",
-                self.passed, self.failed, self.skipped, self.requests
+                "\n{} passed, {} failed, {} skipped, {} incomplete; {} requests\n",
+                self.passed,
+                self.failed,
+                self.skipped,
+                self.incomplete(),
+                self.requests
             ),
         };
         harmless(&text)
     }
 
     fn table(&self) -> String {
-        let titles = Step::ALL.map(|step| step.to_string());
-        let width = self
-            .resources
-            .keys()
-            .map(String::len)
-            .fold("resource".len(), usize::max);
-        let mut text = format!("{:width$}  {}\n", "resource", titles.join("  "));
-        for (name, resource) in &self.resources {
-            let cells = Step::ALL.iter().zip(&titles).map(|(step, title)| {
-                let cell = match resource.steps.get(step) {
-                    Some(Verdict::Passed) => "ok",
-                    Some(Verdict::NotApplicable(_)) => "n/a",
-                    Some(Verdict::Failed(_)) => "FAIL",
-                    None => "-",
-                };
-                format!("  {cell:0$}", title.len())
+        let rows = self.resources.iter().map(|(name, resource)| {
+            let cells = Step::ALL.map(|step| match resource.steps.get(&step) {
+                Some(Verdict::Passed) => "ok",
+                Some(Verdict::NotApplicable(_)) => "n/a",
+                Some(Verdict::Failed(_)) => "FAIL",
+                None => "-",
             });
-            text += format!("{name:width$}{}", cells.collect::<String>()).trim_end();
-            text += "\n";
-        }
-        text
+            let verdict = match resource.verdict {
+                Status::Passed => "passed",
+                Status::Incomplete => "incomplete",
+                Status::Failed => "failed",
+                Status::Skipped => "skipped",
+            };
+            [&[name.as_str()], &cells[..], &[verdict]].concat()
+        });
+        let titles = format!(
+            "resource {} verdict",
+            Step::ALL.map(|step| step.to_string()).join(" ")
+        );
+        table(&titles, rows.collect()).join("\n") + "\n"
+    }
+}
+
+fn table(titles: &str, rows: Vec<Vec<&str>>) -> Vec<String> {
+    let rows = [vec![Vec::from_iter(titles.split(' '))], rows].concat();
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
+    let line = |row: &Vec<&str>| {
+        let cells = row
+            .iter()
+            .enumerate()
+            .map(|(column, cell)| format!("{cell:0$}  ", width(column)));
+        String::from_iter(cells).trim_end().to_owned()
+    };
+    rows.iter().map(line).collect()
+}
+
+/// The arguments with a failed check, or with `verbose` all.
+fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
+    let shown = resource.arguments.iter().filter(|(_, checks)| {
+        verbose || checks.values().any(|one| matches!(one, Check::Failed(_)))
+    });
+    let rows = Vec::from_iter(shown.map(|(path, checks)| {
+        let cells = Step::CHECKS.map(|step| match checks.get(&step) {
+            Some(Check::Proven) => "ok",
+            Some(Check::Failed(_)) => "FAIL",
+            Some(Check::NotTried(_)) => "untried",
+            Some(Check::NotApplicable(_)) | None => "n/a",
+        });
+        [&[path.as_str()], &cells[..]].concat()
+    }));
+    let titles = format!(
+        "argument {}",
+        Step::CHECKS.map(|step| step.to_string()).join(" ")
+    );
+    if rows.is_empty() {
+        Vec::new()
+    } else {
+        table(&titles, rows)
     }
 }
 
 fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<String> {
-    let mut lines: Vec<_> = resource
-        .skipped
-        .iter()
-        .map(|why| format!("skipped: {why}"))
-        .collect();
-    // One cause often fails several checks.
-    let mut shown = BTreeSet::new();
-    for (step, problem) in resource.problems() {
-        let title = format!("{step}: {}: {}", problem.cause, problem.detail);
-        if !shown.insert(title.clone()) && !verbose {
-            continue;
-        }
-        lines.push(title);
-        let traffic = problem.traffic.iter().filter(|_| verbose).cloned();
-        let mut own = problem.lines();
-        own.retain(|line| shown.insert(line.clone()) || verbose);
-        lines.extend(
-            own.into_iter()
-                .chain(traffic)
-                .map(|line| format!("  {line}")),
-        );
-    }
+    let mut lines = Vec::from_iter(resource.skipped.iter().map(|why| format!("skipped: {why}")));
+    lines.extend(arguments(resource, verbose));
+    lines.extend(faults(resource, verbose));
     lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
     if !resource.unreturned.is_empty() {
-        let names: Vec<_> = resource
-            .unreturned
-            .iter()
-            .map(|name| format!("`{name}`"))
-            .collect();
+        let names = Vec::from_iter(resource.unreturned.iter().map(|name| format!("`{name}`")));
         lines.push(format!(
             "note: no response shows {}, so neither this test nor a plan can \
             verify what the server stored; check it by hand",
             names.join(", ")
         ));
     }
-    lines.extend(unverified(type_name, resource));
+    lines.extend(untried(type_name, resource));
     if verbose {
         lines.push(format!("{} requests", resource.requests));
     }
@@ -143,26 +161,89 @@ fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<Str
     lines
 }
 
+/// One entry for each fault. Failures have the same one if they share the argument, the remedy or the message.
+fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
+    let remedy =
+        |one: &'_ Problem| Vec::from_iter(one.suggestion.iter().map(|entry| entry.line.clone()));
+    let mut faults = Vec::<(Vec<String>, &Problem)>::new();
+    for (step, problem) in resource.problems() {
+        let is_same = |other: &Problem| match remedy(problem) {
+            lines if lines.is_empty() => {
+                other.suggestion.is_empty()
+                    && (other.detail == problem.detail
+                        || other.attribute.is_some() && other.attribute == problem.attribute)
+            }
+            lines => lines.iter().all(|line| remedy(other).contains(line)),
+        };
+        match faults
+            .iter_mut()
+            .find(|(_, other)| !verbose && is_same(other))
+        {
+            Some((steps, _)) => steps.push(step.to_string()),
+            None => faults.push((vec![step.to_string()], problem)),
+        }
+    }
+    let (mut lines, mut shown) = (Vec::new(), BTreeSet::new());
+    for (steps, problem) in &mut faults {
+        steps.dedup();
+        lines.push(format!(
+            "{}: {}: {}",
+            steps.join(", "),
+            problem.cause,
+            problem.detail
+        ));
+        let mut own = problem.lines(verbose);
+        own.retain(|line| shown.insert(line.clone()) || verbose);
+        own.extend(problem.traffic.iter().filter(|_| verbose).cloned());
+        lines.extend(own.iter().map(|line| format!("  {line}")));
+    }
+    if faults
+        .iter()
+        .any(|(_, one)| one.fault != Fault::Parent && one.suggestion.is_empty())
+        && !resource.unused.is_empty()
+    {
+        lines.push(format!(
+            "unused operations nearby: {}",
+            resource.unused.join(", ")
+        ));
+    }
+    lines
+}
+
 /// One line for each reason.
-fn unverified(type_name: &str, resource: &ResourceReport) -> Vec<String> {
+fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
     for (path, reason) in &resource.unverified {
-        if !resource.unreturned.contains(path) {
-            by_reason
-                .entry(reason)
-                .or_default()
-                .push(format!("`{path}`"));
-        }
+        let checks = resource.arguments.get(path).into_iter().flatten();
+        let open = checks
+            .clone()
+            .filter(|(_, one)| matches!(one, Check::NotTried(_)));
+        let open = Vec::from_iter(open.map(|(step, _)| step.to_string()));
+        let name = match () {
+            () if checks
+                .clone()
+                .any(|(_, one)| matches!(one, Check::Failed(_))) =>
+            {
+                continue;
+            }
+            () if resource.unreturned.contains(path) => continue,
+            () if checks.clone().any(|(_, one)| matches!(one, Check::Proven)) => {
+                format!("`{path}` ({})", open.join(", "))
+            }
+            () => format!("`{path}`"),
+        };
+        by_reason.entry(reason).or_default().push(name);
+    }
+    let help = (!by_reason.is_empty()).then(|| {
+        format!("to test one of these, give it a value under `resources.{type_name}.update` in the `--overrides` file")
+    });
+    for (step, reason) in &resource.waived {
+        by_reason.entry(reason).or_default().push(step.to_string());
     }
     let lines = by_reason
         .iter()
-        .map(|(reason, paths)| format!("not verified: {}: {reason}", paths.join(", ")));
-    let help = format!(
-        "to test one of these, give it a value under `resources.{type_name}.update` in the `--overrides` file"
-    );
-    lines
-        .chain((!by_reason.is_empty()).then_some(help))
-        .collect()
+        .map(|(reason, names)| format!("not verified: {}: {reason}", names.join(", ")));
+    lines.chain(help).collect()
 }
 
 fn commented(line: &str, evidence: &str) -> String {
@@ -170,8 +251,8 @@ fn commented(line: &str, evidence: &str) -> String {
 }
 
 impl Problem {
-    /// The evidence, and what to do.
-    pub(super) fn lines(&self) -> Vec<String> {
+    /// The remedy, or else the evidence that a person needs to find one.
+    pub(super) fn lines(&self, verbose: bool) -> Vec<String> {
         let fault = match self.fault {
             Fault::Document => {
                 "the server differs from its document; correct the mapping, or the document with \
@@ -184,24 +265,31 @@ impl Problem {
             }
             Fault::Parent => "a resource that this one needs failed; correct that one first",
             Fault::Gen => {
-                "no mapping entry follows from the measurements; if the message names an entry or a \
-                 cause, such as a dependent object, act on that; otherwise `gen explain` shows the \
-                 decisions about the resource, and the keys that change them"
+                "no line that the test has tried helps; `gen explain` shows the decisions about the \
+                 resource, and the keys that change them"
             }
         };
-        let suggested = self
+        let evidence = [
+            ("config:", self.configuration.clone()),
+            ("request:", self.request.clone()),
+            ("response:", self.response.clone()),
+            ("sent:", self.sent.clone()),
+            ("stored:", self.stored.clone()),
+            ("fault:", Some(fault.to_owned())),
+            ("override:", self.r#override.clone()),
+        ];
+        let evidence = evidence
+            .into_iter()
+            .filter(|_| verbose || self.suggestion.is_empty());
+        let remedies = self
             .suggestion
             .iter()
             .map(|one| ("mapping:", Some(commented(&one.line, &one.evidence))));
-        let labelled = [
-            ("request:", self.request.clone()),
-            ("response:", self.response.clone()),
-            ("fault:", Some(fault.to_owned())),
-        ];
-        let all = labelled
-            .into_iter()
-            .chain(suggested)
-            .chain([("override:", self.r#override.clone())]);
+        let tried = self
+            .tried
+            .iter()
+            .map(|one| ("no help:", Some(commented(&one.line, &one.evidence))));
+        let all = evidence.chain(tried).chain(remedies);
         all.filter_map(|(label, text)| Some(format!("{label:9} {}", text?)))
             .collect()
     }

@@ -31,7 +31,15 @@ pub struct Host<'a> {
 
 impl<'a> Host<'a> {
     pub fn new(bench: Bench<'a>, family: &'a Family, is_assumed: bool) -> Self {
-        let recipe = bench.recipe;
+        let (recipe, initial) = (
+            bench.recipe,
+            bench.context.adjustments(&bench.recipe.type_name),
+        );
+        let with_texts = Adjustments {
+            needs_texts: true,
+            ..initial.clone()
+        };
+        bench.context.adjust(&recipe.type_name, with_texts);
         Self {
             family,
             base: Route::to_create(&recipe.resource),
@@ -39,7 +47,7 @@ impl<'a> Host<'a> {
             instances: Vec::new(),
             modelled: None,
             tried_deletes: Vec::new(),
-            initial: bench.context.adjustments(&recipe.type_name),
+            initial,
             obstacle: None,
             is_assumed,
             bench,
@@ -66,7 +74,7 @@ impl<'a> Host<'a> {
 
     async fn configure(&mut self) -> Result<Sample, String> {
         let (recipe, mut instance) = (self.bench.recipe, self.instances.pop().unwrap_or_default());
-        let configured = self.bench.configure(recipe, &mut instance, false).await;
+        let configured = self.bench.configure(recipe, &mut instance).await;
         self.instances.push(instance.clone());
         configured.map_err(|failure| failure.message)?;
         // It may join a peer or a backend to the server, which need not survive that.
@@ -224,6 +232,10 @@ impl gen_search::Server for Host<'_> {
         );
         let mut intent = bench::intent(self.bench.recipe, &instance);
         intent.object.is_read_guessed = self.is_assumed;
+        // A read without a key is not that of a new object.
+        if intent.object.is_singleton() && !self.bench.recipe.is_singleton() {
+            intent.object.read = None;
+        }
         let has_name = tree::leaves(&call.request).iter().any(|(steps, value)| {
             let name = gen_model::naming::attribute(tree::name(steps)).unwrap_or_default();
             tfsdk_conventions::id::marked().any(|one| one == name)

@@ -1,4 +1,4 @@
-//! Runs `gen-search` for each create before the experiment, and states the structure that it finds.
+//! Runs `gen-search` for a create, and proposes the structure that it finds.
 //!
 //! `host` gives a search its values and its guarded requests, and `lines` turns a structure into the mapping entries
 //! that the model lacks.
@@ -8,13 +8,15 @@ mod lines;
 
 use crate::bench::Bench;
 use crate::context::Context;
+use crate::derive::Fix;
+use crate::draft::edit;
 use crate::fix::Fixer;
 use crate::log::Observed;
 use gen_search::{Entry, Family, Log, Miss};
 use host::Host;
 use std::cell::RefCell;
 
-/// Searches the resource, if that is planned. Returns why the search has found nothing.
+/// The entries for the structure that a search finds, or why it finds none.
 ///
 /// # Errors
 /// It is no resource without a search, and has none.
@@ -22,44 +24,38 @@ pub async fn run(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
-) -> Result<Option<String>, String> {
-    let searches = &context.options.searches;
-    let Some(family) = searches.family(type_name) else {
-        return match fixer.borrow().is_assumed(type_name) {
-            true => Err("its create could not be searched".to_owned()),
-            false => Ok(None),
-        };
-    };
+) -> Result<Result<Vec<Fix>, String>, String> {
+    let family = context.options.searches.family(type_name);
+    let family = family.ok_or("its create could not be searched")?;
     let (log, obstacle) = probe(context, fixer, type_name, &family)
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.note(type_name, || Observed::Search(log.entries()));
     Ok(conclude(
         context,
-        &mut fixer.borrow_mut(),
+        &fixer.borrow(),
         type_name,
         (&family, &log),
         obstacle,
     ))
 }
 
-/// Concludes from a saved search.
+/// The entries that follow from a saved search.
 ///
 /// # Errors
 /// It is not that of this resource.
 pub fn replay(
     context: &Context,
-    fixer: &mut Fixer,
+    fixer: &Fixer,
     type_name: &str,
     entries: &[Entry],
-) -> Result<(), String> {
+) -> Result<Vec<Fix>, String> {
     let family = context.options.searches.family(type_name);
     let family = family
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
     let log = Log::of(&family, entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
-    conclude(context, fixer, type_name, (&family, &log), None);
-    Ok(())
+    Ok(conclude(context, fixer, type_name, (&family, &log), None).unwrap_or_default())
 }
 
 /// Also returns why no object could be created.
@@ -78,35 +74,32 @@ async fn probe(
     Ok((log, host.finish().await))
 }
 
-/// Writes the entries for the structure that the log proves, or returns why there is none.
 fn conclude(
     context: &Context,
-    fixer: &mut Fixer,
+    fixer: &Fixer,
     type_name: &str,
     (family, log): (&Family, &Log),
     obstacle: Option<String>,
-) -> Option<String> {
-    let (searches, analysis) = (&context.options.searches, fixer.analysis.clone());
+) -> Result<Vec<Fix>, String> {
+    let (searches, is_assumed) = (&context.options.searches, fixer.is_assumed(type_name));
     searches.finish(type_name);
-    let is_assumed = fixer.is_assumed(type_name);
-    let why = match gen_search::conclude(family, log) {
-        Ok(structure) => {
-            let lines = lines::Lines::new(&structure, &analysis, type_name, is_assumed);
-            let needed = |analysis: &_, is_whole| lines.needed(analysis, is_whole);
-            let unstated = fixer.restructure(type_name, needed).err()?;
-            let lines = Vec::from_iter(unstated.iter().map(|one| one.suggestion().line()));
-            format!(
-                "these operations have worked, but the mapping does not take them: {}",
-                lines.join("; ")
-            )
-        }
-        Err(miss) => obstacle.unwrap_or_else(|| describe(&miss)),
-    };
-    if is_assumed {
-        fixer.retract(type_name);
-        searches.report(family, &why);
+    let structure = gen_search::conclude(family, log)
+        .map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
+    let fixes = structure.and_then(|structure| {
+        let lines = lines::Lines::new(&structure, &fixer.analysis, type_name, is_assumed);
+        let fixes = fixer.structure(type_name, |analysis, is_whole| {
+            lines.needed(analysis, is_whole)
+        });
+        fixes.map_err(|fixes| {
+            let additions = fixes.iter().flat_map(|fix| fixer.located(type_name, fix));
+            let lines = edit::line(&Vec::from_iter(additions));
+            format!("these operations have worked, but the mapping does not take them: {lines}")
+        })
+    });
+    if let (Err(why), true) = (&fixes, is_assumed) {
+        searches.report(family, why);
     }
-    Some(why)
+    fixes
 }
 
 fn describe(miss: &Miss) -> String {

@@ -3,7 +3,9 @@
 use super::guard::is_below;
 use super::{Lookup, Object, Server, Stage};
 use crate::body::{self, Member, members};
+use gen_model::model::Resource;
 use serde_json::Value as Json;
+use std::collections::BTreeMap;
 use std::time::Duration;
 use tfsdk_conventions::status::marks_deletion;
 use tokio::time::{Instant, sleep};
@@ -118,6 +120,39 @@ impl Server {
     /// # Errors
     /// Why it may remain.
     pub async fn remove(&self, index: usize, patience: Duration) -> Result<(), String> {
+        match self.remove_by_its_routes(index, patience).await {
+            Err(_) if self.reroute(index) => self.remove_by_its_routes(index, patience).await,
+            result => result,
+        }
+    }
+
+    /// Notes operations that have worked for a type, and deletes what other ones have left behind.
+    pub async fn learn_routes(&self, type_name: &str, resource: &Resource) {
+        (self.state().working).insert(type_name.to_owned(), resource.clone());
+        for index in self.remaining_in_lane() {
+            if self.reroute(index) {
+                // What remains is tried again, and reported, at the end of the run.
+                let _ = self.remove_by_its_routes(index, Duration::ZERO).await;
+            }
+        }
+    }
+
+    pub fn working_resources(&self) -> BTreeMap<String, Resource> {
+        self.state().working.clone()
+    }
+
+    fn reroute(&self, index: usize) -> bool {
+        let mut object = self.object(index);
+        let resource = self.state().working.get(&object.type_name).cloned();
+        let is_new = object.stage != Stage::Borrowed
+            && resource.is_some_and(|one| object.reroute(&one).is_some());
+        if is_new {
+            self.update(index, |old| *old = object);
+        }
+        is_new
+    }
+
+    async fn remove_by_its_routes(&self, index: usize, patience: Duration) -> Result<(), String> {
         let object = self.object(index);
         let found = match object.stage {
             Stage::Gone | Stage::Rejected => return Ok(()),
@@ -260,6 +295,10 @@ impl Server {
             let header = ("if-match".to_owned(), version.unwrap_or("*").to_owned());
             request.headers.push(header);
             deleted = self.send(&request).await?;
+        }
+        // A read may go on showing what an earlier delete has removed.
+        if object.history.deletion.is_some() && matches!(deleted.status, 404 | 410) {
+            return Ok(());
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
         let started = Instant::now();

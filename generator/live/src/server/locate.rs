@@ -4,6 +4,7 @@ use super::route::{decoded, split_link};
 use super::{Exchange, Object, Parameters, Route, Server, Stage};
 use crate::body::{self, elements, members};
 use crate::marks;
+use gen_model::model::Told;
 use serde_json::Value as Json;
 
 const MOST_GUESSES: usize = 10;
@@ -129,9 +130,14 @@ impl Server {
             return Lookup::Unknown;
         };
         let created = object.creation.iter().flat_map(|one| {
-            let location = one.header("location").map(Json::from);
-            location
+            let stated = match &object.id_source {
+                Some(Told::Answer(pointer)) => one.body.pointer(pointer).cloned(),
+                Some(Told::Header(name)) => one.header(name).map(Json::from),
+                None => None,
+            };
+            stated
                 .into_iter()
+                .chain(one.header("location").map(Json::from))
                 .chain([one.body.clone(), one.sent.clone()])
         });
         let mut by_name = Lookup::Unknown;

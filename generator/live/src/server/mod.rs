@@ -34,6 +34,7 @@ use async_trait::async_trait;
 use gen_model::model::{Provider, Resource};
 use secrets::Secrets;
 use serde_json::Value as Json;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
@@ -64,6 +65,8 @@ struct Run {
 #[derive(Default)]
 struct State {
     objects: Vec<Object>,
+    /// By type name: the resource whose operations have worked best.
+    working: BTreeMap<String, Resource>,
     secrets: Secrets,
     lanes: usize,
     requests: u32,
@@ -238,6 +241,13 @@ impl Server {
 
     pub fn traffic(&self) -> Vec<Exchange> {
         self.lane().traffic.clone()
+    }
+
+    /// The read that the lane has just sent several times in a row.
+    pub fn polled(&self) -> Option<String> {
+        let lane = self.lane();
+        let [first, second, last] = lane.traffic.last_chunk()?.each_ref().map(Exchange::line);
+        (first == last && second == last).then_some(last)
     }
 
     pub fn requests(&self) -> u32 {

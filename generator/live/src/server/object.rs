@@ -8,10 +8,10 @@ use super::restore::Original;
 use super::route::{Parameters, Route};
 use crate::body::{self, covers, members};
 use crate::marks::{has_mark, is_mark, is_marked};
-use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete};
-use gen_search::tree;
+use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
+use tfsdk_rest::observe::matches_gone;
 
 /// How far the create request got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,6 +88,9 @@ pub struct Object {
     /// Whether nothing has shown yet that `read` is the read of such objects.
     #[serde(skip)]
     pub is_read_guessed: bool,
+    /// Where the create's response has its id, if the mapping says so.
+    #[serde(skip)]
+    pub id_source: Option<Told>,
     #[serde(skip)]
     pub name_attribute: Option<String>,
     #[serde(skip)]
@@ -169,6 +172,7 @@ impl Object {
             free_name: None,
             is_read_guessed: false,
             original: None,
+            id_source: operations.create.told.clone(),
             name_attribute: crate::plan::name_attribute(resource),
             possible_keys: PossibleKey::all_of(resource),
         }
@@ -231,25 +235,40 @@ impl Object {
 
     /// Whether the mapping takes the response for that of a missing object.
     pub fn is_gone_in(&self, read: &Exchange) -> bool {
-        let has = |sign: &Json| match sign {
-            Json::String(text) => body::mentions(&read.body, &text.to_lowercase()),
-            _ => {
-                let leaves = tree::leaves(sign);
-                !leaves.is_empty()
-                    && leaves
-                        .iter()
-                        .all(|(steps, one)| tree::get(&read.body, steps) == *one)
-            }
+        let body = match &read.body {
+            Json::Null => String::new(),
+            body => body.to_string(),
         };
         // A 403 may also be about the credentials.
-        let mut signs = self
-            .gone
-            .iter()
-            .filter(|one| one.status == read.status && one.status != 403);
+        let mut signs = self.gone.iter();
         signs.any(|one| {
-            one.body.is_empty() && !read.is_success()
-                || serde_json::from_str(&one.body).is_ok_and(|sign| has(&sign))
+            one.status == read.status
+                && one.status != 403
+                && !(one.body.is_empty() && read.is_success())
+                && matches_gone(&one.body, read.status, body.clone().into())
         })
+    }
+
+    /// Whether both are read and deleted in the same way.
+    pub fn has_routes_of(&self, other: &Self) -> bool {
+        let routes = |one: &'_ Self| (one.read.clone(), one.delete.clone(), one.gone.clone());
+        routes(self) == routes(other)
+            && (&self.soft_delete, &self.id_source) == (&other.soft_delete, &other.id_source)
+    }
+
+    /// Takes the routes of `resource`; `None` if they are the same, or its create is another.
+    pub fn reroute(&mut self, resource: &Resource) -> Option<()> {
+        let new = Self::new(&self.type_name, resource, &self.marker);
+        let parents = new.create.matches(&self.creation.as_ref()?.request);
+        let parents = parents.filter(|_| !self.has_routes_of(&new) && !self.is_searched)?;
+        if (&new.read, &parents) != (&self.read, &self.parents) {
+            self.ids.clear();
+        }
+        (self.create, self.read, self.list) = (new.create, new.read, new.list);
+        (self.delete, self.writes, self.listed_keys) = (new.delete, new.writes, new.listed_keys);
+        (self.gone, self.soft_delete, self.parents) = (new.gone, new.soft_delete, parents);
+        self.id_source = new.id_source;
+        Some(())
     }
 
     /// Notes a response that is proven to show it.

@@ -23,11 +23,7 @@ pub(super) fn proves_absence(object: &Object, read: &Exchange) -> bool {
     let has_no_match = is_filter && read.body.as_array().is_some_and(Vec::is_empty);
     let is_missing = matches!(read.status, 404 | 410) || read.is_success() && has_no_match;
     let is_its_read = !object.is_read_guessed || read.request.path == object.created_at;
-    let is_stated = object.gone.iter().any(|one| {
-        let is_whole = serde_json::from_str(&one.body).is_ok_and(|body: Json| body == read.body);
-        read.is_success() && one.status == read.status && is_whole
-    });
-    is_its_read && (is_missing || is_stated || object.is_gone_in(read))
+    is_its_read && (is_missing || object.is_gone_in(read))
 }
 
 fn by_read(object: &Object, read: &Exchange) -> Proof {

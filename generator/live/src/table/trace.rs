@@ -74,7 +74,11 @@ impl<'a> Tracer<'a> {
     /// After an update that changed nothing else, any property that has taken the value counts.
     pub fn in_update(&self, write: &Write) -> Option<Trace> {
         let (before, after) = write.reads()?;
-        Some(self.find(before, after, Kinship::None))
+        Some(self.after_update(before, after))
+    }
+
+    pub fn after_update(&self, before: &Json, after: &Json) -> Trace {
+        self.find(before, after, Kinship::None)
     }
 
     /// A create has many values, so one that is not unique counts only under a related name.

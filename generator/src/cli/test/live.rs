@@ -15,13 +15,15 @@ use gen_live::{
     self as live, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches, Selection,
 };
 use indicatif::{ProgressBar, ProgressStyle};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The default time limit for one Terraform command, in seconds.
 const TIMEOUT: u32 = 120;
+/// The longest time without a line of progress.
+const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Live test")]
@@ -36,7 +38,7 @@ pub struct LiveArguments {
     )]
     pub url: Option<String>,
 
-    /// Search the server for each resource's operations, and add the mapping entries that its behaviour calls for
+    /// Search the server for each resource's operations, and add the mapping entries that repair a check
     #[arg(long, requires = "observed")]
     pub fix: bool,
 
@@ -140,7 +142,8 @@ pub fn run(
     }
     publish(arguments, &result)?;
     let code = if result.is_success() { DONE } else { WRONG };
-    let is_whole = complete && result.skipped == 0 && result.unresolved.is_empty();
+    let is_whole =
+        complete && result.skipped + result.incomplete() == 0 && result.unresolved.is_empty();
     Ok(report::strictly(input, is_whole, code))
 }
 
@@ -154,7 +157,7 @@ async fn execute(
     let own = &arguments.live;
     let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| own.fix) {
         Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
-        None => (Searches::default(), analysis),
+        None => (Searches::after_failures(&analysis), analysis),
     };
     let options = options(arguments, url, &analysis, searches)?;
     if let Some(path) = &own.replay {
@@ -340,11 +343,12 @@ fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<An
     }
 }
 
-/// The current step on a terminal; elsewhere a line for each resource.
+/// The current step on a terminal; elsewhere a line for each resource, and one every ten seconds.
 struct Progress {
     bar: ProgressBar,
     format: Format,
     begun: RefCell<BTreeSet<String>>,
+    printed: Cell<Instant>,
 }
 
 impl Progress {
@@ -356,6 +360,7 @@ impl Progress {
             bar,
             format,
             begun: RefCell::default(),
+            printed: Cell::new(Instant::now()),
         }
     }
 
@@ -367,8 +372,11 @@ impl Progress {
                 self.bar.enable_steady_tick(Duration::from_millis(100));
             }
             self.bar.set_message(harmless(text));
-        } else if self.format == Format::Text && is_new {
-            report::err(&format!("testing {type_name}\n"));
+        } else if self.format == Format::Text && (is_new || self.printed.get().elapsed() >= SILENCE)
+        {
+            let text = if is_new { type_name } else { text };
+            report::err(&harmless(&format!("testing {text}\n")));
+            self.printed.set(Instant::now());
         }
     }
 }

@@ -82,6 +82,17 @@ pub fn is_secret_name(name: &str) -> bool {
     tfsdk_conventions::secret::is_masked(name)
 }
 
+/// Whether a provider takes the response to a read for that of a missing object, if `gone` has an entry with its
+/// status and with `wanted` as its body.
+pub fn matches_gone(wanted: &str, status: u16, body: Vec<u8>) -> bool {
+    let response = Response {
+        status,
+        body,
+        ..Response::default()
+    };
+    crate::wire::response::read_has(wanted, &response)
+}
+
 fn observed(response: &Response) -> HttpResponse {
     HttpResponse {
         status: response.status,

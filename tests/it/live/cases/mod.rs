@@ -11,7 +11,10 @@ use tfsdk_testing::Core;
 const WIDGET: &str = "acme_widget.w";
 
 /// A shop with the document of the case `name`.
-fn case(name: &str, behaviour: impl FnMut(&mut Call) -> Response + Send + 'static) -> Shop {
+pub(super) fn case(
+    name: &str,
+    behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
+) -> Shop {
     let path = tests::build::root().join(format!("tests/it/live/cases/{name}.yaml"));
     let shop = Shop::start(behaviour);
     let document = std::fs::read_to_string(path).expect(name);

@@ -66,7 +66,14 @@ async fn no_line_keeps_the_members_of_a_removed_object_on_the_server() {
             widget["spec"]["touched"] = clock.into();
         })
     });
-    shop.project.json("--fix", 0);
+    // The server ignores a null for the whole of `spec`, so its members stay.
+    let report = shop.project.json("--fix", 1);
+    let checks = &report["resources"]["acme_widget"]["arguments"];
+    assert_eq!(
+        checks["spec.additional_properties"]["remove"],
+        json!({"failed": "not-removed"})
+    );
+    assert_eq!(checks.to_string().matches("failed").count(), 1, "{checks}");
     let mut core = provider(&shop).await;
     converge(&mut core, &json!({"access": {"viewers": ["guest"]}})).await;
     let plan = core.plan(WIDGET, json!({})).await.unwrap();

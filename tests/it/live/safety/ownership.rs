@@ -41,7 +41,7 @@ fn an_upsert_never_gets_the_documents_example() {
         };
         let schema = json!({key: {"type": kind, "example": example}});
         let shop = shop_of(&schema, &[key], upsert(key, example, 201));
-        assert_eq!(shop.project.json("shelf", 0)["passed"], 1);
+        assert_eq!(crate::live::sound(&shop.project.json("shelf", 0)), 1);
         assert_first_shelf_is_kept(&shop);
     }
 }

@@ -132,7 +132,7 @@ fn a_marker_that_the_server_rejects_is_left_out() {
     let overrides = "resources: {shop_shelf: {create: {name: sample}}}";
     shop.project.write("overrides.yaml", overrides);
     let report = shop.project.json("shelf --overrides overrides.yaml", 0);
-    assert_eq!(report["passed"], 1, "{report}");
+    assert_eq!(report["incomplete"], 1, "{report}");
     shop.assert_untouched();
 }
 

@@ -2,7 +2,11 @@
 
 use super::choices;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
+use serde_json::Value as Json;
 use tfsdk_conventions::id;
+
+/// In seconds since 1970.
+const EARLIEST_TIME: f64 = 1e9;
 
 /// The last words of arguments that take a word of the API's own vocabulary.
 const VOCABULARY: &str = "access action algorithm arch architecture charset cipher color colour comparator \
@@ -82,6 +86,22 @@ pub fn text_may_identify(name: &str, attribute: &Attribute, sample: &str) -> boo
             number_may_refer(name, attribute) || is_among(name, "code key number")
         }
         () => !is_among(name, VOCABULARY) && is_name_like(sample),
+    }
+}
+
+/// Whether a server's own value is a plain setting, and no reference, name or time.
+pub fn is_setting(name: &str, attribute: &Attribute, value: &Json) -> bool {
+    match value {
+        Json::Bool(_) => true,
+        Json::Number(number) => {
+            !number_may_refer(name, attribute) && number.as_f64() < Some(EARLIEST_TIME)
+        }
+        Json::String(text) if text == "server" => false,
+        Json::String(text) => {
+            let is_short = text.len() <= 12 && !text.contains(['-', ':']);
+            choices(attribute).is_some() || is_short && !text_may_identify(name, attribute, text)
+        }
+        _ => false,
     }
 }
 

@@ -1,8 +1,53 @@
 //! Merging the values of the overrides file into a generated configuration.
 
 use super::require;
-use gen_model::model::{AttributeMap, Kind, Validator};
+use gen_model::model::{AttributeMap, Kind, Resource, Validator};
 use serde_json::{Map, Value as Json};
+use tfsdk_conventions::fold;
+
+/// A resource's overrides under the names that its arguments have now. A line may have merged a path parameter with a
+/// property, or taken the arguments out of their envelope.
+pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
+    let mut overrides = overrides.clone();
+    for step in ["create", "update"] {
+        let Some(given) = overrides.get_mut(step).and_then(Json::as_object_mut) else {
+            continue;
+        };
+        let mut open = Vec::from_iter(std::mem::take(given));
+        // A value under the present name wins.
+        open.sort_by_key(|(name, _)| resource.attributes.find(name).is_some());
+        while let Some((name, value)) = open.pop() {
+            let (root, rest) = name.split_once('.').unwrap_or((&name, ""));
+            let is_envelope =
+                (resource.operations.create.wraps.split('/')).any(|key| fold(key) == fold(root));
+            match (successor(resource, &name), value) {
+                (None, value) if is_envelope && !rest.is_empty() => {
+                    open.push((rest.to_owned(), value))
+                }
+                (None, Json::Object(members)) if is_envelope => open.extend(members),
+                (new, value) => drop(given.entry(new.unwrap_or(&name)).or_insert(value)),
+            }
+        }
+    }
+    overrides
+}
+
+/// The attribute of this name, or the one that has the parameter or the property of this name.
+fn successor<'a>(resource: &'a Resource, name: &'a str) -> Option<&'a str> {
+    if resource.attributes.find(name).is_some() {
+        return Some(name);
+    }
+    let create = resource.operations.create.path_parameters.iter();
+    let documented = resource
+        .attributes
+        .iter()
+        .map(|(own, one)| (one.request_property(), own));
+    let mut all = create
+        .map(|(parameter, own)| (parameter.clone(), own))
+        .chain(documented);
+    all.find(|(spelled, _)| fold(spelled) == fold(name))
+        .map(|(_, own)| own.as_str())
+}
 
 /// `given` with keys such as `metadata.name` as nested objects.
 pub fn nested(given: &Json) -> Json {

@@ -77,7 +77,12 @@ impl<'a> Lines<'a> {
                 .filter(|(_, one)| analysis.index_of(one) == Some(step.call.operation.index));
             if !modelled.is_some_and(|(resource, one)| self.is_addressed(name, step, resource, one))
             {
-                fixes.push(self.request(name, step));
+                let mut fix = self.request(name, step);
+                // The mapping may name the operation, and lack its key.
+                let is_stated = modelled.is_some() && self.is_stated(name);
+                fix.entries
+                    .retain(|(keys, _)| !is_stated || keys[1] != "call");
+                fixes.extend(Some(fix).filter(|fix| !fix.entries.is_empty()));
             }
             fixes.extend(self.envelope(name, step, modelled));
         }
@@ -93,6 +98,20 @@ impl<'a> Lines<'a> {
             fixes.extend(self.list());
         }
         fixes
+    }
+
+    fn is_stated(&self, step: &str) -> bool {
+        let entry = self
+            .analysis
+            .mapping
+            .resources
+            .get(self.analysis.short(self.type_name));
+        entry.is_some_and(|entry| match step {
+            "create" => entry.create.is_some(),
+            "read" => entry.read.is_some(),
+            "update" => entry.update.is_some(),
+            _ => entry.delete.is_some(),
+        })
     }
 
     /// Whether the model sends the key and the object where the search did.

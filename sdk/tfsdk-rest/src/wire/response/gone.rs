@@ -25,6 +25,15 @@ pub(crate) fn is_empty_for_null(known: &[Gone], response: &Response) -> bool {
     response.body.is_empty() && response.cut_off.is_none() && known.iter().any(expects_null)
 }
 
+/// Whether `response` to a read has what the `body` of an entry of `gone` asks for.
+pub(crate) fn read_has(wanted: &str, response: &Response) -> bool {
+    let omits = || match [wanted.as_bytes(), &response.body].map(Json::parse_bytes) {
+        [Ok(wanted), Ok(json)] => !super::reports_error(&json) && has_or_omits(&json, &wanted),
+        _ => wanted == "null" && response.body.is_empty(),
+    };
+    wanted.is_empty() || body_has(wanted, response) || response.is_success() && omits()
+}
+
 /// Whether a successful response to `read` can show that there is no object, by what it lacks.
 pub(crate) fn may_lack_object(read: &Operation) -> bool {
     read.unwraps.split('/').skip(1).any(selects)

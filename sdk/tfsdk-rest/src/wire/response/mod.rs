@@ -10,7 +10,7 @@ mod walk;
 pub(crate) use deletion::{Deletion, may_show_deletion};
 pub(crate) use gone::{
     deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
-    says_gone,
+    read_has, says_gone,
 };
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;

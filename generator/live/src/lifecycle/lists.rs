@@ -1,141 +1,30 @@
-//! The steps that only read: import, data sources and lists.
+//! The data sources and the list resource, which must have the object.
 
 use super::Lifecycle;
-use crate::body::{self, Stored};
-use crate::outcome::{Cause, Checked, Failure, Step};
-use crate::plan::import_id;
-use gen_model::model::{DataSource, Equality, Kind, Lookup, Operation, Presence};
+use crate::body;
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use gen_model::model::{DataSource, Kind, Lookup, Operation, Presence};
 use serde_json::Value as Json;
 use std::time::Duration;
-use tfsdk_testing::Action;
-use tfsdk_testing::changes::Change;
 
 /// Lists often lag behind a create.
 const LIST_DELAY: Duration = Duration::from_secs(1);
 
 impl Lifecycle<'_> {
-    pub(super) async fn import(&mut self) {
-        if !self.applies(Step::Import) {
-            return;
-        }
-        let address = format!("{}.imported", self.recipe.type_name);
-        let failures = match self.import_as(&address).await {
-            Ok(failures) => failures,
-            Err(failure) => vec![*failure],
-        };
-        self.bench.terraform.forget(&address);
-        if failures.is_empty() {
-            self.record(Step::Import, "", Ok(()));
-        }
-        let traffic = self.context.server.take_traffic();
-        for mut failure in failures {
-            // The import is repeated after each update.
-            if self.outcome.has_failed(Step::Import, &failure.attribute) {
-                continue;
-            }
-            failure.traffic.clone_from(&traffic);
-            self.record(
-                Step::Import,
-                &failure.attribute.clone(),
-                Err(failure.into()),
-            );
-        }
-    }
-
-    /// A failure for each difference, except for values that the server never returns.
-    async fn import_as(&mut self, address: &str) -> Checked<Vec<Failure>> {
-        let id = import_id(&self.recipe.resource, &self.state());
-        self.bench.terraform.import(address, &id).await?;
-        let (mut plan, warned) = self
-            .bench
-            .terraform
-            .plan_and_warning(address, &self.subject.config)
-            .await?;
-        if plan.action == Action::NoOp {
-            return warned.map(|()| Vec::new());
-        }
-        let object = self.look().await.found().unwrap_or_default();
-        let (mut failures, changes) = (Vec::new(), std::mem::take(&mut plan.changes));
-        for change in &changes {
-            if let Some(cause) = self.import_fault(&object, plan.action, change) {
-                plan.changes = vec![change.clone()];
-                failures.push(Failure {
-                    cause,
-                    ..*self.unexpected(&plan, "after an import")
-                });
-            }
-        }
-        if changes.is_empty() {
-            failures.push(*self.unexpected(&plan, "after an import"));
-        }
-        if failures.is_empty() {
-            warned?;
-        }
-        Ok(failures)
-    }
-
-    /// Why the plan after an import should not have this change; `None` if it must.
-    fn import_fault(
-        &mut self,
-        object: &Json,
-        action: Action,
-        (path, before, after): &Change,
-    ) -> Option<Cause> {
-        let (recipe, name) = (self.recipe, self.known_path(path));
-        let Some(attribute) = recipe.attribute(name) else {
-            return Some(Cause::UnexpectedPlan);
-        };
-        if recipe.resource.owns_listed.iter().any(|own| own == name)
-            || attribute.equality == Equality::Subset
-        {
-            return Some(Cause::SharedCollection);
-        }
-        let configured = body::get(&self.subject.config, name);
-        let stored = self.stored(object, name, configured);
-        let is_shown = match path == name {
-            true => stored.covers(after),
-            false => stored
-                .value()
-                .is_some_and(|all| body::mentions(all, &after.to_string().to_lowercase())),
-        };
-        let is_unreturned =
-            (body::is_empty(before) || attribute.sensitive) && !after.is_null() && !is_shown;
-        // The sample was not in the server's own spelling, which an import cannot know.
-        let differs_in_case = before
-            .to_string()
-            .eq_ignore_ascii_case(&configured.to_string());
-        let is_respelled = (configured.is_string() && before.is_string() || differs_in_case)
-            && stored.value() == Some(before)
-            && !recipe.is_overridden(name)
-            && body::mentions(after, &self.subject.marker)
-                == body::mentions(before, &self.subject.marker);
-        match () {
-            () if action == Action::Replace && attribute.replaces => {
-                return Some(Cause::UnexpectedPlan);
-            }
-            () if is_unreturned => drop(self.outcome.unreturned.insert(name.to_owned())),
-            () if is_respelled => {
-                let note = format!(
-                    "the server normalizes `{name}`; after an import, write the value as the \
-                     server returns it"
-                );
-                self.outcome.notes.retain(|known| *known != note);
-                self.outcome.notes.push(note);
-            }
-            () => return Some(Cause::UnexpectedPlan),
-        }
-        None
-    }
-
     /// The resource's data sources of one kind, which use `operation`.
-    fn data_sources(
+    fn sources_with(
         &self,
         operation: Option<&Operation>,
         is_plural: bool,
     ) -> Vec<(String, DataSource)> {
-        let own = self.bench.model.data_sources.iter().filter(|(_, one)| {
-            let is_same = operation
-                .is_some_and(|own| (own.method, &own.path) == (one.read.method, &one.read.path));
+        let own = self.bench.model.data_sources.iter().filter(|(name, one)| {
+            // Another resource may have the same read with other parameters.
+            let is_foreign = **name != self.recipe.type_name
+                && self.bench.analysis.model.resources.contains_key(*name);
+            let is_same = !is_foreign
+                && operation.is_some_and(|own| {
+                    (own.method, &own.path) == (one.read.method, &one.read.path)
+                });
             is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
         });
         own.map(|(name, one)| (name.clone(), one.clone())).collect()
@@ -203,9 +92,9 @@ impl Lifecycle<'_> {
             .then_some(config)
     }
 
-    pub(super) async fn data_source(&mut self) {
+    pub(super) async fn data_sources(&mut self) {
         let read = self.recipe.resource.operations.read.as_ref();
-        let mut sources = self.data_sources(read, false);
+        let mut sources = self.sources_with(read, false);
         // Where the object is one of a list, a data source of that operation may be its parent's.
         sources.retain(|(_, one)| {
             read.is_some_and(|read| read.among.is_empty() == one.read.among.is_empty())
@@ -218,21 +107,27 @@ impl Lifecycle<'_> {
                 continue;
             };
             let found = self.bench.terraform.read_data_source(&name, config).await;
-            let object = self.look().await.found().unwrap_or_default();
+            let object = self.read().await;
             let result = found.and_then(|found| {
                 let mut configured = self.subject.config.as_object().into_iter().flatten();
                 let lost = configured.find(|(name, value)| {
-                    let is_returned = matches!(self.stored(&object, name, value), Stored::Named(stored) if body::covers(&stored, value));
-                    is_returned && found.get(name.as_str()).is_some_and(|own| !has_value(own, value))
+                    let is_returned = body::covers(&self.stored(&object, name), value);
+                    is_returned
+                        && source.attributes.contains_key(name.as_str())
+                        && found
+                            .get(name.as_str())
+                            .is_some_and(|own| !has_value(own, value))
                 });
                 lost.map_or(Ok(()), |(lost, _)| {
-                    Err(Failure::new(Cause::NotRead, format!("`data.{name}` does not have the server's `{lost}`")).of(lost))
+                    Err(Failure::new(
+                        Cause::NotRead,
+                        format!("`data.{name}` does not have the server's `{lost}`"),
+                    )
+                    .of(lost))
                 })
             });
-            self.record(Step::DataSource, "", result);
+            self.record(Step::DataSource, &name, result);
         }
-        self.outcome
-            .not_applicable(Step::DataSource, "it has no data source");
     }
 
     /// Whether the server's own complete list lacks the subject, so that no provider could list it.
@@ -254,16 +149,14 @@ impl Lifecycle<'_> {
             .is_err_and(|one| one.cause == Cause::NotListed);
         if is_missing && self.is_unlisted().await {
             let note = "the server's own list does not have the new object";
-            self.outcome.not_applicable(Step::List, note);
-            if self.outcome.notes.iter().all(|known| known != note) {
-                self.outcome.notes.push(note.to_owned());
-            }
+            self.record(Step::List, subject, Cell::not_applicable(note));
+            self.outcome.note(note.to_owned());
         } else {
             self.record(Step::List, subject, result);
         }
     }
 
-    pub(super) async fn list(&mut self) {
+    pub(super) async fn lists(&mut self) {
         let resource = &self.recipe.resource;
         let collection = resource
             .operations
@@ -273,7 +166,7 @@ impl Lifecycle<'_> {
                 method: gen_model::model::Method::Get,
                 ..resource.operations.create.clone()
             });
-        for (name, source) in self.data_sources(Some(&collection), true) {
+        for (name, source) in self.sources_with(Some(&collection), true) {
             if let Some(config) = self
                 .arguments(&source, &collection)
                 .filter(|_| self.applies(Step::List))
@@ -307,7 +200,6 @@ impl Lifecycle<'_> {
             let result = self.expect_listed(None, &config).await;
             self.record_listing("", result).await;
         }
-        self.outcome.not_applicable(Step::List, "it has no list");
     }
 
     /// The plural data source, or else the list resource, must have the subject.

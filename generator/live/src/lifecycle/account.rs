@@ -1,0 +1,180 @@
+//! The reason for each cell that no check has filled.
+
+use super::Lifecycle;
+use super::update::REPLACES;
+use crate::body;
+use crate::derive::Standing;
+use crate::outcome::{Cause, Cell, Failure, Step};
+use gen_model::model::Body;
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+
+const UNSEEN: &str = "no response shows it";
+
+impl Lifecycle<'_> {
+    pub(super) fn account(&mut self, has_created: bool) {
+        if !has_created {
+            // The create may have failed for want of one.
+            let untried = self.recipe.untried.iter();
+            return (self.outcome.notes)
+                .extend(untried.map(|(path, why)| format!("`{path}` was {why}")));
+        }
+        for (step, path) in std::mem::take(&mut self.unseen) {
+            if !self.outcome.is_proven(step, &path) {
+                let cell = self.unseen_cell(&path);
+                self.outcome
+                    .cells
+                    .retain(|key, old| *key != (step, path.clone()) || old.reason().is_none());
+                self.outcome.record(step, &path, cell);
+                self.outcome.unreturned.insert(path);
+            }
+        }
+        let rows = self.rows();
+        for row in Vec::from_iter(rows.iter().filter(|row| self.is_in_scope(row))) {
+            let reason = self.why_untried(row);
+            for step in Step::CHECKS {
+                if self.outcome.cell(step, row).is_none() {
+                    let cell = self.why_inapplicable(step, row);
+                    self.record(step, row, cell.unwrap_or_else(|| Cell::not_tried(&reason)));
+                }
+            }
+        }
+        for step in [
+            Step::Plan,
+            Step::Import,
+            Step::DataSource,
+            Step::List,
+            Step::Destroy,
+            Step::Disappears,
+        ] {
+            if let Some(cell) = self.waiver(step) {
+                self.outcome.cells.insert((step, String::new()), cell);
+            }
+        }
+        for (step, reason) in [
+            (Step::DataSource, "it has no data source"),
+            (Step::List, "it has no list"),
+        ] {
+            if self.outcome.cells.keys().all(|(own, _)| *own != step) {
+                self.record(step, "", Cell::not_applicable(reason));
+            }
+        }
+        self.outcome.lacking = self.lacking_properties();
+        let replacing = rows
+            .iter()
+            .filter(|row| self.recipe.replaces(row) && !self.recipe.is_reference(row));
+        let name = |row: &String| {
+            Some(body::root(row))
+                .filter(|root| self.recipe.replaces(root))
+                .unwrap_or(row)
+                .to_owned()
+        };
+        let names = BTreeSet::from_iter(replacing.map(name));
+        let names = Vec::from_iter(names.iter().map(|name| format!("`{name}`"))).join(", ");
+        let note = format!("a change of {names} destroys the object and creates another");
+        self.outcome
+            .notes
+            .extend((!names.is_empty()).then_some(note));
+    }
+
+    /// A mapping may say that responses lack an argument. Otherwise the server may have dropped the value.
+    fn unseen_cell(&self, path: &str) -> Cell {
+        let is_secret = self.recipe.attribute(path).is_some_and(|one| one.sensitive);
+        match self.is_read(path) && !is_secret {
+            true => Cell::Limited(Failure::new(Cause::NotRead, UNSEEN).of(path)),
+            false => Cell::not_applicable(UNSEEN),
+        }
+    }
+
+    fn why_inapplicable(&self, step: Step, path: &str) -> Option<Cell> {
+        let is_change = matches!(step, Step::Update | Step::Drift | Step::Remove);
+        let is_replaced = self.recipe.replaces(path)
+            || matches!(
+                self.outcome.cell(Step::Update, path),
+                Some(Cell::NotApplicable(_))
+            ) && !self.outcome.unreturned.contains(path);
+        let waiver = self.waiver(self.outcome.reported_step(&(step, path.to_owned())));
+        match step {
+            _ if is_change && is_replaced => Some(Cell::not_applicable(REPLACES)),
+            Step::Create if self.recipe.is_singleton() => {
+                Some(Cell::not_applicable("the object always exists"))
+            }
+            Step::Remove => self.why_not_removed(path),
+            Step::Drift if self.outcome.unreturned.contains(path) => Some(self.unseen_cell(path)),
+            Step::Create => None,
+            _ => waiver,
+        }
+    }
+
+    fn why_untried(&self, path: &str) -> String {
+        let recipe = self.recipe;
+        let is_skipped = |step: &&str| {
+            let mut given = recipe.overrides[step].as_object().into_iter().flatten();
+            given.any(|(own, value)| value.is_null() && body::is_within(path, own))
+        };
+        let mut own = (self.outcome.cells.iter())
+            .filter(|((_, own), _)| !own.is_empty() && body::is_within(path, own));
+        let earlier = own.find_map(|((step, _), cell)| match cell {
+            Cell::Failed(_) => Some(format!("its {step} has failed")),
+            Cell::NotTried(reason) => Some(reason.clone()),
+            _ => None,
+        });
+        let probe = self.bench.probe(&self.subject.marker, path);
+        let stored = Some(self.stored(&self.initial, path)).filter(|one| !one.is_null());
+        let configured = body::get(&self.base, path);
+        let is_sampled = self.sampled_paths().iter().any(|own| own == path);
+        let value = probe
+            .as_ref()
+            .and_then(|one| one.new_value(configured, stored.as_ref(), &self.subject.marker));
+        let reason = match self.standings.get(path) {
+            _ if ["create", "update"].iter().any(is_skipped) => "the overrides skip it",
+            _ if let Some(reason) = earlier => return reason,
+            _ if let Some(reason) = recipe.untried.get(path) => reason,
+            _ if self.bench.withholds(path) => {
+                "an object that was sent its value could not be deleted"
+            }
+            Some(Standing::Unusable(reason)) => reason,
+            _ if is_sampled && (value.is_some() || recipe.is_reference(path)) => {
+                match self.can_renew() {
+                    true => "the test did not get to it",
+                    false => "the test cannot create and delete another object",
+                }
+            }
+            _ if *configured != Json::Null => "it has no second value",
+            _ if value.is_some() && self.original.is_none() && !path.contains('.') => {
+                "only `--attributes` tries so many arguments"
+            }
+            _ => "a made-up value may be invalid, or affect other objects",
+        };
+        reason.to_owned()
+    }
+
+    /// The writable properties of the create's object that no attribute stands for.
+    fn lacking_properties(&self) -> Vec<String> {
+        let (analysis, resource) = (self.bench.analysis, &self.recipe.resource);
+        let create = &resource.operations.create;
+        let object = || {
+            let body = analysis.documented(create)?.body()?.schema.as_ref()?;
+            let wraps = body::as_pointer(&create.wraps);
+            wraps
+                .split('/')
+                .skip(1)
+                .try_fold(analysis.api.schema(body), |schema, key| {
+                    Some(analysis.api.schema(&schema.property(key)?.schema))
+                })
+        };
+        let is_open = resource
+            .attributes
+            .values()
+            .any(|one| one.whole || one.is_form());
+        let object = object().filter(|_| create.body == Body::ByMethod && !is_open);
+        let has_attribute = |name: &String| {
+            let mut all = resource.attributes.values();
+            all.any(|one| one.request_path().first() == Some(name) || one.wire == *name)
+        };
+        let all = object.iter().flat_map(|one| one.properties());
+        all.filter(|one| !analysis.api.schema(&one.schema).read_only && !has_attribute(&one.name))
+            .map(|one| one.name.clone())
+            .collect()
+    }
+}

@@ -1,0 +1,97 @@
+//! Changes outside Terraform, which a plan must show and an apply must take back.
+
+use super::Lifecycle;
+use super::samples::Sample;
+use super::witness::Seen;
+use crate::bench::State;
+use crate::body;
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use serde_json::Value as Json;
+use tfsdk_testing::Action;
+
+impl Lifecycle<'_> {
+    /// Somebody else, with a copy of the state, gives each argument its other value.
+    pub(super) async fn drift(&mut self, samples: &[Sample]) -> Checked {
+        let (mut own, mut outside) = (Vec::new(), Vec::new());
+        for sample in samples {
+            match sample.other.clone() {
+                _ if !self.is_visible(&sample.path) => self.prove(Step::Drift, &sample.path),
+                Some((value, source)) => {
+                    own.push(sample.clone());
+                    outside.push(Sample {
+                        value,
+                        source,
+                        ..sample.clone()
+                    });
+                }
+                None => {}
+            }
+        }
+        if own.is_empty() || !self.applies(Step::Drift) {
+            return Ok(());
+        }
+        let (config, id) = (self.subject.config.clone(), self.id());
+        let state = self.bench.terraform.state(&self.subject.address);
+        let blamed = if samples.len() > 1 { samples } else { &outside };
+        let changed = self.update(&outside).await;
+        self.judge(Step::Drift, blamed, changed)?;
+        if self.id() != id {
+            for sample in &own {
+                self.record(
+                    Step::Drift,
+                    &sample.path,
+                    Cell::not_applicable("a change gives the object another id"),
+                );
+            }
+            let changed = self.update(&own).await;
+            return self.judge(Step::Update, samples, changed);
+        }
+        let noticed = self.expect_noticed(&own, state, config).await;
+        self.judge(Step::Drift, samples, noticed)?;
+        let repaired = self.update(&own).await;
+        self.judge(Step::Drift, samples, repaired)
+    }
+
+    pub(super) fn is_visible(&self, path: &str) -> bool {
+        self.seen.get(path).is_some_and(Seen::is_visible)
+    }
+
+    pub(super) fn id(&self) -> Vec<Json> {
+        let (state, names) = (self.state(), self.recipe.resource.import.iter());
+        names.map(|name| body::get(&state, name).clone()).collect()
+    }
+
+    /// Plans from the `state` and the `config` before a change. That state stays if the plan has shown all of it.
+    pub(super) async fn expect_noticed(
+        &mut self,
+        samples: &[Sample],
+        state: State,
+        config: Json,
+    ) -> Checked {
+        self.begin(Step::Drift);
+        let address = self.subject.address.clone();
+        let current = self.bench.terraform.state(&address);
+        self.bench.terraform.set_state(&address, state);
+        let changed = std::mem::replace(&mut self.subject.config, config);
+        let plan = self.plan().await?;
+        if !matches!(plan.action, Action::NoOp | Action::Update) {
+            return Err(self.unexpected(&plan, "after a change on the server"));
+        }
+        for Sample { path, .. } in samples {
+            let is_related = |own: &str| body::is_within(own, path) || body::is_within(path, own);
+            if plan.changes.iter().any(|(own, ..)| is_related(own)) {
+                self.prove(Step::Drift, path);
+                continue;
+            }
+            let message =
+                format!("`{path}` was changed on the server, and the plan does not show it");
+            let cell = self.unread(path, "the plan does not show a change on the server");
+            let cell = cell
+                .unwrap_or_else(|| Cell::Failed(Failure::new(Cause::NotRead, message).of(path)));
+            self.record(Step::Drift, path, cell);
+            self.bench.terraform.set_state(&address, current.clone());
+        }
+        self.subject.config = changed;
+        Ok(())
+    }
+}

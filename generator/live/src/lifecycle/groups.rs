@@ -1,0 +1,252 @@
+//! Takes many arguments through their checks at once, and splits a group that fails.
+
+use super::Lifecycle;
+use super::remove::KEEPS_NAME;
+use super::samples::{Sample, Source};
+use super::witness::Seen;
+use crate::body;
+use crate::derive::Standing;
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::blame::named_arguments;
+use serde_json::Value as Json;
+use std::collections::VecDeque;
+
+/// The paths of the arguments that are tried together, in the order of their turns.
+pub(super) type Groups = VecDeque<Vec<String>>;
+
+impl Lifecycle<'_> {
+    /// Returns whether a sound object is left.
+    pub(super) async fn change_arguments(&mut self) -> bool {
+        let mut paths = self.sampled_paths();
+        paths.retain(|path| self.is_updated_in_place(path));
+        let suspects = self.suspects(&paths);
+        // Those that pass alone join the others, which an update must not erase.
+        if !self
+            .change_groups(suspects.iter().map(|path| vec![path.clone()]).collect())
+            .await
+        {
+            return false;
+        }
+        let is_sound = |path: &String| {
+            let mut cells = Step::CHECKS
+                .iter()
+                .filter_map(|step| self.outcome.cell(*step, path));
+            self.outcome.is_proven(Step::Update, path)
+                && cells.all(|one| !matches!(one, Cell::Failed(_)))
+        };
+        let is_needed = paths.len() > suspects.len()
+            || self.can_renew() && suspects.iter().filter(|one| is_sound(one)).count() > 1;
+        paths.retain(|path| is_needed && (!suspects.contains(path) || is_sound(path)));
+        // Last, because the object may move.
+        let name = (self.recipe.name.iter())
+            .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
+        let groups = [paths]
+            .into_iter()
+            .chain(name.map(|path| vec![path.clone()]));
+        if !self.change_groups(groups.collect()).await {
+            return false;
+        }
+        // If the server accepts no change at all, the values are hardly to blame.
+        let is_decided = |((step, _), cell): (&(Step, String), &Cell)| {
+            *step == Step::Update && cell.reason().is_none()
+        };
+        if !self.outcome.cells.iter().any(is_decided)
+            && self.unseen.iter().all(|(step, _)| *step != Step::Update)
+            && self.outcome.scope.is_none()
+            && let Some(failure) = self.rejection.take()
+        {
+            self.record(Step::Update, &failure.attribute.clone(), Err(failure));
+        }
+        true
+    }
+
+    fn is_updated_in_place(&self, path: &str) -> bool {
+        let step = self.outcome.reported_step(&(Step::Update, path.to_owned()));
+        !self.recipe.replaces(path) && self.waiver(step).is_none()
+    }
+
+    /// The arguments that are tried alone: those that the experiment has left in doubt, or all if the traces of a
+    /// failed group could not be removed.
+    pub(super) fn suspects(&self, paths: &[String]) -> Vec<String> {
+        let is_suspect = |path: &&String| {
+            !self.can_renew() || self.standings.get(*path) == Some(&Standing::Suspect)
+        };
+        paths.iter().filter(is_suspect).cloned().collect()
+    }
+
+    async fn change_groups(&mut self, mut groups: Groups) -> bool {
+        while let Some(group) = groups.pop_front().filter(|_| !self.is_over()) {
+            let (config, samples) = (self.subject.config.clone(), self.samples(&group).await);
+            let result = self.exercise(&samples, &config).await;
+            if let Err(failure) = &result {
+                self.split(&samples, failure, &mut groups);
+            }
+            let is_hung = result
+                .as_ref()
+                .is_err_and(|one| one.cause == Cause::Timeout);
+            if is_hung || !self.return_to(config, result.err()).await {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Puts the parts of a failed group first: the argument that the failure names and the others, or else halves.
+    pub(super) fn split(&self, samples: &[Sample], failure: &Failure, groups: &mut Groups) {
+        let mut paths = Vec::from_iter(samples.iter().map(|one| one.path.clone()));
+        let named = failure
+            .rejection()
+            .map(|one| named_arguments(self.recipe, &one.body));
+        let is_blamed = |path: &String| {
+            body::is_within(&failure.attribute, path)
+                || named
+                    .iter()
+                    .flatten()
+                    .any(|(name, _)| body::is_within(path, name))
+        };
+        paths.sort_by_key(|path| !is_blamed(path));
+        let size = match paths.iter().filter(|path| is_blamed(path)).count() {
+            _ if paths.len() < 2 => return,
+            // It takes two arguments to show that, and has been recorded.
+            _ if failure.cause == Cause::Overwritten => 1,
+            count if count == 0 || count == paths.len() => paths.len().div_ceil(2),
+            count => {
+                groups.push_front(paths.split_off(count));
+                count
+            }
+        };
+        for part in paths.chunks(size).rev() {
+            groups.push_front(part.to_vec());
+        }
+    }
+
+    /// The first argument changes alone, so that one update has the smallest configuration and the next must keep it.
+    async fn exercise(&mut self, samples: &[Sample], config: &Json) -> Checked {
+        let mut changed = samples.to_vec();
+        changed.retain(|one| one.source != Source::Configured);
+        if samples.is_empty() {
+            return Ok(());
+        }
+        for part in <[_; 2]>::from(changed.split_at(changed.len().min(1))) {
+            let result = self.update(part).await;
+            self.judge(
+                Step::Update,
+                samples,
+                result.and_then(|()| self.expect_read(samples)),
+            )?;
+        }
+        for sample in &changed {
+            self.prove(Step::Update, &sample.path);
+        }
+        self.import().await;
+        match self.drift(samples).await {
+            // The removal can still be tried.
+            Err(failure) if samples.len() == 1 => {
+                let is_ready = self.return_to(config.clone(), Some(failure.clone())).await;
+                let samples = self.samples(std::slice::from_ref(&samples[0].path)).await;
+                if !is_ready || samples.is_empty() || self.update(&samples).await.is_err() {
+                    return Err(failure);
+                }
+                self.remove(&samples).await
+            }
+            Err(failure) => Err(failure),
+            Ok(()) => self.remove(samples).await,
+        }
+    }
+
+    /// Where several values have changed, a place that the provider does not read may be that of any.
+    pub(super) fn expect_read(&self, samples: &[Sample]) -> Checked {
+        let is_unread = |one: &&Sample| matches!(self.seen.get(&one.path), Some(Seen::Unread(_)));
+        let unread = samples.iter().find(is_unread).filter(|_| samples.len() > 1);
+        unread.map_or(Ok(()), |one| {
+            Err(Failure::new(Cause::NotRead, "").of(&one.path))
+        })
+    }
+
+    /// Records a failure of an argument that was tried alone. That of a group waits for its parts.
+    pub(super) fn judge(&mut self, step: Step, samples: &[Sample], result: Checked) -> Checked {
+        let Err(failure) = result else { return Ok(()) };
+        let failure = self.with_evidence(failure);
+        match (samples, failure.cause) {
+            (_, Cause::Overwritten) => {
+                self.record(Step::Update, &failure.attribute, Err(failure.clone()))
+            }
+            ([sample], _) | ([sample, ..], Cause::Timeout) => {
+                let failure = failure.clone().of(&sample.path);
+                let cell = self
+                    .excuse(step, sample, &failure)
+                    .unwrap_or(Cell::Failed(failure));
+                self.record(step, &sample.path, cell);
+            }
+            _ => {}
+        }
+        Err(failure)
+    }
+
+    /// The cell of a failure for which the provider is not to blame, or a made-up value may be.
+    fn excuse(&mut self, step: Step, sample: &Sample, failure: &Failure) -> Option<Cell> {
+        let write = failure.traffic.iter().rfind(|one| one.is_write());
+        let is_refused = (matches!(failure.cause, Cause::ProviderError | Cause::Rejected)
+            || step == Step::Remove)
+            && write.is_some_and(|one| {
+                matches!(one.status, 202 | 400 | 402..=404 | 409 | 422 | 500)
+                    && !body::says_immutable(&one.body)
+            });
+        let is_ignored = failure.cause == Cause::NotStored
+            || failure.cause == Cause::ProviderWarning
+                && body::is_within(&failure.attribute, &sample.path);
+        let is_given = self.recipe.overrides["create"].get(&sample.path).is_some();
+        let is_excused = match (failure.cause, sample.source, step) {
+            (Cause::Replaced, ..) => return Some(Cell::NotApplicable(failure.message.clone())),
+            (Cause::InvalidConfiguration, _, Step::Remove) => {
+                return Some(Cell::not_applicable(
+                    "the configuration is invalid without it",
+                ));
+            }
+            (Cause::InvalidConfiguration, ..) => !self.recipe.is_overridden(&sample.path),
+            // No new object has shown that it can be without.
+            (_, _, Step::Remove) if self.recipe.name.as_ref() == Some(&sample.path) => {
+                return Some(Cell::not_applicable(KEEPS_NAME));
+            }
+            (_, _, Step::Remove) if is_refused && is_given => {
+                return Some(Cell::Limited(failure.clone().into()));
+            }
+            (_, _, Step::Remove) => false,
+            (Cause::ProviderWarning, Source::Guess, _) if is_ignored => {
+                return Some(Cell::Limited(failure.clone().into()));
+            }
+            (_, Source::Guess | Source::Initial, _) => is_refused || is_ignored,
+            // A value for updates need not suit a new object, nor one change be reversible.
+            (_, source, Step::Create | Step::Drift) => {
+                is_refused && (source != Source::Valid || self.recipe.is_overridden(&sample.path))
+            }
+            _ => false,
+        };
+        if is_excused && is_refused && step == Step::Update {
+            self.rejection.get_or_insert_with(|| failure.clone().into());
+        }
+        is_excused
+            .then(|| Cell::NotTried(format!("its sample was not accepted: {}", failure.message)))
+    }
+
+    /// Gives the subject `config` again. A failure other than a rejection leaves traces, so it takes a new object.
+    async fn return_to(&mut self, config: Json, failure: Option<Box<Failure>>) -> bool {
+        let is_traceless = failure.as_ref().is_none_or(|one| {
+            matches!(
+                one.cause,
+                Cause::Rejected | Cause::InvalidConfiguration | Cause::Replaced
+            )
+        });
+        if failure.is_none() && self.subject.config == config {
+            return true;
+        }
+        self.subject.config = config;
+        if is_traceless || !self.can_renew() {
+            let is_back = matches!(self.apply_in_place().await, Ok(Ok(())));
+            if is_back || !self.can_renew() {
+                return is_back;
+            }
+        }
+        self.renew().await
+    }
+}

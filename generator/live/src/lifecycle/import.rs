@@ -1,0 +1,140 @@
+//! Importing the object, after which the plan must be empty.
+
+use super::Lifecycle;
+use super::witness::Seen;
+use crate::body;
+use crate::outcome::{Cause, Cell, Checked, Step};
+use crate::plan::import_id;
+use gen_model::model::Equality;
+use serde_json::Value as Json;
+use tfsdk_testing::Action;
+use tfsdk_testing::changes::{Change, Summary};
+
+impl Lifecycle<'_> {
+    /// Checks all arguments at once, because the plan names those that differ.
+    pub(super) async fn import(&mut self) {
+        if self.applies(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
+            let address = format!("{}.imported", self.recipe.type_name);
+            let result = self.import_as(&address).await;
+            self.bench.terraform.forget(&address);
+            self.record(Step::Import, "", result);
+        }
+    }
+
+    async fn import_as(&mut self, address: &str) -> Checked {
+        let id = import_id(&self.recipe.resource, &self.state());
+        self.bench.terraform.import(address, &id).await?;
+        let (plan, warning) = self
+            .bench
+            .terraform
+            .plan(address, &self.subject.config)
+            .await?;
+        if plan.action != Action::NoOp && plan.changes.is_empty() {
+            return Err(self.unexpected(&plan, "after an import"));
+        }
+        let mut has_fault = false;
+        for change in &plan.changes {
+            let path = self.known_path(&change.0);
+            if let Some(cell) = self.import_fault(&plan, change) {
+                has_fault = true;
+                self.record(Step::Import, path, cell);
+            }
+        }
+        let imported = self.bench.terraform.attributes(address);
+        for row in self.configured_rows("") {
+            let is_changed =
+                |(path, ..): &Change| body::is_within(path, &row) || body::is_within(&row, path);
+            self.note_imported(
+                &row,
+                body::get(&imported, &row),
+                plan.changes.iter().any(is_changed),
+            );
+        }
+        match self.unless_known(warning) {
+            Err(failure) if !failure.attribute.is_empty() => {
+                self.record(
+                    Step::Import,
+                    self.known_path(&failure.attribute.clone()),
+                    Err(failure),
+                );
+                Ok(())
+            }
+            warning => warning.or_else(|one| has_fault.then_some(()).ok_or(one)),
+        }
+    }
+
+    fn note_imported(&mut self, row: &str, imported: &Json, is_changed: bool) {
+        let value = body::get(&self.subject.config, row);
+        let is_shown = !body::is_empty(imported) && body::covers(imported, value) && !is_changed;
+        if is_shown && matches!(self.seen.get(row), None | Some(Seen::Absent | Seen::Hidden)) {
+            // It is a part of the id, or the provider reads it by a further request.
+            self.seen.insert(row.to_owned(), Seen::Read);
+            for step in [Step::Create, Step::Update] {
+                if self.unseen.remove(&(step, row.to_owned())) {
+                    self.record(step, row, Cell::Proven);
+                }
+            }
+        }
+        match self.unread(row, "an import lacks the value") {
+            Some(cell) if !is_shown => self.record(Step::Import, row, cell),
+            _ => self.prove(Step::Import, row),
+        }
+    }
+
+    /// The cell for a change in the plan after an import; `None` if no provider could avoid it.
+    fn import_fault(&mut self, plan: &Summary, change: &Change) -> Option<Cell> {
+        let ((path, before, after), mut own) = (change, plan.clone());
+        own.changes = vec![change.clone()];
+        let mut failure = self
+            .unexpected(&own, "after an import")
+            .with_values(after, before);
+        let name = self.known_path(path);
+        let Some(attribute) = self.recipe.attribute(name) else {
+            return Some(Cell::Failed(failure));
+        };
+        let mut around = self
+            .seen
+            .iter()
+            .filter(|(own, _)| body::is_within(name, own));
+        let seen = around.next_back().filter(|_| !after.is_null());
+        let is_shared = self
+            .recipe
+            .resource
+            .owns_listed
+            .iter()
+            .any(|own| own == name);
+        let is_marked = |value: &Json| body::mentions(value, &self.subject.marker);
+        let is_respelled = before.is_string()
+            && !body::is_empty(before)
+            && after.is_string()
+            && !self.recipe.is_overridden(name)
+            && is_marked(before) == is_marked(after)
+            || before.to_string().eq_ignore_ascii_case(&after.to_string());
+        match seen {
+            Some((own, Seen::Unread(_))) => return self.unread(own, "an import lacks the value"),
+            _ if plan.action == Action::Replace && attribute.replaces => {}
+            _ if is_shared || attribute.equality == Equality::Subset => {
+                failure.cause = Cause::SharedCollection
+            }
+            Some((_, Seen::Absent | Seen::Hidden))
+                if body::is_empty(before) || attribute.sensitive =>
+            {
+                return None;
+            }
+            // A member that responses lack, in an object or a list that they have.
+            Some(_) if body::is_empty(before) && !self.is_read(name) || attribute.sensitive => {
+                self.outcome.unreturned.insert(name.to_owned());
+                return None;
+            }
+            // The sample was not in the server's own spelling, which an import cannot know.
+            Some((_, Seen::Read)) if is_respelled => {
+                self.outcome.note(format!(
+                    "the server normalizes `{name}`; after an import, write the value as the server returns it"
+                ));
+                return None;
+            }
+            _ => {}
+        }
+        Some(Cell::Failed(failure))
+    }
+}

@@ -1,0 +1,268 @@
+//! The rows of the table, and the values with which the lifecycle tries them.
+
+use super::Lifecycle;
+use super::witness::Seen;
+use crate::body;
+use crate::derive::Standing;
+use crate::outcome::{Cell, Step};
+use crate::plan::{DEEPEST, Reference, arguments, candidates, renamed, unsorted};
+use gen_model::model::{Kind, Sent};
+use serde_json::Value as Json;
+
+/// Without `--attributes`. Each reference needs an object of its own.
+const MOST_ARGUMENTS: usize = 80;
+const MOST_REFERENCES: usize = 6;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Source {
+    /// The overrides, or free text: the server has no reason to reject it.
+    Valid,
+    /// Made up, and stored by a raw request.
+    Confirmed,
+    Guess,
+    /// What a new object has, for an argument that must not be changed.
+    Initial,
+    /// What the smallest configuration has, for an argument that can only be removed.
+    Configured,
+}
+
+#[derive(Clone)]
+pub(super) struct Sample {
+    /// A row, or an object that the overrides give as a whole.
+    pub path: String,
+    pub value: Json,
+    pub source: Source,
+    /// A value to set outside Terraform.
+    pub other: Option<(Json, Source)>,
+}
+
+impl Lifecycle<'_> {
+    /// The arguments that reach the server, with the members of objects in place of those.
+    pub(super) fn rows(&self) -> Vec<String> {
+        let resource = &self.recipe.resource;
+        let (create, then) = (&resource.operations.create, &resource.operations.then);
+        let is_sent = |root: &str| {
+            self.recipe
+                .attribute(root)
+                .is_some_and(|one| one.sent != Sent::Never)
+                || create.path_parameters.values().any(|one| one == root)
+                || create
+                    .arguments()
+                    .any(|one| one.attribute().is_some_and(|name| name == root))
+                || then
+                    .iter()
+                    .any(|one| one.carried().contains(&root) || one.edited() == Some(root))
+        };
+        let all = arguments(&resource.attributes, DEEPEST);
+        let is_row = |path: &&String| {
+            is_sent(body::root(path))
+                && !self.recipe.provided.contains(*path)
+                && **path != resource.protected_by
+                && !all
+                    .iter()
+                    .any(|(other, _)| other != *path && body::is_within(other, path))
+        };
+        all.iter()
+            .map(|(path, _)| path)
+            .filter(is_row)
+            .cloned()
+            .collect()
+    }
+
+    /// The rows to which the configuration gives a value, at `path` or inside it. An empty `path` means all.
+    pub(super) fn configured_rows(&self, path: &str) -> Vec<String> {
+        let mut rows = self.rows();
+        rows.retain(|row| {
+            (path.is_empty() || body::is_within(row, path))
+                && !body::get(&self.subject.config, row).is_null()
+        });
+        rows
+    }
+
+    /// Records that a check has gone well for the argument. That proves it only if a read shows the value.
+    pub(super) fn prove(&mut self, step: Step, path: &str) {
+        let is_shown = match self.seen.get(path) {
+            Some(Seen::Hidden) => matches!(step, Step::Create | Step::Update),
+            seen => seen.is_some_and(Seen::is_visible),
+        };
+        let mut rows = self.configured_rows(path);
+        if rows.is_empty() {
+            rows.push(path.to_owned());
+        }
+        for row in rows {
+            match is_shown {
+                true => self.record(step, &row, Cell::Proven),
+                false => drop(self.unseen.insert((step, row))),
+            }
+        }
+    }
+
+    pub(super) fn is_in_scope(&self, path: &str) -> bool {
+        let is_related = |own: &String| body::is_within(own, path) || body::is_within(path, own);
+        (self.outcome.scope.as_ref()).is_none_or(|scope| scope.iter().any(is_related))
+    }
+
+    /// The arguments that may get a sample, free texts first.
+    pub(super) fn sampled_paths(&self) -> Vec<String> {
+        let recipe = self.recipe;
+        let [most, most_references] = match self.context.options.every_attribute {
+            true => [usize::MAX; 2],
+            false => [MOST_ARGUMENTS, MOST_REFERENCES],
+        };
+        let plain = candidates(recipe).into_iter().filter(|path| {
+            let probe = self.bench.probe(&self.subject.marker, path);
+            // Others rely on a singleton that exists.
+            probe.is_some_and(|one| self.original.is_none() || one.is_text() || one.is_given)
+        });
+        let references = recipe.references.keys().map(String::as_str);
+        let references = references.chain(recipe.own_parent().map(|(path, _)| path));
+        let references = references.filter(|path| self.reference(path).is_some());
+        let all = plain
+            .take(most)
+            .chain(references.take(most_references).map(str::to_owned));
+        all.filter(|path| self.is_in_scope(path)).collect()
+    }
+
+    /// What the argument refers to, if the test may let it refer to another object.
+    fn reference(&self, path: &str) -> Option<Reference> {
+        let recipe = self.recipe;
+        let own = || {
+            recipe
+                .own_parent()
+                .filter(|(own, _)| *own == path && self.can_renew())?;
+            Some(Reference::to(
+                &recipe.type_name,
+                recipe.resource.import.last()?,
+            ))
+        };
+        let is_skipped = recipe.overrides["update"].get(path) == Some(&Json::Null);
+        let reference = recipe.references.get(path).cloned().or_else(own)?;
+        let is_open = !reference.is_parent && !is_skipped && !self.bench.withholds(path);
+        (is_open && recipe.attribute(path).is_some()).then_some(reference)
+    }
+
+    /// Values that the subject does not have. They contain its marker.
+    pub(super) async fn samples(&mut self, paths: &[String]) -> Vec<Sample> {
+        let mut all = Vec::new();
+        for path in paths {
+            let is_unusable = matches!(self.standings.get(path), Some(Standing::Unusable(_)));
+            let sample = match self.reference(path) {
+                _ if self.recipe.name.as_ref() == Some(path) => self.new_name(path),
+                Some(reference) if is_unusable && !reference.is_needed => None,
+                Some(reference) => self.new_target(path, &reference).await,
+                None => self
+                    .new_value(path)
+                    .filter(|one| !is_unusable || one.source == Source::Valid),
+            };
+            let configured = || {
+                let value = body::get(&self.subject.config, path).clone();
+                let is_removed = !value.is_null() && self.why_not_removed(path).is_none();
+                is_removed.then(|| Sample {
+                    path: path.clone(),
+                    value,
+                    source: Source::Configured,
+                    other: None,
+                })
+            };
+            all.extend(sample.or_else(configured));
+        }
+        all
+    }
+
+    fn sample(&self, path: &str, value: Json, is_valid: bool) -> Sample {
+        let configured = body::get(&self.subject.config, path);
+        Sample {
+            path: path.to_owned(),
+            value,
+            source: match self.standings.get(path) {
+                _ if is_valid => Source::Valid,
+                Some(Standing::Verified | Standing::Suspect) => Source::Confirmed,
+                _ => Source::Guess,
+            },
+            other: (!configured.is_null()).then(|| (configured.clone(), Source::Confirmed)),
+        }
+    }
+
+    fn new_name(&self, path: &str) -> Option<Sample> {
+        let marker = &self.subject.marker;
+        let old = body::get(&self.subject.config, path).as_str()?;
+        let new = old
+            .replace(marker, &renamed(marker))
+            .replace(&marker.to_uppercase(), &renamed(marker).to_uppercase());
+        (new != old).then(|| self.sample(path, new.into(), true))
+    }
+
+    async fn new_target(&mut self, path: &str, reference: &Reference) -> Option<Sample> {
+        if !self.targets.contains_key(path) {
+            let target = self.bench.create_referenced(reference).await;
+            let target = target.map_err(|failure| {
+                self.record(Step::Update, path, Cell::NotTried(failure.message));
+            });
+            let value = self
+                .bench
+                .referenced(self.recipe, path, reference, &target.ok()?);
+            self.targets.insert(path.to_owned(), value);
+        }
+        // An optional reference is inferred from its name alone.
+        Some(self.sample(path, self.targets[path].clone(), reference.is_needed))
+    }
+
+    fn new_value(&self, path: &str) -> Option<Sample> {
+        let marker = &self.subject.marker;
+        let probe = self.bench.probe(marker, path)?;
+        let (configured, stored) = (
+            body::get(&self.subject.config, path),
+            self.stored(&self.initial, path),
+        );
+        let shown = Some(&stored).filter(|one| !one.is_null());
+        let measured = self.table.arguments.get(path);
+        // An error may have asked for a value that looks like none, such as `{}`.
+        let asked = measured
+            .map(|one| one.value.clone())
+            .filter(|one| probe.values.contains(one) && one != configured && *one != stored);
+        let value = probe.new_value(configured, shown, marker).or(asked)?;
+        let mut sample = self.sample(path, value, probe.is_given || probe.is_text());
+        let is_own = |one: &Json| body::mentions(one, marker) || one.is_boolean();
+        let made_up = probe.values.iter().map(|one| match is_own(one) {
+            true => (probe.beside(one, shown), sample.source),
+            false => (one.clone(), Source::Guess),
+        });
+        let initial = self.constant(path).filter(|one| !body::is_empty(one));
+        let shuffled = measured
+            .and_then(|one| one.unsorted.as_ref())
+            .map(|_| (unsorted(marker), sample.source));
+        let mut others = shuffled
+            .into_iter()
+            .chain(initial.map(|one| (one, Source::Guess)))
+            .chain(made_up);
+        sample.other = sample
+            .other
+            .or_else(|| others.find(|(one, _)| *one != sample.value));
+        Some(sample)
+    }
+
+    /// The value that two new objects had in common, although it was not configured.
+    pub(super) fn constant(&self, path: &str) -> Option<Json> {
+        let [own, other] =
+            [&self.initial, self.table.first_read()?].map(|read| self.decoded(read, path));
+        let is_unmarked = !body::mentions(&own, &self.context.server.token);
+        (own == other && !own.is_null() && is_unmarked).then_some(own)
+    }
+
+    /// An argument that must not be changed can still be configured as it is, and imported.
+    pub(super) fn initial_sample(&self, path: &str) -> Option<Sample> {
+        let attribute = self.recipe.attribute(path)?;
+        let is_plain = matches!(
+            attribute.kind,
+            Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+        ) && !attribute.sensitive
+            && !path.contains('.')
+            && !self.recipe.is_overridden(path)
+            && !self.bench.withholds(path);
+        let value = self.constant(path).filter(|one| is_plain && *one != "")?;
+        Some(Sample {
+            source: Source::Initial,
+            ..self.sample(path, value, false)
+        })
+    }
+}

@@ -1,0 +1,234 @@
+//! What a raw read shows of an argument. Its place is the one that the provider reads, and else any that has the value.
+
+use super::Lifecycle;
+use crate::body::{self, covers};
+use crate::derive::is_stated;
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::trace::{Trace, Tracer, select};
+use gen_search::tree;
+use serde_json::Value as Json;
+
+/// A shorter string may be anywhere by chance.
+const SHORTEST_DISTINCT: usize = 3;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Seen {
+    /// Where the provider reads it. If it has another spelling there, the provider's warnings and plans judge that.
+    Read,
+    /// At these keys, which the provider does not read.
+    Unread(Vec<String>),
+    /// As a hash, or as a part of another value.
+    Hidden,
+    /// The argument's property has this value instead.
+    Ignored(Json),
+    Absent,
+}
+
+impl Seen {
+    /// Whether a change of the value must show in a plan.
+    pub fn is_visible(&self) -> bool {
+        matches!(self, Self::Read | Self::Unread(_))
+    }
+}
+
+impl Lifecycle<'_> {
+    /// Whether the provider reads the attribute, and the objects around it.
+    pub(super) fn is_read(&self, path: &str) -> bool {
+        let mut ends = path
+            .match_indices('.')
+            .map(|(end, _)| end)
+            .chain([path.len()]);
+        ends.all(|end| (self.recipe.attribute(&path[..end])).is_some_and(|one| one.is_readable()))
+    }
+
+    /// The value that the provider finds in a raw read.
+    pub(super) fn decoded(&self, read: &Json, path: &str) -> Json {
+        let object = read.pointer(&self.recipe.envelope()).unwrap_or(read);
+        match self.is_read(path) && !read.is_null() {
+            true => body::get(&self.recipe.decoded(object), path).clone(),
+            false => Json::Null,
+        }
+    }
+
+    /// The same, or else the property of the argument's name.
+    pub(super) fn stored(&self, read: &Json, path: &str) -> Json {
+        let named = || {
+            Some(select(
+                read,
+                &self.tracer(path, &Json::Null).own_keys(read)?,
+            ))
+        };
+        let decoded = Some(self.decoded(read, path)).filter(|one| !one.is_null());
+        decoded.or_else(named).unwrap_or_default()
+    }
+
+    pub(super) fn tracer<'v>(&'v self, path: &str, value: &'v Json) -> Tracer<'v> {
+        Tracer::new(self.recipe, path, value, &self.context.server.token)
+    }
+
+    /// `before` is the object before an update, and else another object or null.
+    pub(super) fn see(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
+        let value = body::get(&self.subject.config, path);
+        let [old, new] = [before, after].map(|read| self.decoded(read, path));
+        if !new.is_null() && (covers(&new, value) || new != old && !body::is_blank(&new)) {
+            return Seen::Read;
+        }
+        let tracer = self.tracer(path, value);
+        let trace = match step {
+            _ if after.is_null() => return Seen::Absent,
+            Step::Create => tracer.in_object(before, after),
+            _ => tracer.after_update(before, after),
+        };
+        let is_secret = self.recipe.attribute(path).is_some_and(|one| one.sensitive);
+        let is_read = self.is_read(path);
+        match trace {
+            Trace::At(keys) if is_read && select(after, &keys).is_null() => Seen::Read,
+            Trace::At(keys) => Seen::Unread(keys),
+            _ if let Some(keys) = self.find_anywhere(path, before, after) => Seen::Unread(keys),
+            Trace::Altered(keys) if is_read && !is_secret => Seen::Unread(keys),
+            Trace::Altered(_) | Trace::Inside => Seen::Hidden,
+            Trace::Ignored if !is_secret && (is_read || value.is_boolean()) => {
+                Seen::Ignored(self.stored(after, path))
+            }
+            Trace::Ignored | Trace::Absent => Seen::Absent,
+        }
+    }
+
+    /// The place of a string, or of a list of strings, that no other argument has.
+    fn find_anywhere(&self, path: &str, before: &Json, after: &Json) -> Option<Vec<String>> {
+        let value = body::get(&self.subject.config, path);
+        let first = value.get(0).unwrap_or(value);
+        first
+            .as_str()
+            .filter(|text| text.len() >= SHORTEST_DISTINCT)?;
+        let configured = tree::leaves(&self.subject.config);
+        (configured.iter().filter(|(_, one)| *one == first).count() == 1).then_some(())?;
+        let leaves = tree::leaves(after).into_iter();
+        let mut places = leaves
+            .filter(|(_, one)| *one == first)
+            .map(|(mut keys, _)| {
+                keys.truncate(keys.len().saturating_sub(usize::from(value.is_array())));
+                keys
+            });
+        places.find(|keys| {
+            let [old, new] = [before, after].map(|read| tree::get(read, keys));
+            new.is_array() == value.is_array() && covers(new, value) && old != new
+        })
+    }
+
+    /// Notes how the raw read shows a value that was just sent. `earlier` is the one that it replaces.
+    pub(super) fn expect_stored(
+        &mut self,
+        step: Step,
+        path: &str,
+        earlier: &Json,
+        reads: [&Json; 2],
+    ) -> Checked {
+        let (seen, value) = (
+            self.see(step, path, reads),
+            body::get(&self.subject.config, path),
+        );
+        let now = self.decoded(reads[1], path);
+        let [kept, sent] = [&now, value].map(|one| self.own_strings(one));
+        let is_stale = |text: &String| kept.contains(text) && !sent.contains(text);
+        let (cause, stored) = match &seen {
+            Seen::Ignored(stored) => (Cause::NotStored, stored),
+            _ if self.own_strings(earlier).iter().any(is_stale) => (Cause::NotRemoved, &now),
+            _ => {
+                self.seen.insert(path.to_owned(), seen);
+                return Ok(());
+            }
+        };
+        let [own, other] = [value, stored].map(|one| self.show(path, one));
+        let message = format!("`{path}` was set to {own}, but the server has {other}");
+        Err(Failure::new(cause, message)
+            .of(path)
+            .with_values(value, stored))
+    }
+
+    /// The strings of this run in a value, or in the JSON that it holds.
+    fn own_strings(&self, value: &Json) -> Vec<String> {
+        let text = value.to_string();
+        let own = text
+            .split(['"', '\\'])
+            .filter(|part| part.contains(&self.context.server.token));
+        own.map(str::to_owned).collect()
+    }
+
+    /// The cell of a check that fails because the provider does not read the place that has the value.
+    pub(super) fn unread(&self, path: &str, consequence: &str) -> Option<Cell> {
+        let Seen::Unread(keys) = self.seen.get(path)? else {
+            return None;
+        };
+        let place = tree::spelled(keys);
+        let message = format!(
+            "{consequence}: responses have `{path}` at `{place}`, which the provider does not read"
+        );
+        let mut failure = Failure::new(Cause::NotRead, message).of(path);
+        failure.place = Some(keys.clone());
+        let attribute = self.recipe.attribute(path)?;
+        Some(
+            match !attribute.is_readable() && is_stated(attribute, &["read"])
+                || attribute.write_only
+            {
+                true => Cell::Limited(failure),
+                false => Cell::Failed(failure),
+            },
+        )
+    }
+
+    /// Whether an update has left the other arguments as they were. The provider repeats one that has erased them,
+    /// but they were gone in between.
+    pub(super) fn expect_others_kept(
+        &self,
+        changed: &[&str],
+        [before, after]: [&Json; 2],
+    ) -> Checked {
+        self.expect_none_erased(changed, [before, after])?;
+        let traffic = self.context.server.traffic();
+        let mut writes = traffic
+            .iter()
+            .filter(|one| one.is_write() && one.is_success());
+        let is_whole = |response: &Json| {
+            body::members(before)
+                .iter()
+                .all(|one| response.pointer(&one.pointer()).is_some())
+        };
+        match writes.next() {
+            Some(first)
+                if writes.any(|one| one.line() == first.line()) && is_whole(&first.body) =>
+            {
+                self.expect_none_erased(changed, [before, &first.body])
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn expect_none_erased(&self, changed: &[&str], [before, after]: [&Json; 2]) -> Checked {
+        let is_changed = |path: &str| changed.iter().any(|own| body::is_within(path, own));
+        for path in self
+            .rows()
+            .iter()
+            .filter(|path| !is_changed(path) && !after.is_null())
+        {
+            let value = body::get(&self.subject.config, path);
+            let [old, new] = [before, after].map(|read| self.stored(read, path));
+            let is_reset = body::is_empty(&new) || new == self.stored(&self.initial, path);
+            if !value.is_null()
+                && !old.is_null()
+                && covers(&old, value)
+                && !covers(&new, value)
+                && is_reset
+            {
+                let message = format!(
+                    "the update of `{}` erased `{path}` on the server",
+                    changed[0]
+                );
+                return Err(Failure::new(Cause::Overwritten, message)
+                    .of(path)
+                    .with_values(value, &new));
+            }
+        }
+        Ok(())
+    }
+}

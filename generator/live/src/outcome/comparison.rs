@@ -1,0 +1,99 @@
+//! What a change of the mapping has done to the cells of a resource.
+
+use super::{Cell, Key, Outcome, Step, attribute_of};
+use crate::body;
+
+impl Outcome {
+    /// The cells of `other` that are better here.
+    pub fn gains<'o>(&self, other: &'o Self) -> Vec<&'o Key> {
+        let is_gain = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
+            (Cell::Proven, _) | (_, Some(Cell::Failed(_))) => false,
+            (_, Some(Cell::Proven)) => true,
+            (Cell::Failed(_), Some(Cell::Limited(_))) => true,
+            (Cell::Failed(_) | Cell::Limited(_), Some(Cell::NotApplicable(_))) => true,
+            // The attribute is no argument now.
+            (Cell::Failed(_), None) if attribute_of(key).is_some() => {
+                self.is_finished && self.is_proven(Step::Create, "")
+            }
+            // An import also fails for arguments that are not configured, and those may have no sample.
+            (Cell::Failed(failure), Some(Cell::NotTried(_))) if key.0 == Step::Import => {
+                body::get(&failure.config, &key.1).is_null() && self.is_proven(Step::Import, "")
+            }
+            _ => false,
+        };
+        let all = other.cells.iter();
+        all.filter(|(key, old)| self.includes(key) && other.includes(key) && is_gain(key, old))
+            .map(|(key, _)| key)
+            .collect()
+    }
+
+    /// A cell that `other` has proven and this one has not, or a replacement that has become a failed update.
+    pub fn loss<'o>(&self, other: &'o Self) -> Option<&'o Key> {
+        let is_loss = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
+            (Cell::Proven, Some(new)) => !matches!(new, Cell::Proven),
+            (Cell::NotApplicable(_), Some(Cell::Failed(_))) => key.0 == Step::Update,
+            _ => false,
+        };
+        let mut all = other.cells.iter();
+        let found =
+            all.find(|(key, old)| self.includes(key) && other.includes(key) && is_loss(key, old));
+        found.map(|(key, _)| key)
+    }
+
+    /// Whether the scope has let the lifecycle check the cell.
+    fn includes(&self, key: &Key) -> bool {
+        let is_related =
+            |own: &String, path: &str| body::is_within(own, path) || body::is_within(path, own);
+        match (&self.scope, attribute_of(key)) {
+            (Some(scope), Some(path)) if key.0 != Step::Plan => {
+                scope.iter().any(|own| is_related(own, path))
+            }
+            _ => true,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Cause, Failure};
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::{Config, RngSeed};
+
+    fn outcome(kinds: &[u8]) -> Outcome {
+        let mut outcome = Outcome::default();
+        for (kind, step) in kinds.iter().zip(Step::CHECKS) {
+            let failure = Failure::new(Cause::NotStored, "");
+            let cell = match kind {
+                0 => Cell::Proven,
+                1 => Cell::Failed(failure),
+                2 => Cell::Limited(failure),
+                3 => Cell::not_tried(""),
+                _ => Cell::not_applicable(""),
+            };
+            outcome.record(step, "size", cell);
+        }
+        outcome
+    }
+
+    proptest! {
+        #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+
+        #[test]
+        fn no_cell_is_better_in_both_and_a_proof_is_never_lost_unnoticed(
+            old in prop::collection::vec(0..5_u8, 5),
+            new in prop::collection::vec(0..5_u8, 5),
+        ) {
+            let loses_proof = old.iter().zip(&new).any(|(old, new)| *old == 0 && *new != 0);
+            let (old, new) = (outcome(&old), outcome(&new));
+            prop_assert!(old.gains(&old).is_empty() && old.loss(&old).is_none());
+            prop_assert!(new.gains(&old).iter().all(|key| !old.gains(&new).contains(key)));
+            prop_assert!(!loses_proof || new.loss(&old).is_some());
+        }
+    }
+
+    #[test]
+    fn a_failure_that_is_no_longer_tried_is_not_repaired() {
+        assert!(outcome(&[3, 3, 3]).gains(&outcome(&[1, 1, 1])).is_empty());
+    }
+}

@@ -1,0 +1,115 @@
+//! Why a check has failed, and the evidence.
+
+use crate::server::Exchange;
+use serde::Serialize;
+use serde_json::Value as Json;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cause {
+    /// The test's values do not pass validation.
+    InvalidConfiguration,
+    /// A parent could not be created.
+    Parent,
+    /// The server rejected a write.
+    Rejected,
+    ProviderError,
+    ProviderWarning,
+    ProtocolViolation,
+    Timeout,
+    /// The state does not address the object that was created.
+    WrongId,
+    /// The provider returned while the server was still at work.
+    NotAwaited,
+    /// The server does not have the configured value.
+    NotStored,
+    /// The update changed another argument.
+    Overwritten,
+    /// The server still has a removed value.
+    NotRemoved,
+    UnexpectedPlan,
+    /// The provider does not see a value that the server returns.
+    NotRead,
+    NotListed,
+    NotDestroyed,
+    /// An import cannot know which elements of a collection are the server's own.
+    SharedCollection,
+    /// A change replaces the object.
+    Replaced,
+}
+
+impl std::fmt::Display for Cause {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// One thing that went wrong.
+#[derive(Clone, Debug)]
+pub struct Failure {
+    pub cause: Cause,
+    pub message: String,
+    /// The attribute's path; empty if it concerns the whole object.
+    pub attribute: String,
+    /// The configuration at the time.
+    pub config: Json,
+    pub traffic: Vec<Exchange>,
+    /// The argument's value as it was sent, and as the server has it.
+    pub values: Option<[Json; 2]>,
+    /// Where the raw read has a value that the provider does not read.
+    pub place: Option<Vec<String>>,
+    /// The resource's entries that the provider's diagnostic suggests.
+    pub advice: Vec<Json>,
+}
+
+impl Failure {
+    pub fn new(cause: Cause, message: impl Into<String>) -> Box<Self> {
+        Box::new(Self {
+            cause,
+            message: message.into(),
+            attribute: String::new(),
+            config: Json::Null,
+            traffic: Vec::new(),
+            values: None,
+            place: None,
+            advice: Vec::new(),
+        })
+    }
+
+    /// Names the attribute, unless the failure has one.
+    pub fn of(mut self: Box<Self>, attribute: &str) -> Box<Self> {
+        if self.attribute.is_empty() {
+            attribute.clone_into(&mut self.attribute);
+        }
+        self
+    }
+
+    pub fn with_values(mut self: Box<Self>, sent: &Json, stored: &Json) -> Box<Self> {
+        self.values = Some([sent.clone(), stored.clone()]);
+        self
+    }
+
+    /// The provider's last write, if the server rejected it.
+    pub fn rejection(&self) -> Option<&Exchange> {
+        let last = self
+            .traffic
+            .iter()
+            .rfind(|one| one.is_write() && !one.is_raw);
+        last.filter(|one| one.status >= 400)
+    }
+
+    /// The exchange that shows the failure best.
+    pub fn exchange(&self) -> Option<&Exchange> {
+        let own = || self.traffic.iter().rev().filter(|one| !one.is_raw);
+        let is_about_reading = matches!(
+            self.cause,
+            Cause::NotRead | Cause::NotListed | Cause::UnexpectedPlan | Cause::ProviderError
+        );
+        let write = own()
+            .find(|one| one.is_write())
+            .filter(|_| !is_about_reading);
+        self.rejection().or(write).or(own().next())
+    }
+}
+
+pub type Checked<T = ()> = Result<T, Box<Failure>>;

@@ -1,0 +1,190 @@
+//! The result of one lifecycle: a cell for each check of each argument, and for each step of the whole object.
+
+mod comparison;
+mod failure;
+
+pub use failure::{Cause, Checked, Failure};
+
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Step {
+    Create,
+    Plan,
+    Update,
+    Remove,
+    Rename,
+    Reference,
+    Import,
+    Drift,
+    DataSource,
+    List,
+    Destroy,
+    Disappears,
+}
+
+impl Step {
+    pub const ALL: [Self; 12] = [
+        Self::Create,
+        Self::Plan,
+        Self::Update,
+        Self::Remove,
+        Self::Rename,
+        Self::Reference,
+        Self::Import,
+        Self::Drift,
+        Self::DataSource,
+        Self::List,
+        Self::Destroy,
+        Self::Disappears,
+    ];
+
+    /// The checks of each argument, in the order of the report.
+    pub const CHECKS: [Self; 5] = [
+        Self::Create,
+        Self::Import,
+        Self::Update,
+        Self::Drift,
+        Self::Remove,
+    ];
+}
+
+impl std::fmt::Display for Step {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.serialize(f)
+    }
+}
+
+#[derive(Clone, Debug)]
+pub enum Cell {
+    Proven,
+    Failed(Box<Failure>),
+    /// The provider does what its mapping says, and that is less than the check asks.
+    Limited(Box<Failure>),
+    NotTried(String),
+    /// There is nothing to check, as for the removal of a required argument.
+    NotApplicable(String),
+}
+
+impl Cell {
+    pub fn not_tried(reason: &str) -> Self {
+        Self::NotTried(reason.to_owned())
+    }
+
+    pub fn not_applicable(reason: &str) -> Self {
+        Self::NotApplicable(reason.to_owned())
+    }
+
+    /// Why it is neither proven nor failed.
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Self::Proven | Self::Failed(_) => None,
+            Self::Limited(failure) => Some(&failure.message),
+            Self::NotTried(reason) | Self::NotApplicable(reason) => Some(reason),
+        }
+    }
+
+    /// Whether it leaves the resource incomplete.
+    pub fn is_open(&self) -> bool {
+        matches!(self, Self::Limited(_) | Self::NotTried(_))
+    }
+
+    /// A check may be repeated, and the weightier result stands.
+    fn weight(&self) -> u8 {
+        match self {
+            Self::NotTried(_) | Self::NotApplicable(_) => 0,
+            Self::Proven => 1,
+            Self::Limited(_) => 2,
+            Self::Failed(_) => 3,
+        }
+    }
+}
+
+impl From<Checked> for Cell {
+    fn from(result: Checked) -> Self {
+        result.map_or_else(Self::Failed, |()| Self::Proven)
+    }
+}
+
+/// A step, and the path of an attribute or the name of a data source. An empty name stands for the whole object.
+pub type Key = (Step, String);
+
+/// A cell that is absent was not reached.
+#[derive(Clone, Debug, Default)]
+pub struct Outcome {
+    pub cells: BTreeMap<Key, Cell>,
+    /// The only arguments that were tried; `None` for all.
+    pub scope: Option<BTreeSet<String>>,
+    /// The arguments whose update is reported as a step of its own: the name and the references.
+    pub own_steps: BTreeMap<String, Step>,
+    pub notes: Vec<String>,
+    /// Arguments that no response showed.
+    pub unreturned: BTreeSet<String>,
+    /// Properties of the create that have no argument.
+    pub lacking: Vec<String>,
+    /// Whether all steps were reached.
+    pub is_finished: bool,
+}
+
+impl Outcome {
+    pub fn record(&mut self, step: Step, subject: &str, cell: Cell) {
+        let known = self.cell(step, subject);
+        if known.is_none_or(|known| known.weight() < cell.weight()) {
+            self.cells.insert((step, subject.to_owned()), cell);
+        }
+    }
+
+    pub fn note(&mut self, note: String) {
+        if !self.notes.contains(&note) {
+            self.notes.push(note);
+        }
+    }
+
+    pub fn cell(&self, step: Step, subject: &str) -> Option<&Cell> {
+        self.cells.get(&(step, subject.to_owned()))
+    }
+
+    pub fn failures(&self) -> impl Iterator<Item = (&Key, &Failure)> {
+        self.cells.iter().filter_map(|(key, cell)| match cell {
+            Cell::Failed(failure) => Some((key, &**failure)),
+            _ => None,
+        })
+    }
+
+    pub fn has_failures(&self) -> bool {
+        self.failures().next().is_some()
+    }
+
+    pub fn is_proven(&self, step: Step, subject: &str) -> bool {
+        matches!(self.cell(step, subject), Some(Cell::Proven))
+    }
+
+    pub fn has_failed(&self, step: Step, subject: &str) -> bool {
+        matches!(self.cell(step, subject), Some(Cell::Failed(_)))
+    }
+
+    /// The step under which the report has a cell.
+    pub fn reported_step(&self, (step, subject): &Key) -> Step {
+        let own = self.own_steps.get(subject);
+        *own.filter(|_| *step == Step::Update).unwrap_or(step)
+    }
+}
+
+/// The attribute of a cell; `None` if it is about the whole object.
+pub fn attribute_of((step, subject): &Key) -> Option<&str> {
+    let is_attribute = !subject.is_empty() && !matches!(step, Step::DataSource | Step::List);
+    is_attribute.then_some(subject)
+}
+
+/// An object that the run could not delete.
+#[derive(Debug, Serialize)]
+pub struct Leftover {
+    pub type_name: String,
+    /// Its URL's path, or else that of its create.
+    pub path: String,
+    /// Part of its name, if it has one.
+    pub marker: String,
+    pub reason: String,
+}

@@ -1,0 +1,151 @@
+//! Tries the candidate lines for each cell that is not proven, one at a time.
+
+use super::conclusion::describe;
+use super::proposals::Proposals;
+use super::{Kind, Line, Repair};
+use crate::body;
+use crate::derive::Fix;
+use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
+use crate::searches::uses;
+use std::collections::BTreeSet;
+
+/// For one resource. Each takes a short lifecycle.
+const MOST_TRIALS: usize = 30;
+
+impl Repair<'_, '_> {
+    /// Returns whether a line for the whole object has helped.
+    pub(super) async fn try_candidates(&mut self) -> bool {
+        let (mut seen, mut trials, mut is_restructured) = (Vec::new(), 0, false);
+        while let Some((key, line)) = self
+            .next_candidate(&seen)
+            .filter(|_| trials < MOST_TRIALS && !self.is_stopped())
+        {
+            seen.push(line.fix.clone());
+            let Some(has_helped) = self.try_candidate(&key, &line).await else {
+                continue;
+            };
+            trials += 1;
+            if has_helped {
+                is_restructured |=
+                    line.fix.attribute_path().is_none() || attribute_of(&key).is_none();
+                self.learn_routes().await;
+                self.prune(false).await;
+            }
+        }
+        is_restructured
+    }
+
+    fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
+        let recipe = self
+            .context
+            .options
+            .planner(&self.best.analysis)
+            .recipe(self.type_name)?;
+        let proposals = Proposals {
+            recipe: &recipe,
+            analysis: &self.best.analysis,
+            table: &self.table,
+            outcome: &self.best.outcome,
+            family: self.context.options.searches.family(self.type_name),
+        };
+        let mut cells = Vec::from_iter(&self.best.outcome.cells);
+        cells.sort_by_key(|(_, cell)| !matches!(cell, Cell::Failed(_)));
+        cells.into_iter().find_map(|(key, cell)| {
+            let is_failed = matches!(cell, Cell::Failed(_));
+            let spare = self.spare.iter().filter(|one| {
+                is_failed && is_about(&one.fix, key) && one.kind != Kind::Optimisation
+            });
+            let proposed = proposals
+                .of(key, cell)
+                .into_iter()
+                .map(|fix| Line::new(fix, Kind::Remedy));
+            // Only a failure calls the user's own lines into question.
+            let line = spare.cloned().chain(proposed).find(|Line { fix, .. }| {
+                let is_same = |other: &Fix| other.entries == fix.entries;
+                !seen
+                    .iter()
+                    .chain(self.tried.iter().map(|one| &one.fix))
+                    .any(is_same)
+                    && !self.best.lines.iter().any(|one| is_same(&one.fix))
+                    && (is_failed || self.fixer.borrow().is_open(self.type_name, fix))
+            })?;
+            Some((key.clone(), line))
+        })
+    }
+
+    /// Repeats the cell with the line, and then all cells. `None` if the line gives no other provider.
+    async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
+        let mut lines = self.best.lines.clone();
+        lines.retain(|one| !one.fix.overlaps(&line.fix));
+        // The line may make others needless.
+        for other in lines
+            .iter_mut()
+            .filter(|one| one.fix.attribute_path() == line.fix.attribute_path())
+        {
+            other.proof.take_if(|_| line.fix.attribute_path().is_some());
+        }
+        lines.push(line.clone());
+        // It takes two arguments for one update to erase the other.
+        let needs_all = matches!(&self.best.outcome.cells[key], Cell::Failed(one) if one.cause == Cause::Overwritten);
+        let own = attribute_of(key)
+            .into_iter()
+            .chain(line.fix.attribute_path());
+        let scopes = [Some(BTreeSet::from_iter(own.map(str::to_owned))), None];
+        let purpose = format!("with {}", self.spelled(&line.fix));
+        for scope in scopes.into_iter().skip(usize::from(needs_all)) {
+            let is_whole = scope.is_none();
+            let mut attempt = self.attempt(lines.clone(), scope, &purpose).await?;
+            let gains = attempt.outcome.gains(&self.best.outcome);
+            let gain = gains.iter().find(|one| **one == key).or(gains.first());
+            match (attempt.outcome.loss(&self.best.outcome), gain) {
+                (None, Some(gain)) if is_whole => {
+                    attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, gain));
+                    self.best = attempt;
+                    return Some(true);
+                }
+                (None, Some(_)) => {}
+                (lost, _) => {
+                    let result = describe(&attempt.outcome, lost.unwrap_or(key));
+                    self.discard(line, result);
+                    break;
+                }
+            }
+        }
+        Some(false)
+    }
+
+    /// Whether a search may find what the resource lacks.
+    pub(super) fn may_lack_operations(&self) -> bool {
+        let (searches, outcome) = (&self.context.options.searches, &self.best.outcome);
+        let Some(recipe) = self
+            .context
+            .options
+            .planner(&self.best.analysis)
+            .recipe(self.type_name)
+        else {
+            return false;
+        };
+        let has_unused = searches.family(self.type_name).is_some_and(|family| {
+            let mut writes = family.updates.iter().chain(&family.deletes);
+            writes.any(|one| !uses(&self.best.analysis, &recipe.resource, one.index))
+        });
+        let is_replaced = |(step, path): &Key| {
+            *step == Step::Update && recipe.replaces(path) && !recipe.resource.import.contains(path)
+        };
+        let is_structural = |(key, failure): (&Key, &crate::outcome::Failure)| {
+            key.1.is_empty() || key.0 == Step::Update && failure.cause != Cause::ProviderWarning
+        };
+        searches.may_search(self.type_name)
+            && (outcome.failures().any(is_structural)
+                || has_unused && (!recipe.can_delete() || outcome.cells.keys().any(is_replaced)))
+    }
+}
+
+/// Whether the line may concern the cell.
+pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
+    match (fix.attribute_path(), attribute_of(key)) {
+        (Some(own), Some(path)) => body::is_within(own, path) || body::is_within(path, own),
+        (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
+        (None, _) => true,
+    }
+}

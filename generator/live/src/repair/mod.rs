@@ -1,0 +1,353 @@
+//! The test of one resource, and the loop that finds its mapping lines.
+//!
+//! The search, the experiment and the failed cells only propose lines. `prune` and `candidates` rebuild the provider
+//! with and without each, and keep one if a cell is better with it and no proven cell is lost.
+
+mod candidates;
+mod conclusion;
+mod proposals;
+mod prune;
+
+pub use conclusion::{Tested, Tried};
+
+use crate::context::Context;
+use crate::derive::{self, Fix};
+use crate::draft::edit;
+use crate::fix::Fixer;
+use crate::log::Observed;
+use crate::outcome::{Cause, Outcome, Step};
+use crate::table::Table;
+use crate::{experiment, lifecycle, search};
+use gen_lower::report::Analysis;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// A line for the whole object may let the experiment see more.
+const MOST_ROUNDS: usize = 3;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    Remedy,
+    /// It may do harm that no test shows, so the user decides.
+    Advice,
+    /// It repairs nothing, and must only do no harm.
+    Optimisation,
+}
+
+#[derive(Clone)]
+struct Line {
+    fix: Fix,
+    kind: Kind,
+    /// What happened without it.
+    proof: Option<String>,
+}
+
+impl Line {
+    fn new(fix: Fix, kind: Kind) -> Self {
+        Self {
+            fix,
+            kind,
+            proof: None,
+        }
+    }
+}
+
+/// A lifecycle with further lines.
+#[derive(Clone)]
+struct Attempt {
+    lines: Vec<Line>,
+    analysis: Rc<Analysis>,
+    outcome: Outcome,
+}
+
+struct Repair<'a, 'f> {
+    context: &'a Context<'a>,
+    fixer: &'a RefCell<Fixer<'f>>,
+    type_name: &'a str,
+    table: Table,
+    /// With the user's mapping. Under `--fix`, the search may come first, so that no provider loses objects.
+    baseline: Option<Attempt>,
+    best: Attempt,
+    /// Lines that were proposed, and are not among the best.
+    spare: Vec<Line>,
+    tried: Vec<Tried>,
+    notes: Vec<String>,
+}
+
+/// # Errors
+/// Why the resource cannot be tested.
+pub async fn run(
+    context: &Context<'_>,
+    fixer: &RefCell<Fixer<'_>>,
+    type_name: &str,
+) -> Result<Tested, String> {
+    let best = Attempt {
+        lines: Vec::new(),
+        analysis: fixer.borrow().without_assumption(type_name),
+        outcome: Outcome::default(),
+    };
+    let mut repair = Repair {
+        context,
+        fixer,
+        type_name,
+        table: Table::default(),
+        baseline: None,
+        best,
+        spare: Vec::new(),
+        tried: Vec::new(),
+        notes: Vec::new(),
+    };
+    let result = Box::pin(repair.improve()).await;
+    if result.is_err() {
+        fixer.borrow_mut().accept(type_name, &[]);
+    }
+    result?;
+    Ok(Box::pin(repair.conclude()).await)
+}
+
+impl Repair<'_, '_> {
+    async fn improve(&mut self) -> Result<(), String> {
+        let is_untestable = self
+            .context
+            .recipes(&self.best.analysis, self.type_name)
+            .is_err();
+        let is_first = match self.fixer.borrow().is_assumed(self.type_name) {
+            true => is_untestable,
+            false => self.context.options.searches.is_pending(self.type_name),
+        };
+        if is_first {
+            self.search().await?;
+            self.measure().await?;
+        } else {
+            self.measure().await?;
+            self.best.outcome = self.prove(&self.best.analysis, None).await?;
+            self.baseline = Some(self.best.clone());
+            if !self.may_improve() {
+                return Ok(());
+            }
+            if self.may_lack_operations() && self.search().await? {
+                self.measure().await?;
+            }
+        }
+        for round in 1..=MOST_ROUNDS {
+            self.try_derived().await?;
+            if !self.try_candidates().await
+                || !self.best.outcome.has_failures()
+                || round == MOST_ROUNDS
+            {
+                break;
+            }
+            self.measure().await?;
+        }
+        Ok(())
+    }
+
+    /// No line helps where the test has no values or no parent.
+    fn may_improve(&self) -> bool {
+        let mut failures = self.best.outcome.failures();
+        let is_blocked = failures.any(|((step, path), failure)| {
+            (*step, path.as_str()) == (Step::Create, "")
+                && matches!(failure.cause, Cause::Parent | Cause::InvalidConfiguration)
+        });
+        !is_blocked && !self.is_stopped() && self.fixer.borrow().can_draft()
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.context.server.stopped().is_some()
+    }
+
+    /// Adds the lines for the structure that a search finds. Returns whether there are any.
+    async fn search(&mut self) -> Result<bool, String> {
+        let fixes = match search::run(self.context, self.fixer, self.type_name).await? {
+            Ok(fixes) => fixes,
+            Err(why) => {
+                self.notes
+                    .push(format!("the search for other operations ended: {why}"));
+                return Ok(false);
+            }
+        };
+        let has_added = self.add(fixes);
+        self.learn_routes().await;
+        Ok(has_added)
+    }
+
+    /// Takes these lines for the best ones, until a lifecycle has tried them.
+    fn add(&mut self, fixes: Vec<Fix>) -> bool {
+        let mut lines = self.best.lines.clone();
+        lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Remedy)));
+        let is_new = lines.len() > self.best.lines.len();
+        let Some(analysis) = is_new.then(|| self.draft(&lines)).flatten() else {
+            return false;
+        };
+        let outcome = Outcome::default();
+        self.best = Attempt {
+            lines,
+            analysis,
+            outcome,
+        };
+        true
+    }
+
+    async fn learn_routes(&self) {
+        if let Some(resource) = self.best.analysis.model.resources.get(self.type_name) {
+            self.context
+                .server
+                .learn_routes(self.type_name, resource)
+                .await;
+        }
+    }
+
+    async fn measure(&mut self) -> Result<(), String> {
+        let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
+        let recipes = self.context.recipes(&analysis, self.type_name)?;
+        self.table = Box::pin(experiment::run(self.context, &analysis, &recipes, may_fix)).await?;
+        self.context.note(self.type_name, || {
+            Observed::Experiment(self.table.clone().into())
+        });
+        self.fixer
+            .borrow_mut()
+            .note_measured(self.type_name, &self.table);
+        Ok(())
+    }
+
+    fn derive(&self, table: &Table) -> derive::Derived {
+        let fixer = self.fixer.borrow();
+        fixer.derive(
+            self.type_name,
+            table,
+            &fixes(&self.best.lines),
+            self.best.analysis.clone(),
+        )
+    }
+
+    /// Tries all lines that the experiment calls for together, because many work only so, and then without each.
+    async fn try_derived(&mut self) -> Result<(), String> {
+        let earlier = self.best.clone();
+        // All that the experiment shows of a `PATCH` is void if the resource needs the `PUT`.
+        if self.table.needs_put.is_some() && !self.table.has_children {
+            let put = Table {
+                needs_put: self.table.needs_put.clone(),
+                ..Table::default()
+            };
+            if self.add(self.derive(&put).fixes) {
+                self.measure().await?;
+            }
+        }
+        if self.is_stopped() {
+            return Ok(());
+        }
+        let derived = self.derive(&self.table);
+        let advice = derived
+            .refused
+            .into_iter()
+            .map(|fix| Line::new(fix, Kind::Advice));
+        self.spare = advice.collect();
+        self.spare.extend(
+            derived
+                .alternatives
+                .into_iter()
+                .map(|fix| Line::new(fix, Kind::Remedy)),
+        );
+        self.add([derived.fixes, Vec::from_iter(derived.refresh.clone())].concat());
+        for line in self
+            .best
+            .lines
+            .iter_mut()
+            .filter(|one| Some(&one.fix) == derived.refresh.as_ref())
+        {
+            line.kind = Kind::Optimisation;
+        }
+        if !self.best.outcome.cells.is_empty() {
+            return Ok(());
+        }
+        self.best.outcome = self.prove(&self.best.analysis, None).await?;
+        if self.best.outcome.is_finished {
+            self.learn_routes().await;
+        }
+        let known = Some(earlier)
+            .filter(|one| !one.outcome.cells.is_empty())
+            .or(self.baseline.clone());
+        if let Some(known) = &known {
+            self.drop_if_useless(known).await;
+        }
+        self.prune(false).await;
+        if let Some(known) = known
+            && let Some(key) = self.best.outcome.loss(&known.outcome).cloned()
+        {
+            let worse = std::mem::replace(&mut self.best, known);
+            for line in &worse.lines {
+                self.discard(line, conclusion::describe(&worse.outcome, &key));
+            }
+        }
+        Ok(())
+    }
+
+    /// `None` if the mapping with these lines is invalid, or lacks the resource.
+    fn draft(&self, lines: &[Line]) -> Option<Rc<Analysis>> {
+        let (new, old) = (fixes(lines), fixes(&self.best.lines));
+        let mut changed = (new.iter().filter(|one| !old.contains(one)))
+            .chain(old.iter().filter(|one| !new.contains(one)));
+        let before = Some(&*self.best.analysis).filter(|_| changed.all(Fix::is_local));
+        let analysis = self.fixer.borrow().trial(self.type_name, &new, before)?;
+        analysis
+            .model
+            .resources
+            .contains_key(self.type_name)
+            .then(|| analysis.into())
+    }
+
+    async fn prove(
+        &self,
+        analysis: &Analysis,
+        scope: Option<BTreeSet<String>>,
+    ) -> Result<Outcome, String> {
+        let recipes = self.context.recipes(analysis, self.type_name)?;
+        Box::pin(lifecycle::run(
+            self.context,
+            analysis,
+            &recipes,
+            &self.table,
+            scope,
+        ))
+        .await
+    }
+
+    /// A lifecycle with these lines; `None` if there can be none. `purpose` is for the progress.
+    async fn attempt(
+        &self,
+        lines: Vec<Line>,
+        scope: Option<BTreeSet<String>>,
+        purpose: &str,
+    ) -> Option<Attempt> {
+        if let Some(baseline) = self.baseline.as_ref().filter(|_| lines.is_empty()) {
+            return Some(baseline.clone());
+        }
+        let analysis = self.draft(&lines).filter(|_| !self.is_stopped())?;
+        self.context.set_purpose(purpose);
+        let outcome = self.prove(&analysis, scope).await;
+        self.context.set_purpose("");
+        let outcome = outcome.ok().filter(|_| !self.is_stopped())?;
+        Some(Attempt {
+            lines,
+            analysis,
+            outcome,
+        })
+    }
+
+    /// The line as the report prints it.
+    fn spelled(&self, fix: &Fix) -> String {
+        edit::line(&self.fixer.borrow().located(self.type_name, fix))
+    }
+
+    fn discard(&mut self, line: &Line, result: String) {
+        if line.kind != Kind::Optimisation && self.tried.iter().all(|one| one.fix != line.fix) {
+            let (fix, line) = (line.fix.clone(), self.spelled(&line.fix));
+            self.tried.push(Tried { fix, line, result });
+        }
+    }
+}
+
+fn fixes(lines: &[Line]) -> Vec<Fix> {
+    lines.iter().map(|one| one.fix.clone()).collect()
+}

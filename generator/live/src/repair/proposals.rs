@@ -1,0 +1,334 @@
+//! The candidate lines for a cell, from the values in its requests and responses. None is trusted before its trial.
+
+use crate::body;
+use crate::derive::{self, Fix};
+use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
+use crate::plan::Recipe;
+use crate::searches::uses;
+use crate::table::Table;
+use crate::table::blame::named_arguments;
+use gen_lower::report::Analysis;
+use gen_model::model::{Kind, Presence, Sent};
+use gen_search::{Family, Operation, tree};
+use serde_json::{Value as Json, json};
+
+pub struct Proposals<'a> {
+    pub recipe: &'a Recipe,
+    pub analysis: &'a Analysis,
+    pub table: &'a Table,
+    pub outcome: &'a Outcome,
+    pub family: Option<Family>,
+}
+
+impl Proposals<'_> {
+    /// The likeliest first.
+    pub fn of(&self, (step, path): &Key, cell: &Cell) -> Vec<Fix> {
+        let failure = match (cell, step) {
+            (Cell::Failed(failure) | Cell::Limited(failure), _) => failure,
+            (Cell::NotApplicable(_), Step::Update) => return self.unused_updates(path),
+            (Cell::NotApplicable(_), Step::Destroy) => return self.unused_deletes(),
+            _ => return Vec::new(),
+        };
+        let mut all = Vec::new();
+        if let Some(keys) = &failure.place {
+            all.extend(derive::relocations(
+                self.table,
+                self.analysis,
+                self.recipe,
+                path,
+                keys,
+            ));
+        }
+        if failure.cause == Cause::Rejected
+            && matches!(step, Step::Update | Step::Remove | Step::Drift)
+        {
+            all.extend(self.named_by_error(path, failure));
+        }
+        let is_unconfigured = body::get(&failure.config, path).is_null();
+        match step {
+            Step::Plan | Step::Import | Step::Remove if is_unconfigured => {
+                all.extend(self.removals(*step, path))
+            }
+            Step::Update if failure.cause == Cause::Overwritten => all.extend(bodies()),
+            Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence()),
+            _ => {}
+        }
+        all.extend(failure.advice.iter().map(advised));
+        all
+    }
+
+    fn unused(&self, all: impl Fn(&Family) -> &Vec<Operation>) -> Vec<String> {
+        let all = self.family.iter().flat_map(all);
+        let unused = all.filter(|one| !uses(self.analysis, &self.recipe.resource, one.index));
+        unused.map(Operation::call).collect()
+    }
+
+    /// For an argument whose change replaces an object that has no update.
+    fn unused_updates(&self, path: &str) -> Vec<Fix> {
+        let (resource, create) = (
+            &self.recipe.resource,
+            &self.recipe.resource.operations.create,
+        );
+        let has_sample = self.outcome.is_proven(Step::Create, path) && self.recipe.replaces(path);
+        let is_key = resource.import.iter().any(|one| one == path)
+            || self.recipe.name.as_deref() == Some(path);
+        if !has_sample || is_key || resource.operations.update.is_some() {
+            return Vec::new();
+        }
+        // Where the name is the key, a second create can only fail or change the object.
+        let is_named = self
+            .recipe
+            .name
+            .as_ref()
+            .is_some_and(|name| resource.import.last() == Some(name));
+        let upsert = is_named.then(|| format!("{} {}", create.method.as_str(), create.path));
+        let fix = |call: String| {
+            Fix::new(
+                &["update"],
+                call.as_str(),
+                &format!("{call} changes the object in place"),
+            )
+        };
+        self.unused(|family| &family.updates)
+            .into_iter()
+            .chain(upsert)
+            .map(fix)
+            .collect()
+    }
+
+    fn unused_deletes(&self) -> Vec<Fix> {
+        let entry = self
+            .analysis
+            .mapping
+            .resources
+            .get(self.analysis.short(&self.recipe.type_name));
+        if self.recipe.is_singleton()
+            || entry.is_some_and(|one| one.on_destroy.is_some())
+            || self.recipe.can_delete()
+        {
+            return Vec::new();
+        }
+        let fixes = |call: String| {
+            let evidence = format!("{call} deletes the object");
+            [json!(call), json!({"call": call, "body": "full"})]
+                .map(|entry| Fix::new(&["delete"], entry, &evidence))
+        };
+        self.unused(|family| &family.deletes)
+            .into_iter()
+            .flat_map(fixes)
+            .collect()
+    }
+
+    /// The arguments that the error of an update names, and that its request lacked.
+    fn named_by_error(&self, path: &str, failure: &Failure) -> Vec<Fix> {
+        let (mut all, mut last) = (Vec::new(), Vec::new());
+        let Some(rejection) = failure.rejection() else {
+            return all;
+        };
+        for (name, attribute) in named_arguments(self.recipe, &rejection.body) {
+            let evidence = format!("an update without it returns {}", rejection.status);
+            let fix = |key, value: Json| Fix::attribute(name, key, value, &evidence);
+            match body::get(&failure.config, name) {
+                Json::Null if attribute.presence != Presence::Required => {
+                    let default = self.initial(name).or(empty(&attribute.kind));
+                    all.extend(
+                        default
+                            .into_iter()
+                            .chain([Json::Null])
+                            .map(|value| fix("default", value)),
+                    );
+                    last.extend((name != path).then(|| fix("required", true.into())));
+                }
+                _ if attribute.sent == Sent::OnCreate => all.push(fix("replace", false.into())),
+                _ => {}
+            }
+        }
+        all.extend(bodies().filter(|_| !last.is_empty()));
+        [all, last].concat()
+    }
+
+    /// What every new object has, unless that may be a reference or a time.
+    fn initial(&self, path: &str) -> Option<Json> {
+        derive::setting(self.table, self.analysis, self.recipe, path)
+    }
+
+    /// The ways of making an argument that is not configured what it is in a new object.
+    fn removals(&self, step: Step, path: &str) -> Vec<Fix> {
+        let is_optional = |path: &str| {
+            let presence = self.recipe.attribute(path).map(|one| one.presence);
+            matches!(
+                presence,
+                Some(Presence::Optional | Presence::OptionalComputed)
+            )
+        };
+        let is_decided = (self.recipe.attribute(path))
+            .is_some_and(|one| derive::is_stated(one, &["default", "computed"]));
+        let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
+        if !is_optional(path) || is_decided && is_limited {
+            return Vec::new();
+        }
+        let default = |value: Json| {
+            Fix::attribute(
+                path,
+                "default",
+                value.clone(),
+                &format!("a new object has {value}"),
+            )
+        };
+        let mut all = Vec::from_iter(self.initial(path).map(default));
+        let clear = |how: &str, what| {
+            Fix::attribute(
+                path,
+                "clear",
+                how,
+                &format!("{what} clears it on the server"),
+            )
+        };
+        if step == Step::Remove {
+            all.extend([
+                clear("send_null", "null"),
+                clear("send_empty", "an empty value"),
+            ]);
+            let outer = path
+                .rsplit_once('.')
+                .map(|(outer, _)| outer)
+                .filter(|outer| is_optional(outer));
+            all.extend(outer.map(|outer| {
+                Fix::attribute(
+                    outer,
+                    "default",
+                    json!({}),
+                    "only the object clears its members",
+                )
+            }));
+        }
+        let is_rejected = matches!(self.outcome.cell(step, path), Some(Cell::Failed(one) | Cell::Limited(one)) if one.rejection().is_some());
+        match step {
+            Step::Remove if !is_rejected => {}
+            Step::Remove
+                if self
+                    .table
+                    .created
+                    .iter()
+                    .any(|one| !body::get(&one.config, path).is_null()) =>
+            {
+                all.push(Fix::attribute(
+                    path,
+                    "required",
+                    true,
+                    "the server rejects its removal",
+                ));
+            }
+            Step::Remove => all.push(Fix::attribute(
+                path,
+                "default",
+                "server",
+                "the server rejects its removal",
+            )),
+            _ => all.push(Fix::attribute(
+                path,
+                "default",
+                "server",
+                "the server fills in a value",
+            )),
+        }
+        all
+    }
+
+    /// The values that only the read of a deleted object had, which the list lacked.
+    fn signs_of_absence(&self) -> Vec<Fix> {
+        let deletion = self.table.deletion.iter();
+        let Some(after) = deletion
+            .filter(|one| one.is_unlisted && one.after.status < 300)
+            .map(|one| &one.after)
+            .next()
+        else {
+            return Vec::new();
+        };
+        let existing = Vec::from_iter(self.table.reads());
+        let mut places = Vec::from_iter(
+            existing
+                .iter()
+                .take(1)
+                .flat_map(|read| tree::leaves(read))
+                .map(|(keys, _)| keys),
+        );
+        places.retain(|keys| {
+            let [own, first] = [&after.body, existing[0]].map(|read| tree::get(read, keys));
+            // A user may give an argument that value.
+            let is_argument = crate::plan::arguments(&self.recipe.resource.attributes, 0)
+                .iter()
+                .any(|(path, _)| {
+                    self.recipe
+                        .wire_keys(path)
+                        .first()
+                        .is_some_and(|key| keys.contains(key))
+                });
+            !is_argument
+                && !body::is_empty(first)
+                && existing.iter().all(|read| tree::get(read, keys) != own)
+        });
+        let fix = |keys: &tree::Steps| {
+            let mut sign = Json::Null;
+            tree::put(&mut sign, keys, tree::get(&after.body, keys).clone());
+            let evidence = format!(
+                "only the read of a deleted object had this `{}`",
+                tree::spelled(keys)
+            );
+            Fix::new(
+                &["read", "gone"],
+                json!([404, {"status": after.status, "body": sign}]),
+                &evidence,
+            )
+        };
+        places.iter().take(3).map(fix).collect()
+    }
+}
+
+fn bodies() -> impl Iterator<Item = Fix> {
+    let all = [
+        ("full", "all arguments"),
+        ("echo", "the whole object as it was read"),
+    ];
+    all.into_iter().map(|(body, what)| {
+        Fix::new(
+            &["update", "body"],
+            body,
+            &format!("the update needs {what}"),
+        )
+    })
+}
+
+fn empty(kind: &Kind) -> Option<Json> {
+    match kind {
+        Kind::String => Some(json!("")),
+        Kind::List(_) | Kind::Set(_) => Some(json!([])),
+        Kind::Map(_) | Kind::Object(_) => Some(json!({})),
+        Kind::Boolean => Some(json!(false)),
+        _ => None,
+    }
+}
+
+/// The line of a diagnostic, with one entry for each key of an attribute or an operation.
+fn advised(entry: &Json) -> Fix {
+    fn add(keys: Vec<String>, value: &Json, fix: &mut Fix) {
+        let is_section = match &keys[..] {
+            [] => true,
+            [section] | [section, _] if section == "attributes" => true,
+            [step] => ["create", "read", "update", "delete"].contains(&step.as_str()),
+            _ => false,
+        };
+        match value.as_object().filter(|_| is_section) {
+            Some(all) => all.iter().for_each(|(key, one)| {
+                add([&keys[..], std::slice::from_ref(key)].concat(), one, fix)
+            }),
+            None => fix.entries.push((keys, value.clone())),
+        }
+    }
+    let mut fix = Fix {
+        entries: Vec::new(),
+        evidence: "the provider's diagnostic suggests it".to_owned(),
+    };
+    add(Vec::new(), entry, &mut fix);
+    fix
+}

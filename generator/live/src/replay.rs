@@ -1,0 +1,71 @@
+//! Adds the entries of a saved run.
+
+use crate::context::Context;
+use crate::derive::Fix;
+use crate::fix::Fixer;
+use crate::log::{Event, Log, Observed};
+use crate::search;
+
+/// # Errors
+/// The log belongs to another document or mapping.
+pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String> {
+    for Event { resource, observed } in &log.events {
+        if !fixer.analysis.model.resources.contains_key(resource) {
+            return Err(format!(
+                "the log has `{resource}`, and the provider does not"
+            ));
+        }
+        match observed {
+            Observed::Search(entries) => {
+                let fixes = search::replay(context, fixer, resource, entries)?;
+                let is_lost = fixes.is_empty()
+                    && !fixer
+                        .without_assumption(resource)
+                        .model
+                        .resources
+                        .contains_key(resource);
+                if !log.has_trials() || is_lost {
+                    fixer.accept(resource, &fixes);
+                }
+            }
+            Observed::Experiment(table) => {
+                fixer.note_measured(resource, table);
+                if !log.has_trials() {
+                    let mut derived = fixer.derive(resource, table, &[], fixer.analysis.clone());
+                    derived.fixes.extend(derived.refresh);
+                    fixer.accept(resource, &derived.fixes);
+                }
+            }
+            Observed::Written(lines) => {
+                let fixes = lines
+                    .iter()
+                    .map(|line| parse(line).filter(|fix| fixer.is_open(resource, fix)));
+                let fixes = fixes.collect::<Option<Vec<_>>>();
+                let fixes = fixes
+                    .filter(|all| all.is_empty() || fixer.trial(resource, all, None).is_some());
+                fixer.accept(
+                    resource,
+                    &fixes.ok_or(format!(
+                        "its entries for `{resource}` do not fit the mapping"
+                    ))?,
+                );
+            }
+            Observed::Rejection => {
+                fixer.withdraw(resource, |key| ["attributes", "then"].contains(&key))
+            }
+            Observed::Failure => fixer.withdraw(resource, |_| true),
+        }
+    }
+    Ok(())
+}
+
+fn parse((entries, evidence): &(String, String)) -> Option<Fix> {
+    let fix = Fix {
+        entries: serde_json::from_str(entries).ok()?,
+        evidence: evidence.clone(),
+    };
+    fix.entries
+        .iter()
+        .all(|(keys, _)| !keys.is_empty())
+        .then_some(fix)
+}

@@ -1,0 +1,303 @@
+//! The report of one resource, from the cells of its outcome.
+
+use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
+use crate::body;
+use crate::context::Context;
+use crate::fix::Fixer;
+use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
+use crate::repair::Tested;
+use crate::server::{Exchange, MASK};
+use gen_lower::report::one_line;
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
+
+const LONGEST_BODY: usize = 600;
+/// An error is shown whole, unless it is a page of its own.
+const LONGEST_ERROR: usize = 8000;
+pub const STOPPED: &str = "the run stopped before its test had finished; run it again";
+
+pub struct Writer<'a> {
+    pub context: &'a Context<'a>,
+    pub fixer: &'a Fixer<'a>,
+    pub tested: &'a Tested,
+    pub type_name: &'a str,
+}
+
+impl Writer<'_> {
+    pub fn resource(&self) -> ResourceReport {
+        let outcome = &self.tested.outcome;
+        let steps = Step::ALL
+            .into_iter()
+            .filter_map(|step| Some((step, self.verdict(step)?)));
+        let mut report = ResourceReport {
+            steps: steps.collect(),
+            arguments: self.arguments(),
+            unused: self.tested.unused.clone(),
+            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
+            unreturned: outcome.unreturned.clone(),
+            requests: self.tested.requests,
+            ..ResourceReport::default()
+        };
+        for (key, cell) in &outcome.cells {
+            let is_unseen = cell.reason().is_some()
+                && outcome.unreturned.contains(&key.1)
+                && key.0 == Step::Import;
+            let Some(reason) = cell.reason().filter(|_| cell.is_open() || is_unseen) else {
+                continue;
+            };
+            match attribute_of(key) {
+                Some(path) => drop(
+                    report
+                        .unverified
+                        .entry(path.to_owned())
+                        .or_insert(self.clean(reason)),
+                ),
+                None => drop(report.waived.insert(key.0, self.clean(reason))),
+            }
+        }
+        let reason = "the create takes it, and the provider has no argument for it";
+        report.unverified.extend(
+            outcome
+                .lacking
+                .iter()
+                .map(|name| (name.clone(), reason.to_owned())),
+        );
+        report.skipped = self
+            .shortfall(outcome, &report)
+            .filter(|_| !outcome.has_failures());
+        report.verdict = match () {
+            () if outcome.has_failures() => Status::Failed,
+            () if report.skipped.is_some() => Status::Skipped,
+            () if outcome.cells.values().any(Cell::is_open) => Status::Incomplete,
+            () => Status::Passed,
+        };
+        report
+    }
+
+    /// The plan after the create is a part of the check `create`.
+    fn arguments(&self) -> BTreeMap<String, BTreeMap<Step, Check>> {
+        let mut all = BTreeMap::<String, BTreeMap<Step, Check>>::new();
+        for (key, cell) in &self.tested.outcome.cells {
+            let Some(path) = attribute_of(key) else {
+                continue;
+            };
+            let reason = self.clean(cell.reason().unwrap_or_default());
+            let check = match cell {
+                Cell::Proven => Check::Proven,
+                Cell::Failed(failure) => Check::Failed(failure.cause.to_string()),
+                Cell::Limited(_) | Cell::NotTried(_) => Check::NotTried(reason),
+                Cell::NotApplicable(_) => Check::NotApplicable(reason),
+            };
+            let step = if key.0 == Step::Plan {
+                Step::Create
+            } else {
+                key.0
+            };
+            all.entry(path.to_owned()).or_default().insert(step, check);
+        }
+        all
+    }
+
+    /// Why a test in which nothing failed has proved too little to pass.
+    fn shortfall(&self, outcome: &Outcome, report: &ResourceReport) -> Option<String> {
+        let has_run = |step: Step| {
+            matches!(report.steps.get(&step), Some(Verdict::Passed)) || self.waiver(step).is_some()
+        };
+        let is_updatable =
+            |path: &String| outcome.cell(Step::Update, path).is_some_and(Cell::is_open);
+        let has_changed = [Step::Update, Step::Rename, Step::Reference]
+            .into_iter()
+            .any(has_run);
+        let reason = match () {
+            () if !outcome.is_finished => STOPPED,
+            () if !has_run(Step::Plan) => {
+                "no operation reads the object, so nothing shows that the server stored it; set `read` in the mapping"
+            }
+            () if !has_changed && report.unverified.keys().any(is_updatable) => {
+                "no update was verified; give a value under `update` in the `--overrides` file"
+            }
+            () => return None,
+        };
+        Some(reason.to_owned())
+    }
+
+    fn waiver(&self, step: Step) -> Option<&str> {
+        let overrides = &self.context.options.overrides["resources"][self.type_name];
+        overrides["not_applicable"][step.to_string()].as_str()
+    }
+
+    /// `None` if the step was not reached.
+    fn verdict(&self, step: Step) -> Option<Verdict> {
+        let outcome = &self.tested.outcome;
+        let own = outcome
+            .cells
+            .iter()
+            .filter(|(key, _)| outcome.reported_step(key) == step);
+        let problems = own.clone().filter_map(|(key, cell)| match cell {
+            Cell::Failed(failure) => Some(self.problem(key, failure)),
+            _ => None,
+        });
+        let problems = Vec::from_iter(problems);
+        // An update that no read shows has still been accepted.
+        let has_run = |(key, cell): (&Key, &Cell)| {
+            cell.reason().is_none() || key.0 == Step::Update && outcome.unreturned.contains(&key.1)
+        };
+        let reason = || {
+            let first = own.clone().min_by_key(|(_, cell)| !cell.is_open());
+            self.waiver(step)
+                .or(first.and_then(|(_, cell)| cell.reason()))
+        };
+        Some(match () {
+            () if !problems.is_empty() => Verdict::Failed(problems),
+            () if own.clone().any(has_run) => Verdict::Passed,
+            () if !outcome.is_finished => return None,
+            () => Verdict::NotApplicable(
+                self.clean(reason().unwrap_or("the resource has nothing for this step")),
+            ),
+        })
+    }
+
+    fn problem(&self, key: &Key, failure: &Failure) -> Problem {
+        let step = key.0;
+        let suggestion = self.tested.remedies.get(key).map_or(&[][..], Vec::as_slice);
+        let status = failure.rejection().map_or(0, |one| one.status);
+        let fault = match (failure.cause, status) {
+            _ if !suggestion.is_empty() => Fault::Document,
+            (Cause::Parent, _) => Fault::Parent,
+            (_, 401..=403 | 429) | (Cause::Timeout, _) => Fault::Server,
+            (Cause::InvalidConfiguration, _) => Fault::Values,
+            (_, 400 | 404 | 409 | 422) if step == Step::Create => Fault::Values,
+            // The guard has refused the create.
+            (Cause::ProviderError, _)
+                if step == Step::Create && !failure.traffic.iter().any(|one| one.is_write()) =>
+            {
+                Fault::Values
+            }
+            (_, 400 | 409 | 422) if step == Step::Update => Fault::Values,
+            (_, 404 | 405 | 501) => Fault::Document,
+            (_, 500..) => Fault::Server,
+            _ => Fault::Gen,
+        };
+        let exchange = failure
+            .exchange()
+            .filter(|_| failure.cause != Cause::Parent);
+        let wants_value = fault == Fault::Values || step == Step::Create && status >= 500;
+        let tried = self
+            .tested
+            .tried
+            .iter()
+            .filter(|one| suggestion.is_empty() && one.is_about(key));
+        let tried = tried.map(|one| Entry {
+            line: one.line.clone(),
+            evidence: one.result.clone(),
+            is_action: false,
+        });
+        let value = |at: usize| {
+            let value = &failure.values.as_ref()?[at];
+            let is_hidden = (failure.attribute.split('.'))
+                .any(|name| self.context.server.is_hidden(name, value));
+            Some(if is_hidden {
+                MASK.to_owned()
+            } else {
+                self.shortened(&self.context.server.show(value), LONGEST_BODY)
+            })
+        };
+        Problem {
+            cause: failure.cause,
+            fault,
+            attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
+            detail: self.clean(&failure.message),
+            request: exchange.map(|one| self.request(one)),
+            response: exchange.map(|one| self.response(one)),
+            configuration: (!failure.config.is_null())
+                .then(|| self.with_body("", &failure.config, LONGEST_BODY)),
+            sent: value(0),
+            stored: value(1),
+            suggestion: suggestion.iter().map(Entry::from).collect(),
+            tried: tried.collect(),
+            r#override: (wants_value && suggestion.is_empty())
+                .then(|| self.override_for(step, failure)),
+            traffic: failure
+                .traffic
+                .iter()
+                .flat_map(|one| [self.request(one), format!("  {}", self.response(one))])
+                .collect(),
+        }
+    }
+
+    /// Names the argument that the server's message mentions.
+    fn override_for(&self, step: Step, failure: &Failure) -> String {
+        let error = failure
+            .rejection()
+            .map_or_else(|| failure.message.as_str().into(), |one| one.body.clone());
+        let mut words = body::words(&error);
+        // The keys of the error body name no argument.
+        for key in body::members(&error)
+            .iter()
+            .filter(|one| !one.value.is_array())
+            .map(body::Member::key)
+        {
+            if let Some(index) = words.iter().position(|word| *word == key) {
+                words.swap_remove(index);
+            }
+        }
+        let attributes = self
+            .fixer
+            .analysis
+            .model
+            .resources
+            .get(self.type_name)
+            .into_iter()
+            .flat_map(|one| &*one.attributes);
+        let mut mentioned: Vec<_> = attributes
+            .filter(|(_, one)| words.contains(&body::normalised(&one.wire)))
+            .map(|(name, _)| name.as_str())
+            .collect();
+        mentioned.sort_by_key(|name| failure.config.get(name).is_none());
+        let own = Some(body::root(&failure.attribute)).filter(|name| !name.is_empty());
+        let key = if step == Step::Create {
+            "create"
+        } else {
+            "update"
+        };
+        format!(
+            "resources: {{{}: {{{key}: {{{}: VALUE}}}}}}",
+            self.type_name,
+            own.or(mentioned.first().copied()).unwrap_or("ARGUMENT")
+        )
+    }
+
+    fn clean(&self, text: &str) -> String {
+        one_line(&self.context.server.mask(text))
+    }
+
+    fn request(&self, exchange: &Exchange) -> String {
+        self.with_body(&exchange.line(), &exchange.sent, LONGEST_BODY)
+    }
+
+    fn response(&self, exchange: &Exchange) -> String {
+        let limit = if exchange.is_success() {
+            LONGEST_BODY
+        } else {
+            LONGEST_ERROR
+        };
+        self.with_body(&exchange.status.to_string(), &exchange.body, limit)
+    }
+
+    fn with_body(&self, start: &str, body: &Json, limit: usize) -> String {
+        let body = if body.is_null() {
+            String::new()
+        } else {
+            self.context.server.show(body)
+        };
+        self.shortened(&format!("{start} {body}"), limit)
+    }
+
+    fn shortened(&self, text: &str, limit: usize) -> String {
+        let text = self.clean(text.trim());
+        match text.char_indices().nth(limit) {
+            Some((end, _)) => format!("{}…", &text[..end]),
+            None => text,
+        }
+    }
+}
