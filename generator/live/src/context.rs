@@ -2,7 +2,7 @@
 
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
-use crate::plan::{Adjustments, Changes, Recipe};
+use crate::plan::{Adjustments, Changes, TestPlan};
 use crate::server::{Journal, Server, Store};
 use gen_declared as declared;
 use gen_lower::report::Analysis;
@@ -86,9 +86,9 @@ impl<'a> Context<'a> {
     }
 
     /// The context of one more test, which may run concurrently with the others.
-    pub fn lane(&self) -> Self {
+    pub fn worker(&self) -> Self {
         Self {
-            server: self.server.new_lane(),
+            server: self.server.new_worker(),
             activity: Rc::default(),
             ..self.clone()
         }
@@ -126,13 +126,17 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The recipes of the resource and of all that it needs, parents first.
+    /// The test plans of the resource and of all that it needs, parents first.
     ///
     /// # Errors
     /// Why it cannot be tested.
-    pub fn recipes(&self, analysis: &Analysis, type_name: &str) -> Result<Vec<Recipe>, String> {
-        let recipes = self.options.planner(analysis).with_parents(type_name)?;
-        match recipes
+    pub fn test_plans(
+        &self,
+        analysis: &Analysis,
+        type_name: &str,
+    ) -> Result<Vec<TestPlan>, String> {
+        let test_plans = self.options.planner(analysis).with_parents(type_name)?;
+        match test_plans
             .iter()
             .find(|one| !self.confirmed.contains(&one.type_name))
         {
@@ -140,7 +144,7 @@ impl<'a> Context<'a> {
                 "it now needs `{}`, which was not confirmed; run the test again",
                 other.type_name
             )),
-            None => Ok(recipes),
+            None => Ok(test_plans),
         }
     }
 

@@ -2,16 +2,16 @@
 //!
 //! `plan` decides what to create, and `schedule` in which order. For each resource, `lifecycle` takes the provider
 //! through its checks, and gives an `outcome`. `search`, and `derive` with the `table` of the `experiment`, propose
-//! mapping lines. `repair` tries each in further lifecycles, and `fix` writes those that help. All work on a `bench`,
+//! mapping lines. `repair` tries each in further lifecycles, and `fix` writes those that help. All work on a `fixture`,
 //! and reach the API only through `server`, which guards and journals every write.
 
-mod bench;
 mod body;
 mod context;
 mod derive;
 mod draft;
 mod experiment;
 mod fix;
+mod fixture;
 mod lifecycle;
 mod log;
 mod marks;
@@ -68,7 +68,7 @@ pub async fn run(
         .iter()
         .flat_map(|(_, created)| created.clone());
     let context = Context::start(options, journal, store, progress, confirmed.collect()).await?;
-    bench::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
+    fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
     let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, rebuild));
     let results = schedule::run(&context, &fixer, &selection).await;
     let mut fixer = fixer.into_inner();

@@ -60,11 +60,11 @@ impl Options {
             .keys()
             .filter(|name| is_wanted(name))
         {
-            let recipes = planner.with_parents(name).unwrap_or_else(|reason| {
+            let test_plans = planner.with_parents(name).unwrap_or_else(|reason| {
                 selection.skipped.insert(name.clone(), reason);
                 Vec::new()
             });
-            for own in recipes.into_iter().map(|one| one.type_name) {
+            for own in test_plans.into_iter().map(|one| one.type_name) {
                 if (with_parents || is_wanted(&own))
                     && selection.tests.iter().all(|(known, _)| *known != own)
                 {

@@ -43,7 +43,7 @@ pub async fn run(
             tasks.push(async move {
                 (
                     &test.0,
-                    Box::pin(self::test(&context.lane(), fixer, &test.0)).await,
+                    Box::pin(self::test(&context.worker(), fixer, &test.0)).await,
                 )
             });
         }
@@ -61,7 +61,7 @@ pub async fn run(
         results.insert(type_name.clone(), result);
     }
     for type_name in repeated {
-        let alone = Box::pin(test(&context.lane(), fixer, type_name)).await;
+        let alone = Box::pin(test(&context.worker(), fixer, type_name)).await;
         if context.server.stopped().is_some() {
             break;
         }

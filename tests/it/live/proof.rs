@@ -280,18 +280,21 @@ fn a_fault_without_a_remedy_is_one_entry_with_its_evidence() {
 
 #[test]
 fn a_long_step_is_reported_every_ten_seconds() {
-    let mut deleted = None;
-    let shop = Shop::start(move |call| match (call.method, deleted) {
-        ("DELETE", None) => {
-            deleted = Some((std::time::Instant::now(), &*call.path.to_owned().leak()));
-            (204, Json::Null)
+    let mut created = None;
+    let shop = Shop::start(move |call| {
+        let (status, mut body) = call.usual();
+        if body.is_object() && status < 300 {
+            let age = created
+                .get_or_insert_with(std::time::Instant::now)
+                .elapsed();
+            body["status"] = if age.as_secs() < 14 {
+                "creating"
+            } else {
+                "ready"
+            }
+            .into();
         }
-        (_, Some((at, path))) if at.elapsed().as_secs() >= 12 => {
-            call.objects.remove(path);
-            call.usual()
-        }
-        ("DELETE", Some((_, path))) if path == call.path => (204, Json::Null),
-        _ => call.usual(),
+        (status, body)
     });
     let output = shop.project.command("van --yes").output().unwrap();
     let progress = String::from_utf8_lossy(&output.stderr);

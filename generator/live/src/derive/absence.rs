@@ -232,7 +232,7 @@ pub fn flag(facts: &Facts) -> Vec<Need> {
         let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
         // Users may set an argument to that value too.
         let mut all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
-        (!all.any(|(path, _)| facts.recipe.wire_keys(&path) == keys)).then_some(())?;
+        (!all.any(|(path, _)| facts.test_plan.wire_keys(&path) == keys)).then_some(())?;
         let evidence = format!(
             "a deleted object can still be read, with `{}` set to {}",
             keys.join("."),

@@ -55,7 +55,7 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
     let observed = responses.into_iter().filter_map(|(key, operation, body)| {
         let (operation, body) = (operation.filter(|one| !is_opaque(&one.unwraps))?, body?);
         let pointer = tree::pointer(&trace::envelope(
-            facts.recipe,
+            facts.test_plan,
             facts.config(),
             body,
             &table.token,
@@ -198,7 +198,7 @@ pub fn id(facts: &Facts) -> Vec<Need> {
     let refused = facts.table.refused_id.as_ref();
     let refused = refused.filter(|name| {
         facts
-            .recipe
+            .test_plan
             .attribute(name)
             .is_some_and(crate::plan::is_argument)
     });
@@ -217,13 +217,13 @@ pub fn id(facts: &Facts) -> Vec<Need> {
 /// A required id in whose place the new object has an unrelated one.
 fn replaced_id(facts: &Facts) -> Option<Fix> {
     let (name, created) = (facts.resource.import.last()?, facts.table.created.as_ref()?);
-    let attribute = facts.recipe.attribute(name)?;
+    let attribute = facts.test_plan.attribute(name)?;
     let sent = body::text(body::get(&created.config, name))?;
     let stored = body::text(body::get(&facts.decoded(facts.table.first_read()?), name))?;
     let is_replaced = created.id.as_ref() == Some(&stored)
         && normalised(&stored) != normalised(&sent)
         && !stored.to_lowercase().contains(&facts.table.token);
-    let applies = attribute.presence == Presence::Required && !facts.recipe.is_overridden(name);
+    let applies = attribute.presence == Presence::Required && !facts.test_plan.is_overridden(name);
     (is_replaced && applies)
         .then(|| Fix::attribute(name, "computed", true, "the server assigns its own"))
 }
@@ -293,10 +293,10 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         .operations
         .list
         .as_ref()
-        .zip(facts.recipe.name.as_ref());
+        .zip(facts.test_plan.name.as_ref());
     if let Some((list, name)) = listed.filter(|_| fixes.is_empty()) {
         let find =
-            json!({"list": call(list), "where": {facts.recipe.wire_keys(name).join("."): name}});
+            json!({"list": call(list), "where": {facts.test_plan.wire_keys(name).join("."): name}});
         fixes.push(Fix::new(
             &["find"],
             find,

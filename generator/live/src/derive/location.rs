@@ -3,7 +3,7 @@
 use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
 use crate::body::{self, covers};
-use crate::plan::{DEEPEST, Recipe, arguments};
+use crate::plan::{DEEPEST, TestPlan, arguments};
 use crate::table::trace::{EACH, Trace, select};
 use crate::table::{Argument, Table, Write};
 use gen_lower::report::Analysis;
@@ -40,7 +40,7 @@ impl Sighting<'_> {
             .map(|(end, _)| &self.path[..end]);
         let is_unread = |path: &&str| {
             facts
-                .recipe
+                .test_plan
                 .attribute(path)
                 .is_some_and(|one| !one.is_readable())
         };
@@ -61,7 +61,7 @@ impl Sighting<'_> {
 
 /// An update shows more than a create, and a create with a tracer more than one with the first values.
 pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
-    let attribute = facts.recipe.attribute(path)?;
+    let attribute = facts.test_plan.attribute(path)?;
     let of = |value, read, trace| Sighting {
         path: path.to_owned(),
         attribute,
@@ -198,11 +198,11 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
 pub fn relocations(
     table: &Table,
     analysis: &Analysis,
-    recipe: &Recipe,
+    test_plan: &TestPlan,
     path: &str,
     keys: &[String],
 ) -> Vec<Fix> {
-    let sighting = recipe.attribute(path).map(|attribute| Sighting {
+    let sighting = test_plan.attribute(path).map(|attribute| Sighting {
         path: path.to_owned(),
         attribute,
         value: &Json::Null,
@@ -210,7 +210,7 @@ pub fn relocations(
         trace: Trace::At(keys.to_vec()),
     });
     let need =
-        sighting.and_then(|one| relocation(&Facts::new(table, analysis, recipe), &one, keys));
+        sighting.and_then(|one| relocation(&Facts::new(table, analysis, test_plan), &one, keys));
     need.map(|need| need.0).unwrap_or_default()
 }
 
@@ -222,7 +222,7 @@ fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Nee
         around.iter().fold(fix, add)
     };
     let always = |fix: Fix| with_around(fix.and(&["attributes", path, "read"], "always"));
-    if inside == facts.recipe.wire_keys(path) {
+    if inside == facts.test_plan.wire_keys(path) {
         let fix = sighting.fix(
             "read",
             "always",
@@ -233,14 +233,14 @@ fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Nee
     }
     let mut others = arguments(&facts.resource.attributes, 1).into_iter();
     if others.any(|(other, one)| {
-        other != path && one.is_readable() && facts.recipe.wire_keys(&other) == inside
+        other != path && one.is_readable() && facts.test_plan.wire_keys(&other) == inside
     }) {
         return None;
     }
     // A member is found below its object.
     let outer = path
         .rsplit_once('.')
-        .map(|(parent, _)| facts.recipe.wire_keys(parent))
+        .map(|(parent, _)| facts.test_plan.wire_keys(parent))
         .unwrap_or_default();
     let from = tree::spelled(
         inside
@@ -274,7 +274,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
                 .is_some_and(|write| write.reads().is_some())
         });
     // Any other sample may have been dropped as invalid, or for want of another argument.
-    let is_valid = facts.recipe.is_overridden(path)
+    let is_valid = facts.test_plan.is_overridden(path)
         || attribute.presence == Presence::Required
         || facts.table.demanded.contains(path)
         || sighting
@@ -289,7 +289,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
         && !is_listed_for_others(facts, path);
     let is_address = facts.resource.import.contains(path)
         || facts
-            .recipe
+            .test_plan
             .references
             .get(path)
             .is_some_and(|one| one.is_parent);
@@ -330,7 +330,7 @@ pub fn stamps(facts: &Facts) -> Vec<Need> {
     let added = open.flat_map(|(path, _)| {
         let around = path
             .rsplit_once('.')
-            .map(|(parent, _)| facts.recipe.wire_keys(parent))
+            .map(|(parent, _)| facts.test_plan.wire_keys(parent))
             .unwrap_or_default();
         let names = body::get(&decoded, &path)
             .as_object()
@@ -344,7 +344,7 @@ pub fn stamps(facts: &Facts) -> Vec<Need> {
         names.map(move |name| [around.clone(), vec![name.clone()]].concat())
     });
     let need = |keys: Vec<String>| {
-        let pointer = facts.recipe.envelope() + &tree::pointer(&keys);
+        let pointer = facts.test_plan.envelope() + &tree::pointer(&keys);
         let member = body::members(read)
             .into_iter()
             .find(|one| one.pointer() == pointer)?;

@@ -5,25 +5,26 @@
 
 mod absence;
 mod address;
+mod argument_status;
 mod location;
 mod overlay;
 mod refresh;
+mod side_effects;
 mod similar;
 mod spelling;
-mod standing;
 #[cfg(test)]
 mod tests;
 mod update;
 mod values;
 mod waits;
 
+pub use argument_status::{ArgumentStatus, statuses};
 pub use location::relocations;
 pub use refresh::{note_on_refresh, refresh};
-pub use standing::{Standing, standings};
 pub use values::setting;
 
 use crate::draft::ACTIONS;
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::table::trace::Tracer;
 use gen_lower::report::Analysis;
@@ -63,7 +64,7 @@ const STAGES: [&[Rule]; 5] = [
         spelling::spellings,
         update::replacements,
         values::arguments,
-        values::computed,
+        side_effects::computed,
     ],
     &[similar::accepting_lines],
 ];
@@ -168,7 +169,7 @@ pub enum Refusal {
 pub trait Drafts {
     /// The document with these further entries for the resource.
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal>;
-    fn recipe(&self, analysis: &Analysis) -> Option<Recipe>;
+    fn test_plan(&self, analysis: &Analysis) -> Option<TestPlan>;
 }
 
 pub struct Derived {
@@ -208,12 +209,12 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
     }
     let all = tried.into_iter().flatten().flat_map(|need| need.0);
     derived.alternatives = all.filter(|fix| !derived.fixes.contains(fix)).collect();
-    if let Some(recipe) = table
+    if let Some(test_plan) = table
         .has_children
-        .then(|| drafts.recipe(&derived.analysis))
+        .then(|| drafts.test_plan(&derived.analysis))
         .flatten()
     {
-        let facts = Facts::new(table, &derived.analysis, &recipe);
+        let facts = Facts::new(table, &derived.analysis, &test_plan);
         derived.refused.extend(update::put_for_patch(&facts));
     }
     derived
@@ -227,10 +228,10 @@ struct Stage<'a> {
 
 impl Stage<'_> {
     fn needs(&self, analysis: &Analysis) -> Vec<Need> {
-        let Some(recipe) = self.drafts.recipe(analysis) else {
+        let Some(test_plan) = self.drafts.test_plan(analysis) else {
             return Vec::new();
         };
-        let facts = Facts::new(self.table, analysis, &recipe);
+        let facts = Facts::new(self.table, analysis, &test_plan);
         let all = self.rules.iter().flat_map(|rule| rule(&facts));
         all.filter(|need| !need.0.is_empty()).collect()
     }
@@ -266,9 +267,11 @@ impl Stage<'_> {
             [section, path, key] if section == "attributes" && key == "from" => Some(path),
             _ => None,
         });
-        let recipe = std::cell::LazyCell::new(|| self.drafts.recipe(analysis));
+        let test_plan = std::cell::LazyCell::new(|| self.drafts.test_plan(analysis));
         moved.any(|path| {
-            let attribute = recipe.as_ref().and_then(|recipe| recipe.attribute(path));
+            let attribute = test_plan
+                .as_ref()
+                .and_then(|test_plan| test_plan.attribute(path));
             !attribute.is_some_and(crate::plan::is_argument)
         })
     }
@@ -295,17 +298,17 @@ impl Stage<'_> {
 struct Facts<'a> {
     table: &'a Table,
     analysis: &'a Analysis,
-    recipe: &'a Recipe,
+    test_plan: &'a TestPlan,
     resource: &'a Resource,
 }
 
 impl<'a> Facts<'a> {
-    fn new(table: &'a Table, analysis: &'a Analysis, recipe: &'a Recipe) -> Self {
+    fn new(table: &'a Table, analysis: &'a Analysis, test_plan: &'a TestPlan) -> Self {
         Self {
             table,
             analysis,
-            recipe,
-            resource: &recipe.resource,
+            test_plan,
+            resource: &test_plan.resource,
         }
     }
 
@@ -318,16 +321,17 @@ impl<'a> Facts<'a> {
     }
 
     fn tracer(&self, path: &str, value: &'a Json) -> Tracer<'a> {
-        Tracer::new(self.recipe, path, value, &self.table.token)
+        Tracer::new(self.test_plan, path, value, &self.table.token)
     }
 
     fn object<'b>(&self, read: &'b Json) -> &'b Json {
-        read.pointer(&self.recipe.envelope()).unwrap_or(&Json::Null)
+        read.pointer(&self.test_plan.envelope())
+            .unwrap_or(&Json::Null)
     }
 
     /// `keys` of a read without those of the envelope.
     fn inside(&self, keys: &[String]) -> Option<Vec<String>> {
-        let envelope = self.recipe.envelope();
+        let envelope = self.test_plan.envelope();
         let envelope = envelope.strip_prefix("/0").unwrap_or(&envelope);
         let depth = envelope.matches('/').count();
         (tree::pointer(keys.get(..depth)?) == envelope && keys.len() > depth)
@@ -335,12 +339,12 @@ impl<'a> Facts<'a> {
     }
 
     fn reading(&self, object: &Json) -> Reading {
-        self.recipe.codec().read(&object.to_string())
+        self.test_plan.codec().read(&object.to_string())
     }
 
     /// What the provider finds in a read, by attribute name.
     fn decoded(&self, read: &Json) -> Json {
-        self.recipe.decoded(self.object(read))
+        self.test_plan.decoded(self.object(read))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Derived, Drafts, Facts, Fix};
 use crate::body;
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::table::{Listed, Table};
 use gen_lower::report::Analysis;
 use gen_model::model::{AttributeMap, Fact, Kind, Presence};
@@ -11,9 +11,9 @@ use tfsdk_conventions::suggestion::Suggestion;
 
 /// `refresh: list`, if the table bears it out. It only saves time, so it is never a suggestion.
 pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<Fix> {
-    let recipe = drafts.recipe(&derived.analysis)?;
-    let facts = Facts::new(table, &derived.analysis, &recipe);
-    if !is_open(&derived.analysis, &recipe) || objection(&facts).is_some() {
+    let test_plan = drafts.test_plan(&derived.analysis)?;
+    let facts = Facts::new(table, &derived.analysis, &test_plan);
+    if !is_open(&derived.analysis, &test_plan) || objection(&facts).is_some() {
         return None;
     }
     let evidence = "after each write that was compared, the list showed the object as its read did";
@@ -22,30 +22,30 @@ pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<
         .analyse(&[&derived.fixes[..], std::slice::from_ref(&fix)].concat())
         .ok()?;
     // The document may show that the list lacks an argument.
-    let reasons = drafts.recipe(&analysis)?.resource.reasons;
+    let reasons = drafts.test_plan(&analysis)?.resource.reasons;
     Fact::RefreshesFromList.is_among(&reasons).then_some(fix)
 }
 
 /// What speaks against a `refresh: list` that the mapping has, or that `--fix` would have written.
-pub fn note_on_refresh(table: &Table, analysis: &Analysis, recipe: &Recipe) -> Option<String> {
-    let facts = Facts::new(table, analysis, recipe);
-    if Fact::RefreshesFromList.is_among(&recipe.resource.reasons) {
+pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Option<String> {
+    let facts = Facts::new(table, analysis, test_plan);
+    if Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
         let why = difference(&facts)?;
-        let line =
-            Suggestion::resource(analysis.model.entry_of(&recipe.type_name)).set("refresh", "read");
+        let line = Suggestion::resource(analysis.model.entry_of(&test_plan.type_name))
+            .set("refresh", "read");
         return Some(format!(
             "`refresh: list` may hide drift, because {why}; set {line}"
         ));
     }
     let was_tried = table.is_list_incomparable || !table.listed.is_empty();
-    let why = objection(&facts).filter(|_| was_tried && is_open(analysis, recipe))?;
+    let why = objection(&facts).filter(|_| was_tried && is_open(analysis, test_plan))?;
     Some(format!("`refresh: list` was not added, because {why}"))
 }
 
 /// Whether the list could serve, and the mapping leaves the choice to the test.
-fn is_open(analysis: &Analysis, recipe: &Recipe) -> bool {
-    let short = analysis.short(&recipe.type_name);
-    !analysis.mapping.states_refresh(short) && recipe.resource.why_read_singly().is_none()
+fn is_open(analysis: &Analysis, test_plan: &TestPlan) -> bool {
+    let short = analysis.short(&test_plan.type_name);
+    !analysis.mapping.states_refresh(short) && test_plan.resource.why_read_singly().is_none()
 }
 
 fn objection(facts: &Facts) -> Option<String> {

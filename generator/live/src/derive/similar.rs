@@ -55,7 +55,7 @@ pub fn accepting_lines(facts: &Facts) -> Vec<Need> {
 
 fn accepting_line(facts: &Facts, path: &str, all: &[Similarity]) -> Option<Fix> {
     let is_decided = facts
-        .recipe
+        .test_plan
         .attribute(path)
         .is_some_and(|one| is_stated(one, &["equal"]));
     if is_decided || has_wire_form(facts, path) {
@@ -104,7 +104,7 @@ fn rule(pairs: &BTreeSet<(String, String)>, token: &str) -> Option<Rule> {
 /// What the provider would warn of after the first create, and after each write of a tracer.
 fn similarities(facts: &Facts) -> Vec<Similarity> {
     let after = |prior: Option<&str>, config: &Json, read: &Json| {
-        let (codec, object) = (facts.recipe.codec(), facts.object(read));
+        let (codec, object) = (facts.test_plan.codec(), facts.object(read));
         codec.similarities(prior, &config.to_string(), &object.to_string())
     };
     let first = facts.table.first_read();

@@ -15,7 +15,7 @@ pub fn types(facts: &Facts) -> Vec<Need> {
     let mut fixes = std::collections::BTreeMap::new();
     for object in facts.table.reads().map(|read| facts.object(read)) {
         for (path, pointer) in facts.reading(object).misfits {
-            let is_whole = facts.recipe.attribute(&path).is_some_and(|one| {
+            let is_whole = facts.test_plan.attribute(&path).is_some_and(|one| {
                 one.kind.innermost() == &one.kind || one.kind.object().is_some()
             });
             let is_element = pointer
@@ -37,7 +37,7 @@ pub fn types(facts: &Facts) -> Vec<Need> {
                     )
             };
             if facts
-                .recipe
+                .test_plan
                 .attribute(&path)
                 .is_some_and(|one| kind != "json" || !is_scalar_argument(one))
             {
@@ -76,12 +76,12 @@ pub fn wire_forms(facts: &Facts) -> Vec<Need> {
             Json::Null => format!("responses omit it while it is {value}"),
             _ => format!("responses have {shown} for {value}"),
         };
-        let (inside, own) = (facts.inside(&form.keys)?, facts.recipe.wire_keys(path));
+        let (inside, own) = (facts.inside(&form.keys)?, facts.test_plan.wire_keys(path));
         let outer = path
             .rsplit_once('.')
-            .map(|(parent, _)| facts.recipe.wire_keys(parent));
+            .map(|(parent, _)| facts.test_plan.wire_keys(parent));
         let at = tree::spelled(inside.strip_prefix(&outer.unwrap_or_default()[..])?);
-        let from = match inside == own && facts.recipe.attribute(path)?.request_path() == own {
+        let from = match inside == own && facts.test_plan.attribute(path)?.request_path() == own {
             true => json!({"as": table}),
             false => json!({"at": at, "as": table}),
         };
@@ -176,7 +176,7 @@ fn assigned(facts: &Facts, sighting: &Sighting, stored: &Json) -> Option<Fix> {
         && !body::mentions(stored, &facts.table.token)
         && other != *stored;
     let is_made_up = sighting.attribute.presence == Presence::Required
-        && !facts.recipe.is_overridden(&sighting.path);
+        && !facts.test_plan.is_overridden(&sighting.path);
     let is_first = Some(sighting.read) == facts.table.first_read();
     (is_replaced && is_made_up && is_first).then(|| {
         sighting.fix(

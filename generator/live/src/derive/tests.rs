@@ -57,14 +57,14 @@ impl Drafts for Offline {
         analysis.map_err(|_| Refusal::Invalid)
     }
 
-    fn recipe(&self, analysis: &Analysis) -> Option<Recipe> {
+    fn test_plan(&self, analysis: &Analysis) -> Option<TestPlan> {
         let planner = Planner {
             searched: BTreeSet::new(),
             model: &analysis.model,
             overrides: &Json::Null,
             named: &BTreeSet::new(),
         };
-        planner.recipe("acme_widget")
+        planner.test_plan("acme_widget")
     }
 }
 

@@ -33,7 +33,7 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
     }
     let is_unsent = |name: &&String| {
         facts
-            .recipe
+            .test_plan
             .attribute(name)
             .is_some_and(|one| one.sent == Sent::OnCreate)
     };
@@ -108,7 +108,7 @@ pub fn put_for_patch(facts: &Facts) -> Option<Fix> {
 /// A body with all arguments, and the object's name in the property of `other`.
 fn with_name(facts: &Facts, update: &Operation, other: &str) -> Option<Json> {
     let name = facts
-        .recipe
+        .test_plan
         .name
         .as_ref()
         .filter(|_| !matches!(update.body, Body::Fixed(_)))?;
@@ -179,7 +179,7 @@ pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
 }
 
 pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
-    if facts.recipe.name.as_deref() == Some(path) {
+    if facts.test_plan.name.as_deref() == Some(path) {
         let name = body::get(facts.config(), path);
         return Some(
             facts
@@ -227,7 +227,10 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .any(|one| (one.method, &one.path) == (operations.create.method, &operations.create.path));
     let is_update_sound = is_upsert || updates_anything(facts);
     let replacement = |(path, argument): (&String, &Argument)| {
-        facts.recipe.attribute(path).filter(|one| !one.replaces)?;
+        facts
+            .test_plan
+            .attribute(path)
+            .filter(|one| !one.replaces)?;
         in_create(facts, path, argument).filter(|trace| matches!(trace, Trace::At(_)))?;
         let evidence = match argument.update.as_ref()?.rejection() {
             // Otherwise a replacement would hide an update that is broken for every argument.
@@ -247,7 +250,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
     };
     let demanded = facts.table.demanded.iter().filter(|path| {
         facts
-            .recipe
+            .test_plan
             .attribute(path)
             .is_some_and(|one| one.presence != Presence::Required && !one.is_mapped())
     });
@@ -278,12 +281,12 @@ fn refuses_value(facts: &Facts, path: &str, rejected: &Response) -> bool {
 
 /// Whether an error names other arguments and not this one, so that the update may fail for their sake.
 fn blames_another(facts: &Facts, path: &str, error: &Json) -> bool {
-    !named_arguments(facts.recipe, error).is_empty()
+    !named_arguments(facts.test_plan, error).is_empty()
         && !names(facts, path, error)
         && !body::says_immutable(error)
 }
 
 fn names(facts: &Facts, path: &str, error: &Json) -> bool {
-    let mut named = named_arguments(facts.recipe, error).into_iter();
+    let mut named = named_arguments(facts.test_plan, error).into_iter();
     named.any(|(name, _)| path.split('.').next() == Some(name))
 }

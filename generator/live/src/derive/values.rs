@@ -1,10 +1,11 @@
 //! What the server does with an argument that is not configured, or no longer.
 
 use super::location::sighting;
+use super::side_effects::side_effects;
 use super::update::in_update;
 use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, is_blank};
-use crate::plan::{Recipe, is_setting};
+use crate::plan::{TestPlan, is_setting};
 use crate::table::trace::select;
 use crate::table::{Argument, Removal, Style, Table};
 use gen_lower::report::Analysis;
@@ -96,19 +97,25 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
 }
 
 /// The value that two new objects had for the argument, unless it may be a reference, a name or a time.
-pub fn setting(table: &Table, analysis: &Analysis, recipe: &Recipe, path: &str) -> Option<Json> {
-    let facts = Facts::new(table, analysis, recipe);
+pub fn setting(
+    table: &Table,
+    analysis: &Analysis,
+    test_plan: &TestPlan,
+    path: &str,
+) -> Option<Json> {
+    let facts = Facts::new(table, analysis, test_plan);
     let [first, twin] = [table.first_read()?, table.twin.as_ref()?]
         .map(|read| body::get(&facts.decoded(read), path).clone());
-    let is_unset = body::get(facts.config(), path).is_null() && !recipe.is_reference(path);
-    (is_unset && first == twin && is_setting(path, recipe.attribute(path)?, &first))
+    let is_unset = body::get(facts.config(), path).is_null() && !test_plan.is_reference(path);
+    (is_unset && first == twin && is_setting(path, test_plan.attribute(path)?, &first))
         .then_some(first)
 }
 
 /// The lists of objects that only an update has set, each with its first element as it was sent and as it was read.
 fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Json; 2])> {
     let traced = |(path, argument): (&'a String, &'a Argument)| {
-        let (Kind::List(element) | Kind::Set(element)) = &facts.recipe.attribute(path)?.kind else {
+        let (Kind::List(element) | Kind::Set(element)) = &facts.test_plan.attribute(path)?.kind
+        else {
             return None;
         };
         let after = facts.decoded(argument.update.as_ref()?.reads()?.1);
@@ -192,7 +199,7 @@ fn has_writable_member(facts: &Facts, path: &str) -> bool {
 
 pub fn usual_removal(facts: &Facts, path: &str) -> Option<Removal> {
     Removal::usual(
-        facts.recipe,
+        facts.test_plan,
         path,
         facts
             .resource
@@ -414,97 +421,4 @@ impl Optional<'_> {
             () => by_default(),
         }
     }
-}
-
-/// The paths of the attributes that have changed in an update of another one, and of the objects around them.
-pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
-    let mut changed = BTreeSet::new();
-    for (path, argument) in &facts.table.arguments {
-        for (before, after) in argument.updates().filter_map(|write| write.reads()) {
-            let mut own = BTreeSet::new();
-            differences(
-                &facts.resource.attributes,
-                "",
-                [&facts.decoded(before), &facts.decoded(after)],
-                &mut own,
-            );
-            let is_related = |other: &String| {
-                format!("{path}.").starts_with(&format!("{other}."))
-                    || other.starts_with(&format!("{path}."))
-            };
-            changed.extend(own.into_iter().filter(|other| !is_related(other)));
-        }
-    }
-    changed
-}
-
-fn differences(
-    attributes: &AttributeMap,
-    prefix: &str,
-    [before, after]: [&Json; 2],
-    all: &mut BTreeSet<String>,
-) {
-    for (name, attribute) in attributes.iter().filter(|(_, one)| one.is_readable()) {
-        let (path, old, new) = (format!("{prefix}{name}"), &before[name], &after[name]);
-        let is_computed = attribute.presence == Presence::Computed;
-        // An argument that an update empties was erased, and not derived.
-        if old == new
-            || is_blank(new) && !is_computed
-            || body::covers(old, new) && body::covers(new, old) && !is_computed
-        {
-            continue;
-        }
-        match &attribute.kind {
-            Kind::Object(members)
-                if !is_computed || attribute.plan == PlanRule::ChangesOnUpdate =>
-            {
-                differences(members, &format!("{path}."), [old, new], all);
-            }
-            _ => drop(all.insert(path)),
-        }
-    }
-}
-
-/// Computed values that plans keep, although an update changes them.
-pub fn computed(facts: &Facts) -> Vec<Need> {
-    let id = facts.resource.import.last();
-    let mut changed = side_effects(facts);
-    changed.retain(|path| Some(path) != id);
-    changed.extend(id.filter(|_| facts.table.moves_id).cloned());
-    changed.retain(|path| {
-        let is_kept = |one: &Attribute| {
-            one.plan == PlanRule::KeepsPriorValue && !is_stated(one, &["volatile", "stable"])
-        };
-        facts.recipe.attribute(path).is_some_and(|one| {
-            // A secret that the server changes by itself is a token for its next update.
-            let is_token = one.sensitive
-                && one.presence == Presence::OptionalComputed
-                && body::get(facts.config(), path).is_null();
-            // No update can reset a create-only argument, so it is as good as computed.
-            let is_fixed = one.replaces && one.presence == Presence::OptionalComputed;
-            is_kept(one)
-                && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
-        })
-    });
-    let need = |path: &String| {
-        let volatile = Fix::attribute(path, "volatile", true, "an update changes it");
-        Need(Vec::from_iter(
-            as_source(facts, path).into_iter().chain([volatile]),
-        ))
-    };
-    changed.iter().map(need).collect()
-}
-
-/// Gives a computed attribute's property to the argument that is read from it, so that it exists once.
-fn as_source(facts: &Facts, path: &str) -> Option<Fix> {
-    let keys = facts.recipe.wire_keys(path);
-    let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();
-    let (name, _) = all.find(|(name, _)| name != path && facts.recipe.wire_keys(name) == keys)?;
-    let evidence = format!("responses have the value in `{}`", keys.join("."));
-    Some(Fix::attribute(
-        &name,
-        "from",
-        gen_search::tree::spelled(&keys),
-        &evidence,
-    ))
 }

@@ -104,7 +104,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
         .flat_map(members)
         .any(|one| has_id(&one) && *one.value != task.id);
     let name = facts
-        .recipe
+        .test_plan
         .wire_keys(facts.resource.import.last()?)
         .pop()?;
     let mut all = members(&task.last).into_iter().filter(|_| !is_known);
@@ -126,7 +126,7 @@ fn settling(facts: &Facts) -> Option<Fix> {
         .collect();
     let field = names.join(".");
     let validators = facts
-        .recipe
+        .test_plan
         .attribute(&field)
         .into_iter()
         .flat_map(|one| &one.validators);

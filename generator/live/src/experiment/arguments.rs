@@ -2,8 +2,8 @@
 
 use super::Experiment;
 use super::requests::Variant;
-use crate::bench::asked_for;
 use crate::body;
+use crate::fixture::asked_for;
 use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Style, Write};
@@ -22,7 +22,7 @@ impl Experiment<'_> {
             true => usize::MAX,
             false => MOST_ARGUMENTS,
         };
-        for path in candidates(self.recipe) {
+        for path in candidates(self.test_plan) {
             if self.table.arguments.len() < most
                 && let Some(value) = self.sample(&path)
                 && self.measure_argument(&path, value).await.is_none()
@@ -30,13 +30,17 @@ impl Experiment<'_> {
                 return;
             }
         }
-        let references = self.recipe.references.iter();
+        let references = self.test_plan.references.iter();
         let references = references.filter(|(path, one)| {
-            !one.is_parent && self.recipe.attribute(path).is_some() && !self.bench.withholds(path)
+            !one.is_parent
+                && self.test_plan.attribute(path).is_some()
+                && !self.fixture.withholds(path)
         });
         for (path, reference) in Vec::from_iter(references.take(MOST_REFERENCES)) {
-            if let Ok(target) = self.bench.create_referenced(reference).await {
-                let value = self.bench.referenced(self.recipe, path, reference, &target);
+            if let Ok(target) = self.fixture.create_referenced(reference).await {
+                let value = self
+                    .fixture
+                    .referenced(self.test_plan, path, reference, &target);
                 if self.measure_argument(path, value).await.is_none() {
                     return;
                 }
@@ -48,8 +52,8 @@ impl Experiment<'_> {
 
     /// For a singleton that others rely on: only its texts, and what the overrides give.
     pub(super) async fn update_texts(&mut self) {
-        for path in candidates(self.recipe) {
-            let probe = self.bench.probe(&self.subject.instance.marker, &path);
+        for path in candidates(self.test_plan) {
+            let probe = self.fixture.probe(&self.subject.instance.marker, &path);
             if probe.is_some_and(|one| one.is_text() || one.is_given)
                 && let Some(value) = self.sample(&path)
             {
@@ -61,9 +65,9 @@ impl Experiment<'_> {
     /// Makes the subject a child of another object of its own type, as in a tree of folders.
     async fn measure_parent(&mut self) -> Option<()> {
         let (path, kind) = self
-            .recipe
+            .test_plan
             .own_parent()
-            .filter(|(path, _)| !self.bench.withholds(path))?;
+            .filter(|(path, _)| !self.fixture.withholds(path))?;
         let parent = self.create_another(&[]).await.ok()?;
         let id = self.own_id(parent.index)?;
         let value = match (kind, id.parse::<i64>()) {
@@ -73,7 +77,7 @@ impl Experiment<'_> {
         self.measure_argument(path, value).await?;
         // Deleting the parent must not take the subject with it.
         if body::get(&self.subject.instance.config, path).is_null() {
-            self.bench.discard(&parent.instance).await;
+            self.fixture.discard(&parent.instance).await;
         }
         Some(())
     }
@@ -81,7 +85,7 @@ impl Experiment<'_> {
     /// A value that the subject does not have.
     pub(super) fn sample(&self, path: &str) -> Option<Json> {
         let instance = &self.subject.instance;
-        let probe = self.bench.probe(&instance.marker, path)?;
+        let probe = self.fixture.probe(&instance.marker, path)?;
         let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
         let stored = own.map(|keys| select(&self.subject.read, &keys));
         probe.new_value(
@@ -101,7 +105,7 @@ impl Experiment<'_> {
             then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
         };
         if self
-            .recipe
+            .test_plan
             .resource
             .operations
             .then
@@ -122,7 +126,7 @@ impl Experiment<'_> {
             let is_stored =
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             let is_new = |other: &&Operation| {
-                self.recipe
+                self.test_plan
                     .resource
                     .operations
                     .then
@@ -171,7 +175,7 @@ impl Experiment<'_> {
         path: &str,
         tracer: &Json,
     ) -> Option<(Json, Json)> {
-        let attribute = self.recipe.attribute(path)?;
+        let attribute = self.test_plan.attribute(path)?;
         let is_word = |text: &&str| {
             text.chars()
                 .all(|one| one.is_alphanumeric() || "_-".contains(one))
@@ -185,8 +189,8 @@ impl Experiment<'_> {
             && attribute.example.is_some()
             && attribute.validators.is_empty()
             && is_harmless(path)
-            && !self.recipe.is_overridden(path)
-            && !self.recipe.is_reference(path);
+            && !self.test_plan.is_overridden(path)
+            && !self.test_plan.is_reference(path);
         let value = applies.then(|| unsorted(&self.subject.instance.marker))?;
         let read = self.update(variant, path, &value).await.reads()?.1.clone();
         self.update(variant, path, tracer).await;
@@ -201,7 +205,8 @@ impl Experiment<'_> {
     ) -> Option<(Write, Option<Operation>)> {
         let first = self.set_shown(path, argument).await?;
         let rejection = first.0.rejection();
-        let Some(value) = rejection.and_then(|one| asked_for(self.recipe, path, &one.body)) else {
+        let Some(value) = rejection.and_then(|one| asked_for(self.test_plan, path, &one.body))
+        else {
             return Some(first);
         };
         let tracer = std::mem::replace(&mut argument.value, value);
@@ -210,11 +215,11 @@ impl Experiment<'_> {
             argument.value = tracer;
             return Some(first);
         }
-        let mut adjustments = self.context.adjustments(&self.recipe.type_name);
+        let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
         adjustments
             .samples
             .insert(path.to_owned(), argument.value.clone());
-        self.context.adjust(&self.recipe.type_name, adjustments);
+        self.context.adjust(&self.test_plan.type_name, adjustments);
         Some(second)
     }
 
@@ -283,9 +288,9 @@ impl Experiment<'_> {
 
     /// All values of a boolean or a short enumeration that may be tried.
     fn few_values(&self, path: &str) -> Vec<Json> {
-        let attribute = self.recipe.attribute(path);
+        let attribute = self.test_plan.attribute(path);
         let attribute = attribute.filter(|one| {
-            !self.recipe.is_overridden(path) && !self.table.is_borrowed && !one.sensitive
+            !self.test_plan.is_overridden(path) && !self.table.is_borrowed && !one.sensitive
         });
         match attribute.map(|one| (&one.kind, choices(one))) {
             Some((Kind::Boolean, _)) => vec![true.into(), false.into()],
@@ -321,7 +326,7 @@ impl Experiment<'_> {
     pub(super) async fn rename(&mut self) {
         let marker = &self.subject.instance.marker;
         let Some(path) = self
-            .recipe
+            .test_plan
             .name
             .as_ref()
             .filter(|_| !self.is_stopped() && !self.subject.read.is_null())
@@ -333,7 +338,7 @@ impl Experiment<'_> {
             .unwrap_or_default();
         let new = old.replace(marker, &renamed(marker));
         let is_address =
-            self.recipe.resource.import.contains(path) && !self.recipe.is_updated(path);
+            self.test_plan.resource.import.contains(path) && !self.test_plan.is_updated(path);
         if new == old || is_address {
             return;
         }
@@ -346,7 +351,7 @@ impl Experiment<'_> {
             return;
         };
         let is_new = |other: &Operation| {
-            self.recipe
+            self.test_plan
                 .resource
                 .operations
                 .then

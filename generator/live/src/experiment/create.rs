@@ -2,9 +2,9 @@
 
 use super::requests::Variant;
 use super::{Experiment, Subject};
-use crate::bench::status::Pauses;
-use crate::bench::{self, Bench, Instance, Lesson};
 use crate::body;
+use crate::fixture::status::Pauses;
+use crate::fixture::{self, Adjustment, Fixture, Instance};
 use crate::server::{Exchange, Lookup, Parameters, Stage};
 use crate::table::blame::named_arguments;
 use crate::table::{Created, Response, Write};
@@ -25,10 +25,10 @@ const MOST_TRACED_CREATES: usize = 6;
 impl Experiment<'_> {
     /// Creates the subject with only what is required; `None` if there is nothing to go on with.
     pub(super) async fn create_first(&mut self) -> Option<()> {
-        let mut instance = self.bench.instance(self.recipe);
-        let initial = self.context.adjustments(&self.recipe.type_name);
+        let mut instance = self.fixture.instance(self.test_plan);
+        let initial = self.context.adjustments(&self.test_plan.type_name);
         let Some(exchange) = self.create_valid(&mut instance).await else {
-            self.forget_lessons(initial);
+            self.reset_adjustments(initial);
             return None;
         };
         let started = Instant::now();
@@ -57,8 +57,8 @@ impl Experiment<'_> {
         Some(())
     }
 
-    fn forget_lessons(&mut self, initial: crate::plan::Adjustments) {
-        self.context.adjust(&self.recipe.type_name, initial);
+    fn reset_adjustments(&mut self, initial: crate::plan::Adjustments) {
+        self.context.adjust(&self.test_plan.type_name, initial);
         (self.table.create_wrap, self.table.refused_id) = (None, None);
         self.table.demanded.clear();
     }
@@ -71,14 +71,14 @@ impl Experiment<'_> {
     }
 
     async fn create_valid(&mut self, instance: &mut Instance) -> Option<Exchange> {
-        for _ in 0..Bench::MOST_TRIES {
+        for _ in 0..Fixture::MOST_TRIES {
             self.configure(instance).await?;
             let rejected = match self.create(instance).await {
                 Ok(exchange) => return Some(exchange),
                 Err(rejected) => rejected,
             };
             if rejected.status == 0
-                || !self.bench.is_rejected(instance).await
+                || !self.fixture.is_rejected(instance).await
                 || !self.learn(instance, &rejected)
             {
                 break;
@@ -89,7 +89,10 @@ impl Experiment<'_> {
 
     /// `None` if the values are invalid, or a parent cannot be created. The lifecycle reports that.
     async fn configure(&mut self, instance: &mut Instance) -> Option<()> {
-        self.bench.configure(self.recipe, instance).await.ok()?;
+        self.fixture
+            .configure(self.test_plan, instance)
+            .await
+            .ok()?;
         if let Some(name) = &self.table.refused_id {
             body::set(&mut instance.config, name, Json::Null);
         }
@@ -99,26 +102,26 @@ impl Experiment<'_> {
     /// Returns whether the next create will be another.
     fn learn(&mut self, instance: &Instance, rejected: &Response) -> bool {
         if self.table.create_wrap.is_none()
-            && self.recipe.resource.operations.create.wraps.is_empty()
+            && self.test_plan.resource.operations.create.wraps.is_empty()
         {
             self.table.create_wrap = self.missing_wrap(rejected);
             if self.table.create_wrap.is_some() {
                 return true;
             }
         }
-        match self.bench.adjust(self.recipe, instance, rejected) {
-            Some(Lesson::Missing(path))
-                if bench::is_demanded(&rejected.body) && !path.contains('.') =>
+        match self.fixture.adjust(self.test_plan, instance, rejected) {
+            Some(Adjustment::Missing(path))
+                if fixture::is_demanded(&rejected.body) && !path.contains('.') =>
             {
                 self.table.demanded.push(path)
             }
             Some(_) => {}
             None if self.table.refused_id.is_some() => return false,
             None => {
-                let id = self.recipe.resource.import.last().filter(|name| {
+                let id = self.test_plan.resource.import.last().filter(|name| {
                     id::ASSIGNED.contains(&name.as_str())
                         && !instance.config[name.as_str()].is_null()
-                        && !self.recipe.is_overridden(name)
+                        && !self.test_plan.is_overridden(name)
                 });
                 self.table.refused_id = id.cloned();
                 return id.is_some();
@@ -134,15 +137,15 @@ impl Experiment<'_> {
         let is_missing = ["missing", "required", "expected", "must"]
             .into_iter()
             .any(says);
-        let noun = self.recipe.type_name.rsplit('_').next();
-        let attributes = &self.recipe.resource.attributes;
+        let noun = self.test_plan.type_name.rsplit('_').next();
+        let attributes = &self.test_plan.resource.attributes;
         let mut names = noun
             .into_iter()
             .chain(envelope::OF_REQUESTS.iter().copied());
         let name = names.find(|name| {
             says(name) && rejected.body.get(name).is_none() && !attributes.contains_key(*name)
         });
-        let blames_argument = !named_arguments(self.recipe, &rejected.body).is_empty();
+        let blames_argument = !named_arguments(self.test_plan, &rejected.body).is_empty();
         let applies = is_missing && !blames_argument && matches!(rejected.status, 400 | 422);
         name.filter(|_| applies).map(str::to_owned)
     }
@@ -163,7 +166,7 @@ impl Experiment<'_> {
         {
             self.instances.push(instance.clone());
         }
-        let intent = bench::intent(self.recipe, instance);
+        let intent = fixture::intent(self.test_plan, instance);
         self.context.server.expect_create(Some(intent));
         let result = self.write(&request).await;
         self.context.server.expect_create(None);
@@ -225,7 +228,7 @@ impl Experiment<'_> {
             modelled.extend(value.map(|value| ((*name).to_owned(), value)));
         }
         if let (Some(Told::Answer(pointer)), Some(name)) =
-            (&self.recipe.resource.operations.create.told, own.last())
+            (&self.test_plan.resource.operations.create.told, own.last())
         {
             let told = write.body.pointer(pointer).and_then(body::text);
             modelled.extend(told.map(|id| ((*name).to_owned(), id)));
@@ -256,21 +259,21 @@ impl Experiment<'_> {
         &mut self,
         extra: &[(String, Json)],
     ) -> Result<Subject, Option<Response>> {
-        let mut instance = self.bench.instance(self.recipe);
-        let may_create = self.recipe.can_delete()
-            && !self.recipe.is_singleton()
-            && self.context.may_create(&self.recipe.type_name);
+        let mut instance = self.fixture.instance(self.test_plan);
+        let may_create = self.test_plan.can_delete()
+            && !self.test_plan.is_singleton()
+            && self.context.may_create(&self.test_plan.type_name);
         if !may_create || self.configure(&mut instance).await.is_none() {
             return Err(None);
         }
         for (path, value) in extra {
             body::set(&mut instance.config, path, value.clone());
-            self.bench.note_change(&instance, path, value);
+            self.fixture.note_change(&instance, path, value);
         }
         match self.create(&instance).await {
             Ok(exchange) => self.identify(&instance, &exchange).await.ok_or(None),
             Err(rejected) => {
-                self.bench.is_rejected(&instance).await;
+                self.fixture.is_rejected(&instance).await;
                 Err(Some(rejected).filter(|one| one.status != 0))
             }
         }
@@ -281,14 +284,14 @@ impl Experiment<'_> {
         // Without a value of its own, a create may address the first object again.
         let instance = &self.subject.instance;
         let id = Json::from_iter(
-            self.recipe
+            self.test_plan
                 .resource
                 .import
                 .iter()
                 .map(|name| body::get(&instance.config, name).clone()),
         );
-        let is_literal = self.recipe.name.as_ref() == self.recipe.resource.import.last()
-            && self.recipe.name.is_some();
+        let is_literal = self.test_plan.name.as_ref() == self.test_plan.resource.import.last()
+            && self.test_plan.name.is_some();
         if !body::mentions(
             if is_literal { &id } else { &instance.config },
             &instance.marker,
@@ -304,7 +307,7 @@ impl Experiment<'_> {
     pub(super) fn pending_tracers(&self) -> Vec<(String, Json)> {
         let pending = self.table.arguments.iter().filter(|(path, one)| {
             let in_create = self
-                .recipe
+                .test_plan
                 .attribute(path)
                 .is_some_and(|own| own.sent != Sent::OnUpdate);
             in_create
@@ -322,7 +325,7 @@ impl Experiment<'_> {
         let mut groups = std::collections::VecDeque::from([pending]);
         for _ in 0..MOST_TRACED_CREATES {
             for group in &mut groups {
-                group.retain(|(path, _)| !self.bench.withholds(path));
+                group.retain(|(path, _)| !self.fixture.withholds(path));
             }
             groups.retain(|group| !group.is_empty());
             let Some(group) = groups.pop_front() else {
@@ -331,8 +334,8 @@ impl Experiment<'_> {
             let write = match self.create_another(&group).await {
                 Ok(other) => {
                     self.compare_with_list(&other, false).await;
-                    self.bench.discard(&other.instance).await;
-                    self.bench.release(other.index).await;
+                    self.fixture.discard(&other.instance).await;
+                    self.fixture.release(other.index).await;
                     Write::Accepted {
                         before: self.table.first_read().cloned().unwrap_or_default(),
                         after: other.read,
@@ -362,7 +365,7 @@ impl Experiment<'_> {
         let mut known: BTreeSet<_> = pending.iter().map(|(path, _)| root(path)).collect();
         let members = self.table.arguments.iter().filter(|(path, one)| {
             let in_create = |path: &str| {
-                self.recipe
+                self.test_plan
                     .attribute(path)
                     .is_some_and(|own| own.sent == Sent::Always)
             };
@@ -385,7 +388,7 @@ impl Experiment<'_> {
         mut group: Vec<(String, Json)>,
         rejected: &Response,
     ) -> [Vec<(String, Json)>; 2] {
-        let named = named_arguments(self.recipe, &rejected.body);
+        let named = named_arguments(self.test_plan, &rejected.body);
         let is_named = |(path, _): &(String, Json)| {
             named
                 .iter()

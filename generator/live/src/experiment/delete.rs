@@ -1,8 +1,8 @@
 //! Deletes an object, and records how the server then shows that it is gone.
 
 use super::{Experiment, Subject};
-use crate::bench::status::Pauses;
 use crate::body;
+use crate::fixture::status::Pauses;
 use crate::server::{Exchange, deletion_mark};
 use crate::table::Deletion;
 use std::time::Duration;
@@ -21,7 +21,7 @@ impl Experiment<'_> {
             .and_then(|read| read.request(object.id()));
         let delete = object
             .delete_request(object.id())
-            .filter(|_| !self.recipe.is_singleton());
+            .filter(|_| !self.test_plan.is_singleton());
         if let Some((read, mut delete)) = read.zip(delete) {
             let mut deleted = self.write(&delete).await;
             if let (Err(412 | 428), Some(etag)) =
@@ -30,7 +30,7 @@ impl Experiment<'_> {
                 delete.headers.push(("if-match".to_owned(), etag.clone()));
                 deleted = self.write(&delete).await;
             }
-            if deleted.is_ok() || self.bench.delete_in_steps(subject.index).await {
+            if deleted.is_ok() || self.fixture.delete_in_steps(subject.index).await {
                 self.table.deletion = self.watch_deletion(&subject, &read).await;
             }
         }

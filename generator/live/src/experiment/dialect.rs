@@ -34,7 +34,7 @@ impl Experiment<'_> {
             ..self.variant()
         };
         let is_needed = own.dialect.with.as_deref() == Some(path);
-        let updates = carrier.is_some() || is_needed || self.recipe.is_updated(path);
+        let updates = carrier.is_some() || is_needed || self.test_plan.is_updated(path);
         let mut first = None;
         if updates {
             let write = self.update(&own, path, value).await;
@@ -103,7 +103,7 @@ impl Experiment<'_> {
             let trace = self
                 .tracer(name, own)
                 .in_object(&Json::Null, &self.subject.read);
-            own.is_string() && self.recipe.is_updated(name) && trace.keys().is_none()
+            own.is_string() && self.test_plan.is_updated(name) && trace.keys().is_none()
         };
         let unseen = Vec::from_iter(config.as_object()?.iter().filter(is_unseen));
         let other = self.sample(path).filter(|_| !unseen.is_empty())?;
@@ -126,7 +126,13 @@ impl Experiment<'_> {
     fn carrier(&self, path: &str) -> Option<Operation> {
         let root = path.split('.').next().unwrap_or(path);
         let carries = |then: &&Then| then.when.is_after_update() && then.carried().contains(&root);
-        let then = self.recipe.resource.operations.then.iter().find(carries)?;
+        let then = self
+            .test_plan
+            .resource
+            .operations
+            .then
+            .iter()
+            .find(carries)?;
         Some(then.call.clone())
     }
 
@@ -160,7 +166,7 @@ impl Experiment<'_> {
 
     /// What to try after `write` has not worked, the least change first.
     fn dialects(&self, config: &Json, path: &str, value: &Json, write: &Write) -> Vec<Dialect> {
-        let Some(update) = &self.recipe.resource.operations.update else {
+        let Some(update) = &self.test_plan.resource.operations.update else {
             return Vec::new();
         };
         let because = match (write.rejection(), self.erased(config, path, write)) {
@@ -228,7 +234,7 @@ impl Experiment<'_> {
 
     /// That of the updates so far; `None` for a body that the mapping spells out.
     pub(super) fn style(&self) -> Option<Style> {
-        let update = self.recipe.resource.operations.update.as_ref()?;
+        let update = self.test_plan.resource.operations.update.as_ref()?;
         self.table.dialect.style.or(Style::of(update))
     }
 
@@ -246,7 +252,7 @@ impl Experiment<'_> {
     }
 
     fn mask(&self, update: &Operation) -> Option<String> {
-        let mut parameters = self.bench.analysis.documented(update)?.parameters.iter();
+        let mut parameters = self.fixture.analysis.documented(update)?.parameters.iter();
         let mask = parameters
             .find(|one| update.mask.is_none() && one.name.to_lowercase().ends_with("mask"))?;
         Some(mask.name.clone())
@@ -254,7 +260,7 @@ impl Experiment<'_> {
 
     fn wrap(&self, update: &Operation, write: &Write) -> Option<String> {
         let of_create =
-            Some(&self.recipe.resource.operations.create.wraps).filter(|one| !one.is_empty());
+            Some(&self.test_plan.resource.operations.create.wraps).filter(|one| !one.is_empty());
         let wrap = self.table.create_wrap.as_ref().or(of_create).cloned();
         wrap.or_else(|| self.missing_wrap(write.rejection()?))
             .filter(|_| update.wraps.is_empty())
@@ -262,9 +268,9 @@ impl Experiment<'_> {
 
     /// A configured argument that the error names, and that the document has only in the create.
     pub(super) fn lacking(&self, write: &Write) -> Option<String> {
-        let mut named = named_arguments(self.recipe, &write.rejection()?.body).into_iter();
+        let mut named = named_arguments(self.test_plan, &write.rejection()?.body).into_iter();
         let (name, _) = named.find(|(name, one)| {
-            let is_key = self.recipe.resource.import.contains(name);
+            let is_key = self.test_plan.resource.import.contains(name);
             one.sent == Sent::OnCreate && !is_key && !self.subject.instance.config[name].is_null()
         })?;
         Some(name.clone())
@@ -272,21 +278,24 @@ impl Experiment<'_> {
 
     /// A string of updates alone that the error names, such as `pool` for `name`.
     fn name_in(&self, write: &Write) -> Option<String> {
-        let named = named_arguments(self.recipe, &write.rejection()?.body);
+        let named = named_arguments(self.test_plan, &write.rejection()?.body);
         let is_unset = |name: &String| self.subject.instance.config[name].is_null();
         let (name, _) = named.into_iter().find(|(name, one)| {
             one.sent == Sent::OnUpdate && one.kind == Kind::String && is_unset(name)
         })?;
-        self.recipe.name.as_ref().map(|_| name.clone())
+        self.test_plan.name.as_ref().map(|_| name.clone())
     }
 
     /// The other documented writes at the object's URL, or one segment below it, that take the argument.
     fn other_operations(&self, path: &str) -> Vec<Operation> {
-        let (api, operations) = (&self.bench.analysis.api, &self.recipe.resource.operations);
+        let (api, operations) = (
+            &self.fixture.analysis.api,
+            &self.test_plan.resource.operations,
+        );
         let root = path.split('.').next().unwrap_or(path);
         // An operation would take the whole object around a member from the update, which works.
         let attribute = self
-            .recipe
+            .test_plan
             .resource
             .attributes
             .get(root)

@@ -33,7 +33,7 @@ impl Experiment<'_> {
     pub(super) async fn list(&mut self) -> Option<()> {
         let server = &self.context.server;
         let list = self
-            .recipe
+            .test_plan
             .resource
             .operations
             .list
@@ -41,7 +41,7 @@ impl Experiment<'_> {
             .filter(|one| one.method == Method::Get)?;
         let object = server.object(self.subject.index);
         let request =
-            crate::server::Route::to_list(list, &self.recipe.resource).request(object.id())?;
+            crate::server::Route::to_list(list, &self.test_plan.resource).request(object.id())?;
         let page = server
             .send(&request)
             .await
@@ -72,13 +72,13 @@ impl Experiment<'_> {
             return;
         }
         let server = &self.context.server;
-        let requests = server.requests_in_lane();
+        let requests = server.own_requests();
         let listed = server.list(&server.object(subject.index)).await;
         let has_failed = listed.is_none();
         let mut own = listed.map(|(all, _)| all).unwrap_or_default();
         own.retain(|one| body::is_marked(one, &subject.instance.marker));
         if has_failed
-            || server.requests_in_lane() - requests > MOST_COMPARED_PAGES
+            || server.own_requests() - requests > MOST_COMPARED_PAGES
             || own.len() > 1
             || !body::is_marked(&subject.read, &subject.instance.marker)
         {
@@ -130,18 +130,18 @@ impl Experiment<'_> {
             };
             !is_set(&self.subject.read) && others.iter().filter(|one| is_set(one)).count() == 1
         };
-        let mut adjustments = self.context.adjustments(&self.recipe.type_name);
-        adjustments.exclusive = candidates(self.recipe)
+        let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
+        adjustments.exclusive = candidates(self.test_plan)
             .into_iter()
             .filter(is_exclusive)
             .collect();
-        self.context.adjust(&self.recipe.type_name, adjustments);
+        self.context.adjust(&self.test_plan.type_name, adjustments);
         Some(())
     }
 
     fn parameters(&self, list: &Operation) -> Vec<&str> {
         let documented = self
-            .bench
+            .fixture
             .analysis
             .documented(list)
             .into_iter()

@@ -12,10 +12,10 @@ mod replacing;
 mod requests;
 mod update;
 
-use crate::bench::status::Pauses;
-use crate::bench::{Bench, Instance};
 use crate::context::Context;
-use crate::plan::Recipe;
+use crate::fixture::status::Pauses;
+use crate::fixture::{Fixture, Instance};
+use crate::plan::TestPlan;
 use crate::server::Exchange;
 use crate::table::trace::Tracer;
 use crate::table::{Response, Table, Write};
@@ -40,8 +40,8 @@ struct Subject {
 
 struct Experiment<'a> {
     context: &'a Context<'a>,
-    recipe: &'a Recipe,
-    bench: Bench<'a>,
+    test_plan: &'a TestPlan,
+    fixture: Fixture<'a>,
     requests: Requests<'a>,
     subject: Subject,
     /// Whether each new value is also looked up in the list.
@@ -53,24 +53,24 @@ struct Experiment<'a> {
     table: Table,
 }
 
-/// Measures the last of `recipes`, and removes what it created.
+/// Measures the last of `test_plans`, and removes what it created.
 ///
 /// # Errors
 /// The provider cannot be configured.
 pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
-    recipes: &[Recipe],
+    test_plans: &[TestPlan],
     may_fix: bool,
 ) -> Result<Table, String> {
-    let bench = Bench::start(context, analysis, recipes).await?;
+    let fixture = Fixture::start(context, analysis, test_plans).await?;
     let mut experiment = Experiment {
         context,
-        recipe: bench.recipe,
-        requests: Requests::new(bench.recipe, &analysis.model),
-        compares_list: bench.recipe.resource.why_read_singly().is_none()
-            && (may_fix || Fact::RefreshesFromList.is_among(&bench.recipe.resource.reasons)),
-        bench,
+        test_plan: fixture.test_plan,
+        requests: Requests::new(fixture.test_plan, &analysis.model),
+        compares_list: fixture.test_plan.resource.why_read_singly().is_none()
+            && (may_fix || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
+        fixture,
         subject: Subject::default(),
         patience: update::FIRST_PATIENCE,
         instances: Vec::new(),
@@ -81,18 +81,18 @@ pub async fn run(
     };
     experiment.measure().await;
     experiment.instances.reverse();
-    experiment.bench.tear_down(experiment.instances).await;
+    experiment.fixture.tear_down(experiment.instances).await;
     Ok(experiment.table)
 }
 
 impl Experiment<'_> {
     async fn measure(&mut self) {
-        let resource = &self.recipe.resource;
+        let resource = &self.test_plan.resource;
         // An element is written as a part of its parent.
         if resource.operations.read.is_none() || resource.element.is_some() {
             return;
         }
-        self.bench.report("measuring");
+        self.fixture.report("measuring");
         if self.create_first().await.is_none() {
             return;
         }
@@ -113,8 +113,8 @@ impl Experiment<'_> {
         if can_delete != Some(false) && !pending.is_empty() {
             // A tracer that no read has shown may still have made the subject undeletable.
             if can_delete.is_some() {
-                self.bench.discard(&self.subject.instance.clone()).await;
-                self.bench.release(self.subject.index).await;
+                self.fixture.discard(&self.subject.instance.clone()).await;
+                self.fixture.release(self.subject.index).await;
             }
             self.create_with_tracers(pending).await;
         }
@@ -125,7 +125,7 @@ impl Experiment<'_> {
     }
 
     fn tracer<'v>(&'v self, path: &str, value: &'v Json) -> Tracer<'v> {
-        Tracer::new(self.recipe, path, value, &self.table.token)
+        Tracer::new(self.test_plan, path, value, &self.table.token)
     }
 
     fn is_stored(&self, path: &str, value: &Json, write: &Write) -> bool {
@@ -143,7 +143,7 @@ impl Experiment<'_> {
         if !exchange.is_success() {
             return Err((&exchange).into());
         }
-        match self.bench.finished_task(&exchange).await {
+        match self.fixture.finished_task(&exchange).await {
             Some(task) if task.has_failed() => Err(Response {
                 status: exchange.status,
                 body: task.last,
@@ -158,10 +158,10 @@ impl Experiment<'_> {
     /// Repeats a write that the server was too busy for, unless it may have created something.
     async fn send_patiently(&self, request: &HttpRequest) -> Result<Exchange, String> {
         let (server, mut pauses) = (&self.context.server, Pauses::within(LONGEST_BUSY));
-        let objects = server.object_count_in_lane();
+        let objects = server.own_object_count();
         loop {
             let exchange = server.send(request).await?;
-            let is_create = server.object_count_in_lane() != objects;
+            let is_create = server.own_object_count() != objects;
             let is_busy = exchange.status == 429 || exchange.status == 503 && !is_create;
             if !is_busy || !pauses.next().await {
                 return Ok(exchange);
@@ -175,7 +175,7 @@ impl Experiment<'_> {
         subject.read = server.look(subject.index).await.found()?;
         for busy in [subject.read.clone(), seen.clone()] {
             let is_its = crate::body::is_marked(&busy, &subject.instance.marker);
-            if is_its && let Some(settled) = self.bench.settled(subject.index, &busy).await {
+            if is_its && let Some(settled) = self.fixture.settled(subject.index, &busy).await {
                 self.table.settling.get_or_insert([busy, settled.clone()]);
                 subject.read = settled;
                 break;

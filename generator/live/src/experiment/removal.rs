@@ -20,7 +20,7 @@ impl Experiment<'_> {
         let trace = argument.trace(&self.tracer(path, &argument.value));
         let (Some(keys), Some(attribute)) = (
             trace.as_ref().and_then(|one| one.keys()),
-            self.recipe.attribute(path),
+            self.test_plan.attribute(path),
         ) else {
             return;
         };
@@ -34,7 +34,7 @@ impl Experiment<'_> {
             configured.is_null().then(|| select(before, keys)),
             select(after, keys),
         );
-        let usual = Removal::usual(self.recipe, path, self.style());
+        let usual = Removal::usual(self.test_plan, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
         let natural = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
         let default = initial.as_ref().and_then(natural).or(initial.clone());
@@ -89,8 +89,8 @@ impl Experiment<'_> {
     }
 
     fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
-        let added = self.context.adjustments(&self.recipe.type_name).added;
-        let is_given = self.recipe.overrides["create"].get(path).is_some()
+        let added = self.context.adjustments(&self.test_plan.type_name).added;
+        let is_given = self.test_plan.overrides["create"].get(path).is_some()
             && (configured.is_string() || configured.is_object());
         attribute.presence != Presence::Required
             && !self.table.is_borrowed

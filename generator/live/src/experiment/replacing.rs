@@ -12,9 +12,9 @@ use serde_json::Value as Json;
 impl Experiment<'_> {
     /// The `PUT` at the URL of the `PATCH`.
     fn put(&self) -> Option<Variant> {
-        let update = self.recipe.resource.operations.update.as_ref();
+        let update = self.test_plan.resource.operations.update.as_ref();
         let update = update.filter(|one| one.method == Method::Patch)?;
-        let mut all = self.bench.analysis.api.operations.iter().map(spelled);
+        let mut all = self.fixture.analysis.api.operations.iter().map(spelled);
         let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
         let applies =
             is_open && all.any(|(method, path)| method == Method::Put && path == update.path);
@@ -22,7 +22,7 @@ impl Experiment<'_> {
             operation: Some(Operation {
                 method: Method::Put,
                 body: Body::Full,
-                media_type: self.recipe.resource.operations.create.media_type.clone(),
+                media_type: self.test_plan.resource.operations.create.media_type.clone(),
                 ..update.clone()
             }),
             ..self.variant()
@@ -75,9 +75,9 @@ impl Experiment<'_> {
     }
 
     fn has_children(&self) -> bool {
-        let update = self.recipe.resource.operations.update.iter();
+        let update = self.test_plan.resource.operations.update.iter();
         let own = Vec::from_iter(update.flat_map(|one| segments(&one.path)));
-        let mut all = self.bench.analysis.api.operations.iter().map(spelled);
+        let mut all = self.fixture.analysis.api.operations.iter().map(spelled);
         all.any(|(method, path)| {
             let other = Vec::from_iter(segments(&path));
             method == Method::Delete && other.len() > own.len() && other.starts_with(&own)

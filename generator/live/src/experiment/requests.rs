@@ -1,7 +1,7 @@
 //! Spells the experiment's requests, by the model with one thing changed at a time.
 
 use crate::body;
-use crate::plan::{DEEPEST, Recipe, choices};
+use crate::plan::{DEEPEST, TestPlan, choices};
 use crate::server::Parameters;
 use crate::table::trace;
 use crate::table::{Dialect, Removal, Style};
@@ -38,16 +38,16 @@ pub struct Change<'a> {
 }
 
 pub struct Requests<'a> {
-    recipe: &'a Recipe,
+    test_plan: &'a TestPlan,
     model: &'a Provider,
     /// A declaration is never freed, so each is made once.
     codecs: RefCell<Vec<(Variant, Codec)>>,
 }
 
 impl<'a> Requests<'a> {
-    pub fn new(recipe: &'a Recipe, model: &'a Provider) -> Self {
+    pub fn new(test_plan: &'a TestPlan, model: &'a Provider) -> Self {
         Self {
-            recipe,
+            test_plan,
             model,
             codecs: RefCell::default(),
         }
@@ -55,18 +55,18 @@ impl<'a> Requests<'a> {
 
     pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
         let mut config = config.clone();
-        self.recipe.provide(self.model, &mut config);
+        self.test_plan.provide(self.model, &mut config);
         self.codec(variant).create(&config.to_string())
     }
 
     pub fn update(&self, variant: &Variant, change: &Change) -> Result<HttpRequest, String> {
         let object = self.unwrapped(change.config, change.read, change.token);
         let mut prior = planned(
-            &self.recipe.resource.attributes,
+            &self.test_plan.resource.attributes,
             change.config,
-            &self.recipe.decoded(&object),
+            &self.test_plan.decoded(&object),
         );
-        self.recipe.provide(self.model, &mut prior);
+        self.test_plan.provide(self.model, &mut prior);
         for (name, value) in change.id {
             if body::get(change.config, name).is_null() {
                 body::set(&mut prior, name, value.as_str().into());
@@ -78,7 +78,7 @@ impl<'a> Requests<'a> {
             .dialect
             .name_in
             .as_ref()
-            .zip(self.recipe.name.as_ref())
+            .zip(self.test_plan.name.as_ref())
         {
             plan[other] = body::get(&plan, name).clone();
         }
@@ -97,7 +97,7 @@ impl<'a> Requests<'a> {
                 .as_str()
                 .is_some_and(|one| one.parse::<f64>().is_err())
         };
-        let all = self.recipe.resource.attributes.iter();
+        let all = self.test_plan.resource.attributes.iter();
         all.filter(|(name, one)| {
             matches!(one.kind, Kind::Integer | Kind::Number)
                 && states.iter().any(|state| is_text(&state[name.as_str()]))
@@ -108,11 +108,11 @@ impl<'a> Requests<'a> {
 
     /// The object in a response, by attribute name.
     pub fn decoded(&self, config: &Json, read: &Json, token: &str) -> Json {
-        self.recipe.decoded(&self.unwrapped(config, read, token))
+        self.test_plan.decoded(&self.unwrapped(config, read, token))
     }
 
     fn unwrapped(&self, config: &Json, read: &Json, token: &str) -> Json {
-        let keys = trace::envelope(self.recipe, config, read, token).unwrap_or_default();
+        let keys = trace::envelope(self.test_plan, config, read, token).unwrap_or_default();
         read.pointer(&tree::pointer(&keys)).unwrap_or(read).clone()
     }
 
@@ -121,8 +121,8 @@ impl<'a> Requests<'a> {
         if let Some((_, codec)) = codecs.iter().find(|(known, _)| known == variant) {
             return *codec;
         }
-        let resource = variant.applied_to(&self.recipe.resource);
-        let codec = Codec::new(declared::resource(&self.recipe.type_name, &resource));
+        let resource = variant.applied_to(&self.test_plan.resource);
+        let codec = Codec::new(declared::resource(&self.test_plan.type_name, &resource));
         codecs.push((variant.clone(), codec));
         codec
     }

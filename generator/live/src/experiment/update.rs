@@ -2,8 +2,8 @@
 
 use super::Experiment;
 use super::requests::{Change, Variant};
-use crate::bench::status::Pauses;
 use crate::body;
+use crate::fixture::status::Pauses;
 use crate::server::Exchange;
 use crate::table::{Response, Write};
 use gen_model::model::IfMatch;
@@ -40,7 +40,7 @@ impl Experiment<'_> {
             value,
         };
         let mut request = self.requests.update(variant, &change)?;
-        let update = self.recipe.resource.operations.update.as_ref();
+        let update = self.test_plan.resource.operations.update.as_ref();
         let sends_etag = variant.dialect.needs_etag
             || update.is_some_and(|one| one.if_match == Some(IfMatch::Needed));
         if let Some(etag) = self.subject.etag.clone().filter(|_| sends_etag) {
@@ -57,7 +57,8 @@ impl Experiment<'_> {
             Err(why) => Err(Response::unsent(why)),
         };
         if !matches!(&sent, Err(rejected) if (400..500).contains(&rejected.status)) {
-            self.bench.note_change(&self.subject.instance, path, value);
+            self.fixture
+                .note_change(&self.subject.instance, path, value);
         }
         let exchange = match sent {
             Ok(exchange) => exchange,
@@ -80,7 +81,7 @@ impl Experiment<'_> {
     /// Follows an object to which the update has given another id.
     async fn follow_id(&mut self, update: &Exchange, path: &str) {
         let index = self.subject.index;
-        let is_rename = self.recipe.name.as_deref() == Some(path);
+        let is_rename = self.test_plan.name.as_deref() == Some(path);
         let has_moved =
             update.status != 202 && self.prove_any(index, &self.subject.instance, update).await;
         // The provider follows an id that is made from the name.

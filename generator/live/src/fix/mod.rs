@@ -6,7 +6,7 @@ mod structure;
 use crate::context::Context;
 use crate::derive::{self, Derived, Drafts, Fix, Refusal};
 use crate::draft::{ACTIONS, Addition, Draft, EMPTY_OVERLAY, Rebuild, edit, split};
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use serde_json::Value as Json;
@@ -258,11 +258,11 @@ impl Drafts for ResourceDrafts<'_> {
             .ok_or(Refusal::Invalid)
     }
 
-    fn recipe(&self, analysis: &Analysis) -> Option<Recipe> {
+    fn test_plan(&self, analysis: &Analysis) -> Option<TestPlan> {
         self.fixer
             .context
             .options
             .planner(analysis)
-            .recipe(self.type_name)
+            .test_plan(self.type_name)
     }
 }

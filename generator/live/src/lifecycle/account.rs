@@ -3,7 +3,7 @@
 use super::Lifecycle;
 use super::update::REPLACES;
 use crate::body;
-use crate::derive::Standing;
+use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Failure, Step};
 use gen_model::model::Body;
 use serde_json::Value as Json;
@@ -15,7 +15,7 @@ impl Lifecycle<'_> {
     pub(super) fn account(&mut self, has_created: bool) {
         if !has_created {
             // The create may have failed for want of one.
-            let untried = self.recipe.untried.iter();
+            let untried = self.test_plan.untried.iter();
             return (self.outcome.notes)
                 .extend(untried.map(|(path, why)| format!("`{path}` was {why}")));
         }
@@ -62,10 +62,10 @@ impl Lifecycle<'_> {
         self.outcome.lacking = self.lacking_properties();
         let replacing = rows
             .iter()
-            .filter(|row| self.recipe.replaces(row) && !self.recipe.is_reference(row));
+            .filter(|row| self.test_plan.replaces(row) && !self.test_plan.is_reference(row));
         let name = |row: &String| {
             Some(body::root(row))
-                .filter(|root| self.recipe.replaces(root))
+                .filter(|root| self.test_plan.replaces(root))
                 .unwrap_or(row)
                 .to_owned()
         };
@@ -79,7 +79,10 @@ impl Lifecycle<'_> {
 
     /// A mapping may say that responses lack an argument. Otherwise the server may have dropped the value.
     fn unseen_cell(&self, path: &str) -> Cell {
-        let is_secret = self.recipe.attribute(path).is_some_and(|one| one.sensitive);
+        let is_secret = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|one| one.sensitive);
         match self.is_read(path) && !is_secret {
             true => Cell::Limited(Failure::new(Cause::NotRead, UNSEEN).of(path)),
             false => Cell::not_applicable(UNSEEN),
@@ -88,7 +91,7 @@ impl Lifecycle<'_> {
 
     fn why_inapplicable(&self, step: Step, path: &str) -> Option<Cell> {
         let is_change = matches!(step, Step::Update | Step::Drift | Step::Remove);
-        let is_replaced = self.recipe.replaces(path)
+        let is_replaced = self.test_plan.replaces(path)
             || matches!(
                 self.outcome.cell(Step::Update, path),
                 Some(Cell::NotApplicable(_))
@@ -96,7 +99,7 @@ impl Lifecycle<'_> {
         let waiver = self.waiver(self.outcome.reported_step(&(step, path.to_owned())));
         match step {
             _ if is_change && is_replaced => Some(Cell::not_applicable(REPLACES)),
-            Step::Create if self.recipe.is_singleton() => {
+            Step::Create if self.test_plan.is_singleton() => {
                 Some(Cell::not_applicable("the object always exists"))
             }
             Step::Remove => self.why_not_removed(path),
@@ -107,9 +110,9 @@ impl Lifecycle<'_> {
     }
 
     fn why_untried(&self, path: &str) -> String {
-        let recipe = self.recipe;
+        let test_plan = self.test_plan;
         let is_skipped = |step: &&str| {
-            let mut given = recipe.overrides[step].as_object().into_iter().flatten();
+            let mut given = test_plan.overrides[step].as_object().into_iter().flatten();
             given.any(|(own, value)| value.is_null() && body::is_within(path, own))
         };
         let mut own = (self.outcome.cells.iter())
@@ -119,22 +122,22 @@ impl Lifecycle<'_> {
             Cell::NotTried(reason) => Some(reason.clone()),
             _ => None,
         });
-        let probe = self.bench.probe(&self.subject.marker, path);
+        let probe = self.fixture.probe(&self.subject.marker, path);
         let stored = Some(self.stored(&self.initial, path)).filter(|one| !one.is_null());
         let configured = body::get(&self.base, path);
         let is_sampled = self.sampled_paths().iter().any(|own| own == path);
         let value = probe
             .as_ref()
             .and_then(|one| one.new_value(configured, stored.as_ref(), &self.subject.marker));
-        let reason = match self.standings.get(path) {
+        let reason = match self.statuses.get(path) {
             _ if ["create", "update"].iter().any(is_skipped) => "the overrides skip it",
             _ if let Some(reason) = earlier => return reason,
-            _ if let Some(reason) = recipe.untried.get(path) => reason,
-            _ if self.bench.withholds(path) => {
+            _ if let Some(reason) = test_plan.untried.get(path) => reason,
+            _ if self.fixture.withholds(path) => {
                 "an object that was sent its value could not be deleted"
             }
-            Some(Standing::Unusable(reason)) => reason,
-            _ if is_sampled && (value.is_some() || recipe.is_reference(path)) => {
+            Some(ArgumentStatus::Unusable(reason)) => reason,
+            _ if is_sampled && (value.is_some() || test_plan.is_reference(path)) => {
                 match self.can_renew() {
                     true => "the test did not get to it",
                     false => "the test cannot create and delete another object",
@@ -151,7 +154,7 @@ impl Lifecycle<'_> {
 
     /// The writable properties of the create's object that no attribute stands for.
     fn lacking_properties(&self) -> Vec<String> {
-        let (analysis, resource) = (self.bench.analysis, &self.recipe.resource);
+        let (analysis, resource) = (self.fixture.analysis, &self.test_plan.resource);
         let create = &resource.operations.create;
         let object = || {
             let body = analysis.documented(create)?.body()?.schema.as_ref()?;

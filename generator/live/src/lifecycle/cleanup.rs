@@ -1,7 +1,7 @@
 //! The end of a run, and `--cleanup`.
 
-use crate::bench::Terraform;
 use crate::context::Context;
+use crate::fixture::Terraform;
 use crate::outcome::Leftover;
 use gen_model::model::Provider;
 

@@ -52,7 +52,7 @@ impl Lifecycle<'_> {
     /// Records each attribute that the plan changes.
     async fn first_plan(&mut self) -> Checked {
         let (plan, warning) = self
-            .bench
+            .fixture
             .terraform
             .plan(&self.subject.address, &self.subject.config)
             .await?;
@@ -82,26 +82,26 @@ impl Lifecycle<'_> {
 
     /// The inner result is the provider's warning.
     async fn create_subject(&mut self) -> Checked<Checked> {
-        let mut subject = self.bench.instance(self.recipe);
-        if self.recipe.is_singleton() {
-            self.bench.configure(self.recipe, &mut subject).await?;
+        let mut subject = self.fixture.instance(self.test_plan);
+        if self.test_plan.is_singleton() {
+            self.fixture.configure(self.test_plan, &mut subject).await?;
             self.remember_original(&subject).await;
         }
-        let result = self.bench.create(self.recipe, &mut subject).await;
+        let result = self.fixture.create(self.test_plan, &mut subject).await;
         (self.base, self.subject) = (subject.config.clone(), subject);
         let warning = result?;
         // An object cannot be read before its task has ended.
         let awaited = self.expect_awaited().await;
-        self.bench
-            .expect_identified(self.recipe, &self.subject)
+        self.fixture
+            .expect_identified(self.test_plan, &self.subject)
             .await?;
         Ok(awaited.and(warning))
     }
 
     pub(super) fn can_renew(&self) -> bool {
         self.original.is_none()
-            && self.recipe.can_delete()
-            && self.context.may_create(&self.recipe.type_name)
+            && self.test_plan.can_delete()
+            && self.context.may_create(&self.test_plan.type_name)
     }
 
     /// Replaces the subject after a failure, whose traces would make later steps fail too.
@@ -118,9 +118,9 @@ impl Lifecycle<'_> {
         if self.is_over() || !self.can_renew() {
             return false;
         }
-        self.bench.discard(&self.subject.clone()).await;
-        if self.recipe.is_singleton() {
-            self.bench.parents.clear();
+        self.fixture.discard(&self.subject.clone()).await;
+        if self.test_plan.is_singleton() {
+            self.fixture.parents.clear();
         }
         self.can_renew()
     }
@@ -196,12 +196,13 @@ impl Lifecycle<'_> {
         needed.retain(|row| {
             let is_needed =
                 |one: &Attribute| one.is(Fact::Needed) && one.presence != Presence::Required;
-            self.recipe.attribute(row).is_some_and(is_needed) && !self.recipe.is_overridden(row)
+            self.test_plan.attribute(row).is_some_and(is_needed)
+                && !self.test_plan.is_overridden(row)
         });
         let mut paths = self
             .sampled_paths()
             .into_iter()
-            .chain(self.recipe.name.clone());
+            .chain(self.test_plan.name.clone());
         let path = paths
             .find(|path| !needed.contains(path) && self.outcome.is_proven(Step::Update, path))?;
         (!needed.is_empty() && self.make_room().await && self.configure_another().await)
@@ -216,9 +217,9 @@ impl Lifecycle<'_> {
     }
 
     async fn configure_another(&mut self) -> bool {
-        self.subject = self.bench.instance(self.recipe);
-        self.bench
-            .configure(self.recipe, &mut self.subject)
+        self.subject = self.fixture.instance(self.test_plan);
+        self.fixture
+            .configure(self.test_plan, &mut self.subject)
             .await
             .is_ok()
     }
@@ -229,18 +230,21 @@ impl Lifecycle<'_> {
             body::set(&mut self.subject.config, &sample.path, sample.value.clone());
         }
         self.context.server.learn_secrets(&self.subject.config);
-        self.bench
+        self.fixture
             .terraform
             .validate(&self.subject.address, &self.subject.config)
             .await?;
-        let applied = self.bench.apply_creating(self.recipe, &self.subject).await;
+        let applied = self
+            .fixture
+            .apply_creating(self.test_plan, &self.subject)
+            .await;
         self.note_changes(samples);
         let applied = applied.map_err(|failure| self.with_evidence(failure));
-        self.bench.is_rejected(&self.subject).await;
+        self.fixture.is_rejected(&self.subject).await;
         let warning = self.unless_known(applied?);
-        self.bench.settle(&self.subject).await;
-        self.bench
-            .expect_identified(self.recipe, &self.subject)
+        self.fixture.settle(&self.subject).await;
+        self.fixture
+            .expect_identified(self.test_plan, &self.subject)
             .await?;
         let (initial, read) = (self.initial.clone(), self.read().await);
         let stored = (samples.iter()).try_for_each(|one| {

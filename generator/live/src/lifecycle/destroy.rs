@@ -1,8 +1,8 @@
 //! The last steps: the destroy, and a deletion outside Terraform.
 
 use super::Lifecycle;
-use crate::bench::status::Pauses;
 use crate::body;
+use crate::fixture::status::Pauses;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::server::Lookup;
 use serde_json::Value as Json;
@@ -14,7 +14,7 @@ const SLOW_DELETE: Duration = Duration::from_secs(10);
 
 impl Lifecycle<'_> {
     pub(super) async fn destroy(&mut self) {
-        if !self.recipe.can_delete() || self.original.is_some() {
+        if !self.test_plan.can_delete() || self.original.is_some() {
             for step in [Step::Destroy, Step::Disappears] {
                 self.record(
                     step,
@@ -28,10 +28,10 @@ impl Lifecycle<'_> {
             return;
         }
         let address = self.subject.address.clone();
-        let state = self.bench.terraform.state(&address);
+        let state = self.fixture.terraform.state(&address);
         let before = self.look().await.found();
         // The raw read says more than a warning that the object can still be read.
-        let (result, warning) = match self.bench.terraform.destroy(&address).await {
+        let (result, warning) = match self.fixture.terraform.destroy(&address).await {
             Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),
             warning => (self.expect_destroyed(before.as_ref()).await, warning),
         };
@@ -41,7 +41,7 @@ impl Lifecycle<'_> {
             "",
             super::update::with_advice(result, warning),
         );
-        if self.recipe.is_singleton() {
+        if self.test_plan.is_singleton() {
             return self.record(
                 Step::Disappears,
                 "",
@@ -50,12 +50,12 @@ impl Lifecycle<'_> {
         }
         // To an older state, this delete is one that happened outside Terraform.
         if is_destroyed && self.applies(Step::Disappears) {
-            self.bench.terraform.set_state(&address, state);
+            self.fixture.terraform.set_state(&address, state);
             let result = self.plan().await.and_then(|plan| match plan.action {
                 Action::Create => Ok(()),
                 _ => Err(self.unexpected(&plan, "after a deletion on the server")),
             });
-            self.bench.terraform.forget(&address);
+            self.fixture.terraform.forget(&address);
             self.record(Step::Disappears, "", result);
         }
     }
@@ -73,7 +73,7 @@ impl Lifecycle<'_> {
             .any(|one| one.is_write() && one.is_success());
         let is_gone = |found: &Lookup| match found {
             // A delete resets a singleton.
-            Lookup::Found(found) if self.recipe.is_singleton() => {
+            Lookup::Found(found) if self.test_plan.is_singleton() => {
                 has_deleted && !body::mentions(found, &format!(" {}", self.subject.marker))
             }
             Lookup::Found(found) => object.is_soft_deleted(found) && Some(found) != before,

@@ -3,8 +3,8 @@
 use super::Lifecycle;
 use super::samples::Sample;
 use super::witness::Seen;
-use crate::bench::State;
 use crate::body;
+use crate::fixture::State;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
@@ -31,7 +31,7 @@ impl Lifecycle<'_> {
             return Ok(());
         }
         let (config, id) = (self.subject.config.clone(), self.id());
-        let state = self.bench.terraform.state(&self.subject.address);
+        let state = self.fixture.terraform.state(&self.subject.address);
         let blamed = if samples.len() > 1 { samples } else { &outside };
         let changed = self.update(&outside).await;
         self.judge(Step::Drift, blamed, changed)?;
@@ -46,7 +46,8 @@ impl Lifecycle<'_> {
             let changed = self.update(&own).await;
             return self.judge(Step::Update, samples, changed);
         }
-        let noticed = self.expect_noticed(&own, state, config).await;
+        let changed = Vec::from_iter(own.iter().filter(|one| self.is_visible(&one.path)).cloned());
+        let noticed = self.expect_noticed(&changed, state, config).await;
         self.judge(Step::Drift, samples, noticed)?;
         let repaired = self.update(&own).await;
         self.judge(Step::Drift, samples, repaired)
@@ -57,7 +58,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) fn id(&self) -> Vec<Json> {
-        let (state, names) = (self.state(), self.recipe.resource.import.iter());
+        let (state, names) = (self.state(), self.test_plan.resource.import.iter());
         names.map(|name| body::get(&state, name).clone()).collect()
     }
 
@@ -70,8 +71,8 @@ impl Lifecycle<'_> {
     ) -> Checked {
         self.begin(Step::Drift);
         let address = self.subject.address.clone();
-        let current = self.bench.terraform.state(&address);
-        self.bench.terraform.set_state(&address, state);
+        let current = self.fixture.terraform.state(&address);
+        self.fixture.terraform.set_state(&address, state);
         let changed = std::mem::replace(&mut self.subject.config, config);
         let plan = self.plan().await?;
         if !matches!(plan.action, Action::NoOp | Action::Update) {
@@ -89,7 +90,10 @@ impl Lifecycle<'_> {
             let cell = cell
                 .unwrap_or_else(|| Cell::Failed(Failure::new(Cause::NotRead, message).of(path)));
             self.record(Step::Drift, path, cell);
-            self.bench.terraform.set_state(&address, current.clone());
+            self.fixture.terraform.set_state(&address, current.clone());
+        }
+        if samples.is_empty() {
+            self.fixture.terraform.set_state(&address, current);
         }
         self.subject.config = changed;
         Ok(())

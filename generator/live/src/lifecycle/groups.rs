@@ -5,7 +5,7 @@ use super::remove::KEEPS_NAME;
 use super::samples::{Sample, Source};
 use super::witness::Seen;
 use crate::body;
-use crate::derive::Standing;
+use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::blame::named_arguments;
 use serde_json::Value as Json;
@@ -38,7 +38,7 @@ impl Lifecycle<'_> {
             || self.can_renew() && suspects.iter().filter(|one| is_sound(one)).count() > 1;
         paths.retain(|path| is_needed && (!suspects.contains(path) || is_sound(path)));
         // Last, because the object may move.
-        let name = (self.recipe.name.iter())
+        let name = (self.test_plan.name.iter())
             .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
         let groups = [paths]
             .into_iter()
@@ -62,14 +62,14 @@ impl Lifecycle<'_> {
 
     fn is_updated_in_place(&self, path: &str) -> bool {
         let step = self.outcome.reported_step(&(Step::Update, path.to_owned()));
-        !self.recipe.replaces(path) && self.waiver(step).is_none()
+        !self.test_plan.replaces(path) && self.waiver(step).is_none()
     }
 
     /// The arguments that are tried alone: those that the experiment has left in doubt, or all if the traces of a
     /// failed group could not be removed.
     pub(super) fn suspects(&self, paths: &[String]) -> Vec<String> {
         let is_suspect = |path: &&String| {
-            !self.can_renew() || self.standings.get(*path) == Some(&Standing::Suspect)
+            !self.can_renew() || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
         };
         paths.iter().filter(is_suspect).cloned().collect()
     }
@@ -96,7 +96,7 @@ impl Lifecycle<'_> {
         let mut paths = Vec::from_iter(samples.iter().map(|one| one.path.clone()));
         let named = failure
             .rejection()
-            .map(|one| named_arguments(self.recipe, &one.body));
+            .map(|one| named_arguments(self.test_plan, &one.body));
         let is_blamed = |path: &String| {
             body::is_within(&failure.attribute, path)
                 || named
@@ -195,7 +195,9 @@ impl Lifecycle<'_> {
         let is_ignored = failure.cause == Cause::NotStored
             || failure.cause == Cause::ProviderWarning
                 && body::is_within(&failure.attribute, &sample.path);
-        let is_given = self.recipe.overrides["create"].get(&sample.path).is_some();
+        let is_given = self.test_plan.overrides["create"]
+            .get(&sample.path)
+            .is_some();
         let is_excused = match (failure.cause, sample.source, step) {
             (Cause::Replaced, ..) => return Some(Cell::NotApplicable(failure.message.clone())),
             (Cause::InvalidConfiguration, _, Step::Remove) => {
@@ -203,9 +205,9 @@ impl Lifecycle<'_> {
                     "the configuration is invalid without it",
                 ));
             }
-            (Cause::InvalidConfiguration, ..) => !self.recipe.is_overridden(&sample.path),
+            (Cause::InvalidConfiguration, ..) => !self.test_plan.is_overridden(&sample.path),
             // No new object has shown that it can be without.
-            (_, _, Step::Remove) if self.recipe.name.as_ref() == Some(&sample.path) => {
+            (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {
                 return Some(Cell::not_applicable(KEEPS_NAME));
             }
             (_, _, Step::Remove) if is_refused && is_given => {
@@ -218,7 +220,8 @@ impl Lifecycle<'_> {
             (_, Source::Guess | Source::Initial, _) => is_refused || is_ignored,
             // A value for updates need not suit a new object, nor one change be reversible.
             (_, source, Step::Create | Step::Drift) => {
-                is_refused && (source != Source::Valid || self.recipe.is_overridden(&sample.path))
+                is_refused
+                    && (source != Source::Valid || self.test_plan.is_overridden(&sample.path))
             }
             _ => false,
         };

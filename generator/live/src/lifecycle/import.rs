@@ -14,18 +14,18 @@ impl Lifecycle<'_> {
     /// Checks all arguments at once, because the plan names those that differ.
     pub(super) async fn import(&mut self) {
         if self.applies(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
-            let address = format!("{}.imported", self.recipe.type_name);
+            let address = format!("{}.imported", self.test_plan.type_name);
             let result = self.import_as(&address).await;
-            self.bench.terraform.forget(&address);
+            self.fixture.terraform.forget(&address);
             self.record(Step::Import, "", result);
         }
     }
 
     async fn import_as(&mut self, address: &str) -> Checked {
-        let id = import_id(&self.recipe.resource, &self.state());
-        self.bench.terraform.import(address, &id).await?;
+        let id = import_id(&self.test_plan.resource, &self.state());
+        self.fixture.terraform.import(address, &id).await?;
         let (plan, warning) = self
-            .bench
+            .fixture
             .terraform
             .plan(address, &self.subject.config)
             .await?;
@@ -40,7 +40,7 @@ impl Lifecycle<'_> {
                 self.record(Step::Import, path, cell);
             }
         }
-        let imported = self.bench.terraform.attributes(address);
+        let imported = self.fixture.terraform.attributes(address);
         for row in self.configured_rows("") {
             let is_changed =
                 |(path, ..): &Change| body::is_within(path, &row) || body::is_within(&row, path);
@@ -89,7 +89,7 @@ impl Lifecycle<'_> {
             .unexpected(&own, "after an import")
             .with_values(after, before);
         let name = self.known_path(path);
-        let Some(attribute) = self.recipe.attribute(name) else {
+        let Some(attribute) = self.test_plan.attribute(name) else {
             return Some(Cell::Failed(failure));
         };
         let mut around = self
@@ -98,7 +98,7 @@ impl Lifecycle<'_> {
             .filter(|(own, _)| body::is_within(name, own));
         let seen = around.next_back().filter(|_| !after.is_null());
         let is_shared = self
-            .recipe
+            .test_plan
             .resource
             .owns_listed
             .iter()
@@ -107,7 +107,7 @@ impl Lifecycle<'_> {
         let is_respelled = before.is_string()
             && !body::is_empty(before)
             && after.is_string()
-            && !self.recipe.is_overridden(name)
+            && !self.test_plan.is_overridden(name)
             && is_marked(before) == is_marked(after)
             || before.to_string().eq_ignore_ascii_case(&after.to_string());
         match seen {

@@ -17,23 +17,28 @@ impl Lifecycle<'_> {
         operation: Option<&Operation>,
         is_plural: bool,
     ) -> Vec<(String, DataSource)> {
-        let own = self.bench.model.data_sources.iter().filter(|(name, one)| {
-            // Another resource may have the same read with other parameters.
-            let is_foreign = **name != self.recipe.type_name
-                && self.bench.analysis.model.resources.contains_key(*name);
-            let is_same = !is_foreign
-                && operation.is_some_and(|own| {
-                    (own.method, &own.path) == (one.read.method, &one.read.path)
-                });
-            is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
-        });
+        let own = self
+            .fixture
+            .model
+            .data_sources
+            .iter()
+            .filter(|(name, one)| {
+                // Another resource may have the same read with other parameters.
+                let is_foreign = **name != self.test_plan.type_name
+                    && self.fixture.analysis.model.resources.contains_key(*name);
+                let is_same = !is_foreign
+                    && operation.is_some_and(|own| {
+                        (own.method, &own.path) == (one.read.method, &one.read.path)
+                    });
+                is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
+            });
         own.map(|(name, one)| (name.clone(), one.clone())).collect()
     }
 
     /// Whether the argument names the object's parent. A list may need that, although the document calls it optional.
     fn is_scope(&self, name: &str) -> bool {
-        let is_reference =
-            self.recipe.is_reference(name) || self.recipe.overrides["create"][name].is_number();
+        let is_reference = self.test_plan.is_reference(name)
+            || self.test_plan.overrides["create"][name].is_number();
         is_reference && !self.subject.config[name].is_null()
     }
 
@@ -52,7 +57,7 @@ impl Lifecycle<'_> {
                 operation.query.get(parameter)?.attribute()?,
             ))
         });
-        let in_query = in_query.filter(|(_, own)| self.recipe.resource.import.contains(own));
+        let in_query = in_query.filter(|(_, own)| self.test_plan.resource.import.contains(own));
         let required = source
             .arguments
             .iter()
@@ -93,7 +98,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) async fn data_sources(&mut self) {
-        let read = self.recipe.resource.operations.read.as_ref();
+        let read = self.test_plan.resource.operations.read.as_ref();
         let mut sources = self.sources_with(read, false);
         // Where the object is one of a list, a data source of that operation may be its parent's.
         sources.retain(|(_, one)| {
@@ -106,14 +111,14 @@ impl Lifecycle<'_> {
             else {
                 continue;
             };
-            let found = self.bench.terraform.read_data_source(&name, config).await;
+            let found = self.fixture.terraform.read_data_source(&name, config).await;
             let object = self.read().await;
             let result = found.and_then(|found| {
                 let mut configured = self.subject.config.as_object().into_iter().flatten();
                 let lost = configured.find(|(name, value)| {
                     let is_returned = body::covers(&self.stored(&object, name), value);
                     is_returned
-                        && source.attributes.contains_key(name.as_str())
+                        && !source.arguments.contains_key(name.as_str())
                         && found
                             .get(name.as_str())
                             .is_some_and(|own| !has_value(own, value))
@@ -157,7 +162,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) async fn lists(&mut self) {
-        let resource = &self.recipe.resource;
+        let resource = &self.test_plan.resource;
         let collection = resource
             .operations
             .list
@@ -176,16 +181,16 @@ impl Lifecycle<'_> {
             }
         }
         if self
-            .bench
+            .fixture
             .terraform
             .core
             .schemas()
             .lists
-            .contains_key(&self.recipe.type_name)
+            .contains_key(&self.test_plan.type_name)
             && self.applies(Step::List)
         {
             let state = self.state();
-            let names = self.bench.terraform.core.schemas().lists[&self.recipe.type_name]
+            let names = self.fixture.terraform.core.schemas().lists[&self.test_plan.type_name]
                 .block
                 .attributes
                 .iter();
@@ -206,7 +211,7 @@ impl Lifecycle<'_> {
     async fn expect_listed(&mut self, data_source: Option<&str>, config: &Json) -> Checked {
         let state = self.state();
         let id = self
-            .recipe
+            .test_plan
             .resource
             .import
             .last()
@@ -217,15 +222,15 @@ impl Lifecycle<'_> {
             self.context.server.take_traffic();
             let listed = match data_source {
                 Some(name) => {
-                    self.bench
+                    self.fixture
                         .terraform
                         .read_data_source(name, config.clone())
                         .await?
                 }
                 None => {
-                    self.bench
+                    self.fixture
                         .terraform
-                        .list(&self.recipe.type_name, config.clone())
+                        .list(&self.test_plan.type_name, config.clone())
                         .await?
                 }
             };

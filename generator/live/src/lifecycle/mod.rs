@@ -19,12 +19,12 @@ mod update;
 mod wait;
 mod witness;
 
-use crate::bench::{Bench, Instance};
 use crate::body;
 use crate::context::Context;
-use crate::derive::{self, Standing};
+use crate::derive::{self, ArgumentStatus};
+use crate::fixture::{Fixture, Instance};
 use crate::outcome::{Cause, Cell, Checked, Failure, Key, Outcome, Step};
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::server::{Lookup, MASK};
 use crate::table::Table;
 use gen_lower::report::Analysis;
@@ -38,11 +38,11 @@ pub use cleanup::clean_up;
 
 struct Lifecycle<'a> {
     context: &'a Context<'a>,
-    recipe: &'a Recipe,
-    bench: Bench<'a>,
+    test_plan: &'a TestPlan,
+    fixture: Fixture<'a>,
     table: &'a Table,
     /// What the experiment has shown of each argument.
-    standings: BTreeMap<String, Standing>,
+    statuses: BTreeMap<String, ArgumentStatus>,
     subject: Instance,
     /// The smallest configuration, and the raw read of a new object with it.
     base: Json,
@@ -60,28 +60,28 @@ struct Lifecycle<'a> {
     outcome: Outcome,
 }
 
-/// Tests the last of `recipes`, and removes what it created. `scope` limits the arguments that are tried.
+/// Tests the last of `test_plans`, and removes what it created. `scope` limits the arguments that are tried.
 ///
 /// # Errors
 /// The provider cannot be configured.
 pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
-    recipes: &[Recipe],
+    test_plans: &[TestPlan],
     table: &Table,
     scope: Option<BTreeSet<String>>,
 ) -> Result<Outcome, String> {
-    let bench = Bench::start(context, analysis, recipes).await?;
-    let recipe = bench.recipe;
-    let names = recipe.name.iter().map(|path| (path, Step::Rename));
-    let references = recipe.references.keys().chain(recipe.untried.keys());
+    let fixture = Fixture::start(context, analysis, test_plans).await?;
+    let test_plan = fixture.test_plan;
+    let names = test_plan.name.iter().map(|path| (path, Step::Rename));
+    let references = test_plan.references.keys().chain(test_plan.untried.keys());
     let own_steps = names.chain(references.map(|path| (path, Step::Reference)));
     let mut lifecycle = Lifecycle {
         context,
-        recipe,
-        bench,
+        test_plan,
+        fixture,
         table,
-        standings: derive::standings(table, analysis, recipe),
+        statuses: derive::statuses(table, analysis, test_plan),
         subject: Instance::default(),
         base: Json::Null,
         initial: Json::Null,
@@ -100,7 +100,7 @@ pub async fn run(
     lifecycle.account(exists);
     context.server.set_cleaning(true);
     lifecycle.restore_original().await;
-    lifecycle.bench.tear_down(vec![lifecycle.subject]).await;
+    lifecycle.fixture.tear_down(vec![lifecycle.subject]).await;
     Ok(lifecycle.outcome)
 }
 
@@ -129,7 +129,7 @@ impl Lifecycle<'_> {
 
     fn begin(&self, step: Step) {
         self.context.server.take_traffic();
-        self.bench.report(step);
+        self.fixture.report(step);
     }
 
     /// The cell of a step that the resource or the overrides rule out.
@@ -138,9 +138,9 @@ impl Lifecycle<'_> {
             step,
             Step::Plan | Step::Import | Step::Drift | Step::Disappears
         );
-        match self.recipe.overrides["not_applicable"][step.to_string()].as_str() {
+        match self.test_plan.overrides["not_applicable"][step.to_string()].as_str() {
             Some(reason) => Some(Cell::not_tried(reason)),
-            None => (needs_read && self.recipe.resource.operations.read.is_none())
+            None => (needs_read && self.test_plan.resource.operations.read.is_none())
                 .then(|| Cell::not_applicable("the resource has no read operation")),
         }
     }
@@ -207,14 +207,14 @@ impl Lifecycle<'_> {
     }
 
     fn state(&self) -> Json {
-        self.bench.terraform.attributes(&self.subject.address)
+        self.fixture.terraform.attributes(&self.subject.address)
     }
 
     async fn plan(&mut self) -> Checked<Summary> {
         let Instance {
             address, config, ..
         } = &self.subject;
-        let (plan, warning) = self.bench.terraform.plan(address, config).await?;
+        let (plan, warning) = self.fixture.terraform.plan(address, config).await?;
         self.unless_known(warning).map(|()| plan)
     }
 
@@ -228,7 +228,7 @@ impl Lifecycle<'_> {
     }
 
     async fn expect_stable(&mut self, when: &str) -> Checked {
-        if self.recipe.resource.operations.read.is_none() {
+        if self.test_plan.resource.operations.read.is_none() {
             return Ok(());
         }
         let mut plan = self.plan().await?;
@@ -261,7 +261,8 @@ impl Lifecycle<'_> {
 
     /// The longest start of `path` that is an attribute, which leaves out the keys of maps.
     fn known_path<'p>(&self, mut path: &'p str) -> &'p str {
-        while let (None, Some((start, _))) = (self.recipe.attribute(path), path.rsplit_once('.')) {
+        while let (None, Some((start, _))) = (self.test_plan.attribute(path), path.rsplit_once('.'))
+        {
             path = start;
         }
         path

@@ -15,10 +15,13 @@ pub(super) const KEEPS_NAME: &str = "an object keeps its name";
 impl Lifecycle<'_> {
     /// The cell of an argument that is not removed.
     pub(super) fn why_not_removed(&self, path: &str) -> Option<Cell> {
-        let attribute = self.recipe.attribute(path)?;
-        let given = body::get(&self.recipe.overrides["create"], path);
-        let is_text = self.bench.probe("", path).is_some_and(|one| one.is_text());
-        let added = self.context.adjustments(&self.recipe.type_name).added;
+        let attribute = self.test_plan.attribute(path)?;
+        let given = body::get(&self.test_plan.overrides["create"], path);
+        let is_text = self
+            .fixture
+            .probe("", path)
+            .is_some_and(|one| one.is_text());
+        let added = self.context.adjustments(&self.test_plan.type_name).added;
         Some(match () {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
                 Cell::not_applicable("it is required")
@@ -28,7 +31,7 @@ impl Lifecycle<'_> {
                 let message = "the server rejects a create without it, although it is optional";
                 Cell::Limited(Failure::new(Cause::Rejected, message).of(path))
             }
-            () if self.recipe.name.as_deref() == Some(path) && !self.has_assigned_id() => {
+            () if self.test_plan.name.as_deref() == Some(path) && !self.has_assigned_id() => {
                 Cell::not_applicable(KEEPS_NAME)
             }
             () if (given.is_string() || given.is_object()) && !is_text => {
@@ -39,11 +42,11 @@ impl Lifecycle<'_> {
     }
 
     fn has_assigned_id(&self) -> bool {
-        let resource = &self.recipe.resource;
+        let resource = &self.test_plan.resource;
         let id = resource
             .import
             .last()
-            .and_then(|name| self.recipe.attribute(name));
+            .and_then(|name| self.test_plan.attribute(name));
         let is_read_by_id = resource
             .operations
             .read
@@ -73,7 +76,7 @@ impl Lifecycle<'_> {
 
     async fn unset(&mut self, samples: &[Sample]) -> Checked {
         let (config, id, before) = (self.subject.config.clone(), self.id(), self.read().await);
-        let state = self.bench.terraform.state(&self.subject.address);
+        let state = self.fixture.terraform.state(&self.subject.address);
         let rows = samples
             .iter()
             .flat_map(|one| self.configured_rows(&one.path));
@@ -106,9 +109,9 @@ impl Lifecycle<'_> {
         }
         // To the earlier state, the removal is a change outside Terraform. It serves where there is no second value.
         if !drifted.is_empty() && self.id() == id && self.waiver(Step::Drift).is_none() {
-            let current = self.bench.terraform.state(&self.subject.address);
+            let current = self.fixture.terraform.state(&self.subject.address);
             self.expect_noticed(&drifted, state, config).await?;
-            self.bench
+            self.fixture
                 .terraform
                 .set_state(&self.subject.address, current);
         }
@@ -139,7 +142,7 @@ impl Lifecycle<'_> {
                 Failure::new(Cause::NotRemoved, message).of(path),
             ));
         }
-        let Some(attribute) = self.recipe.attribute(path).filter(|_| !is_restored) else {
+        let Some(attribute) = self.test_plan.attribute(path).filter(|_| !is_restored) else {
             return Ok(Cell::Proven);
         };
         let is_choice = crate::plan::choices(attribute).is_some() && attribute.kind == Kind::String;
@@ -157,7 +160,9 @@ impl Lifecycle<'_> {
                 .with_values(&Json::Null, &now)
         };
         match is_silent && (is_kept || may_be_default) {
-            true if self.recipe.name.as_ref() == Some(path) => Ok(Cell::not_applicable(KEEPS_NAME)),
+            true if self.test_plan.name.as_ref() == Some(path) => {
+                Ok(Cell::not_applicable(KEEPS_NAME))
+            }
             true if is_generated => Ok(Cell::not_applicable(
                 "the server generates it, and keeps it when it is removed",
             )),

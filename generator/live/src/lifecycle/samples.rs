@@ -3,7 +3,7 @@
 use super::Lifecycle;
 use super::witness::Seen;
 use crate::body;
-use crate::derive::Standing;
+use crate::derive::ArgumentStatus;
 use crate::outcome::{Cell, Step};
 use crate::plan::{DEEPEST, Reference, arguments, candidates, renamed, unsorted};
 use gen_model::model::{Kind, Sent};
@@ -39,10 +39,10 @@ pub(super) struct Sample {
 impl Lifecycle<'_> {
     /// The arguments that reach the server, with the members of objects in place of those.
     pub(super) fn rows(&self) -> Vec<String> {
-        let resource = &self.recipe.resource;
+        let resource = &self.test_plan.resource;
         let (create, then) = (&resource.operations.create, &resource.operations.then);
         let is_sent = |root: &str| {
-            self.recipe
+            self.test_plan
                 .attribute(root)
                 .is_some_and(|one| one.sent != Sent::Never)
                 || create.path_parameters.values().any(|one| one == root)
@@ -56,7 +56,7 @@ impl Lifecycle<'_> {
         let all = arguments(&resource.attributes, DEEPEST);
         let is_row = |path: &&String| {
             is_sent(body::root(path))
-                && !self.recipe.provided.contains(*path)
+                && !self.test_plan.provided.contains(*path)
                 && **path != resource.protected_by
                 && !all
                     .iter()
@@ -104,18 +104,18 @@ impl Lifecycle<'_> {
 
     /// The arguments that may get a sample, free texts first.
     pub(super) fn sampled_paths(&self) -> Vec<String> {
-        let recipe = self.recipe;
+        let test_plan = self.test_plan;
         let [most, most_references] = match self.context.options.every_attribute {
             true => [usize::MAX; 2],
             false => [MOST_ARGUMENTS, MOST_REFERENCES],
         };
-        let plain = candidates(recipe).into_iter().filter(|path| {
-            let probe = self.bench.probe(&self.subject.marker, path);
+        let plain = candidates(test_plan).into_iter().filter(|path| {
+            let probe = self.fixture.probe(&self.subject.marker, path);
             // Others rely on a singleton that exists.
             probe.is_some_and(|one| self.original.is_none() || one.is_text() || one.is_given)
         });
-        let references = recipe.references.keys().map(String::as_str);
-        let references = references.chain(recipe.own_parent().map(|(path, _)| path));
+        let references = test_plan.references.keys().map(String::as_str);
+        let references = references.chain(test_plan.own_parent().map(|(path, _)| path));
         let references = references.filter(|path| self.reference(path).is_some());
         let all = plain
             .take(most)
@@ -125,29 +125,29 @@ impl Lifecycle<'_> {
 
     /// What the argument refers to, if the test may let it refer to another object.
     fn reference(&self, path: &str) -> Option<Reference> {
-        let recipe = self.recipe;
+        let test_plan = self.test_plan;
         let own = || {
-            recipe
+            test_plan
                 .own_parent()
                 .filter(|(own, _)| *own == path && self.can_renew())?;
             Some(Reference::to(
-                &recipe.type_name,
-                recipe.resource.import.last()?,
+                &test_plan.type_name,
+                test_plan.resource.import.last()?,
             ))
         };
-        let is_skipped = recipe.overrides["update"].get(path) == Some(&Json::Null);
-        let reference = recipe.references.get(path).cloned().or_else(own)?;
-        let is_open = !reference.is_parent && !is_skipped && !self.bench.withholds(path);
-        (is_open && recipe.attribute(path).is_some()).then_some(reference)
+        let is_skipped = test_plan.overrides["update"].get(path) == Some(&Json::Null);
+        let reference = test_plan.references.get(path).cloned().or_else(own)?;
+        let is_open = !reference.is_parent && !is_skipped && !self.fixture.withholds(path);
+        (is_open && test_plan.attribute(path).is_some()).then_some(reference)
     }
 
     /// Values that the subject does not have. They contain its marker.
     pub(super) async fn samples(&mut self, paths: &[String]) -> Vec<Sample> {
         let mut all = Vec::new();
         for path in paths {
-            let is_unusable = matches!(self.standings.get(path), Some(Standing::Unusable(_)));
+            let is_unusable = matches!(self.statuses.get(path), Some(ArgumentStatus::Unusable(_)));
             let sample = match self.reference(path) {
-                _ if self.recipe.name.as_ref() == Some(path) => self.new_name(path),
+                _ if self.test_plan.name.as_ref() == Some(path) => self.new_name(path),
                 Some(reference) if is_unusable && !reference.is_needed => None,
                 Some(reference) => self.new_target(path, &reference).await,
                 None => self
@@ -174,9 +174,9 @@ impl Lifecycle<'_> {
         Sample {
             path: path.to_owned(),
             value,
-            source: match self.standings.get(path) {
+            source: match self.statuses.get(path) {
                 _ if is_valid => Source::Valid,
-                Some(Standing::Verified | Standing::Suspect) => Source::Confirmed,
+                Some(ArgumentStatus::Verified | ArgumentStatus::Suspect) => Source::Confirmed,
                 _ => Source::Guess,
             },
             other: (!configured.is_null()).then(|| (configured.clone(), Source::Confirmed)),
@@ -194,13 +194,13 @@ impl Lifecycle<'_> {
 
     async fn new_target(&mut self, path: &str, reference: &Reference) -> Option<Sample> {
         if !self.targets.contains_key(path) {
-            let target = self.bench.create_referenced(reference).await;
+            let target = self.fixture.create_referenced(reference).await;
             let target = target.map_err(|failure| {
                 self.record(Step::Update, path, Cell::NotTried(failure.message));
             });
             let value = self
-                .bench
-                .referenced(self.recipe, path, reference, &target.ok()?);
+                .fixture
+                .referenced(self.test_plan, path, reference, &target.ok()?);
             self.targets.insert(path.to_owned(), value);
         }
         // An optional reference is inferred from its name alone.
@@ -209,7 +209,7 @@ impl Lifecycle<'_> {
 
     fn new_value(&self, path: &str) -> Option<Sample> {
         let marker = &self.subject.marker;
-        let probe = self.bench.probe(marker, path)?;
+        let probe = self.fixture.probe(marker, path)?;
         let (configured, stored) = (
             body::get(&self.subject.config, path),
             self.stored(&self.initial, path),
@@ -251,14 +251,14 @@ impl Lifecycle<'_> {
 
     /// An argument that must not be changed can still be configured as it is, and imported.
     pub(super) fn initial_sample(&self, path: &str) -> Option<Sample> {
-        let attribute = self.recipe.attribute(path)?;
+        let attribute = self.test_plan.attribute(path)?;
         let is_plain = matches!(
             attribute.kind,
             Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
         ) && !attribute.sensitive
             && !path.contains('.')
-            && !self.recipe.is_overridden(path)
-            && !self.bench.withholds(path);
+            && !self.test_plan.is_overridden(path)
+            && !self.fixture.withholds(path);
         let value = self.constant(path).filter(|one| is_plain && *one != "")?;
         Some(Sample {
             source: Source::Initial,

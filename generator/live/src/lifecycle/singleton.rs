@@ -9,7 +9,7 @@ use gen_model::model::Presence;
 impl Lifecycle<'_> {
     /// Keeps the values of a singleton that does not lie below a test object.
     pub(super) async fn remember_original(&mut self, instance: &Instance) {
-        let (server, resource) = (&self.context.server, &self.recipe.resource);
+        let (server, resource) = (&self.context.server, &self.test_plan.resource);
         let read = Object::new("", resource, "").read;
         let parameters = read.iter().flat_map(|read| read.attributes());
         let parameters = parameters
@@ -26,10 +26,10 @@ impl Lifecycle<'_> {
         if self.original.is_some() || server.is_own_path(&request.path) {
             return;
         }
-        let address = format!("{}.original", self.recipe.type_name);
+        let address = format!("{}.original", self.test_plan.type_name);
         let found = server.send(&request).await;
         if found.is_ok_and(|one| one.is_success() && !body::is_empty(&one.body)) {
-            let terraform = &mut self.bench.terraform;
+            let terraform = &mut self.fixture.terraform;
             let imported = terraform
                 .import(&address, &import_id(resource, &instance.config))
                 .await;
@@ -48,7 +48,7 @@ impl Lifecycle<'_> {
             return;
         };
         let arguments: Vec<_> = self
-            .recipe
+            .test_plan
             .resource
             .attributes
             .iter()
@@ -63,10 +63,10 @@ impl Lifecycle<'_> {
             body::set(&mut self.subject.config, name, state[name.as_str()].clone());
         }
         let _ = self
-            .bench
+            .fixture
             .terraform
             .apply(&self.subject.address, &self.subject.config)
             .await;
-        self.bench.settle(&self.subject).await;
+        self.fixture.settle(&self.subject).await;
     }
 }

@@ -2,8 +2,8 @@
 
 use super::Lifecycle;
 use super::samples::Sample;
-use crate::bench::Instance;
 use crate::body;
+use crate::fixture::Instance;
 use crate::outcome::{Cause, Checked, Failure, Step};
 use tfsdk_testing::Action;
 
@@ -16,8 +16,8 @@ impl Lifecycle<'_> {
         let Instance {
             address, config, ..
         } = self.subject.clone();
-        self.bench.terraform.validate(&address, &config).await?;
-        let (plan, warning) = self.bench.terraform.plan(&address, &config).await?;
+        self.fixture.terraform.validate(&address, &config).await?;
+        let (plan, warning) = self.fixture.terraform.plan(&address, &config).await?;
         match plan.action {
             Action::NoOp => return Ok(self.unless_known(warning)),
             Action::Update => {}
@@ -25,16 +25,16 @@ impl Lifecycle<'_> {
                 if !plan
                     .changes
                     .iter()
-                    .any(|(path, ..)| self.is_known(path) && self.recipe.replaces(path)) =>
+                    .any(|(path, ..)| self.is_known(path) && self.test_plan.replaces(path)) =>
             {
                 return Err(Failure::new(Cause::Replaced, REPLACES));
             }
             _ => return Err(self.unexpected(&plan, "before the update")),
         }
-        let later = self.bench.terraform.apply(&address, &config).await?;
+        let later = self.fixture.terraform.apply(&address, &config).await?;
         self.expect_awaited().await?;
-        self.bench
-            .expect_identified(self.recipe, &self.subject)
+        self.fixture
+            .expect_identified(self.test_plan, &self.subject)
             .await?;
         Ok(self.unless_known(later).and(self.unless_known(warning)))
     }
@@ -77,7 +77,7 @@ impl Lifecycle<'_> {
             .any(|one| one.is_write() && !(400..500).contains(&one.status))
         {
             for sample in samples {
-                self.bench
+                self.fixture
                     .note_change(&self.subject, &sample.path, &sample.value);
             }
         }

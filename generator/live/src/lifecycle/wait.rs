@@ -7,7 +7,7 @@ use crate::table::status::{readiness, status};
 impl Lifecycle<'_> {
     pub(super) async fn expect_awaited(&self) -> Checked {
         self.expect_task_awaited().await?;
-        let reads = self.bench.unawaited_status(&self.subject).await;
+        let reads = self.fixture.unawaited_status(&self.subject).await;
         let change = reads
             .as_ref()
             .and_then(|[seen, settled]| status(seen).zip(readiness(settled)));
@@ -23,7 +23,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) async fn expect_task_awaited(&self) -> Checked {
-        self.bench.unawaited_task().await.map_or(Ok(()), |write| {
+        self.fixture.unawaited_task().await.map_or(Ok(()), |write| {
             let message = format!(
                 "{} returned 202 with a task that the provider did not wait for",
                 write.line()

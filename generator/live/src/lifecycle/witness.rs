@@ -38,14 +38,16 @@ impl Lifecycle<'_> {
             .match_indices('.')
             .map(|(end, _)| end)
             .chain([path.len()]);
-        ends.all(|end| (self.recipe.attribute(&path[..end])).is_some_and(|one| one.is_readable()))
+        ends.all(|end| {
+            (self.test_plan.attribute(&path[..end])).is_some_and(|one| one.is_readable())
+        })
     }
 
     /// The value that the provider finds in a raw read.
     pub(super) fn decoded(&self, read: &Json, path: &str) -> Json {
-        let object = read.pointer(&self.recipe.envelope()).unwrap_or(read);
+        let object = read.pointer(&self.test_plan.envelope()).unwrap_or(read);
         match self.is_read(path) && !read.is_null() {
-            true => body::get(&self.recipe.decoded(object), path).clone(),
+            true => body::get(&self.test_plan.decoded(object), path).clone(),
             false => Json::Null,
         }
     }
@@ -63,7 +65,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) fn tracer<'v>(&'v self, path: &str, value: &'v Json) -> Tracer<'v> {
-        Tracer::new(self.recipe, path, value, &self.context.server.token)
+        Tracer::new(self.test_plan, path, value, &self.context.server.token)
     }
 
     /// `before` is the object before an update, and else another object or null.
@@ -79,7 +81,10 @@ impl Lifecycle<'_> {
             Step::Create => tracer.in_object(before, after),
             _ => tracer.after_update(before, after),
         };
-        let is_secret = self.recipe.attribute(path).is_some_and(|one| one.sensitive);
+        let is_secret = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|one| one.sensitive);
         let is_read = self.is_read(path);
         match trace {
             Trace::At(keys) if is_read && select(after, &keys).is_null() => Seen::Read,
@@ -87,7 +92,9 @@ impl Lifecycle<'_> {
             _ if let Some(keys) = self.find_anywhere(path, before, after) => Seen::Unread(keys),
             Trace::Altered(keys) if is_read && !is_secret => Seen::Unread(keys),
             Trace::Altered(_) | Trace::Inside => Seen::Hidden,
-            Trace::Ignored if !is_secret && (is_read || value.is_boolean()) => {
+            Trace::Ignored
+                if !is_secret && (is_read || value.is_boolean() && !path.contains('.')) =>
+            {
                 Seen::Ignored(self.stored(after, path))
             }
             Trace::Ignored | Trace::Absent => Seen::Absent,
@@ -166,7 +173,7 @@ impl Lifecycle<'_> {
         );
         let mut failure = Failure::new(Cause::NotRead, message).of(path);
         failure.place = Some(keys.clone());
-        let attribute = self.recipe.attribute(path)?;
+        let attribute = self.test_plan.attribute(path)?;
         Some(
             match !attribute.is_readable() && is_stated(attribute, &["read"])
                 || attribute.write_only

@@ -9,7 +9,7 @@ impl Outcome {
         let is_gain = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
             (Cell::Proven, _) | (_, Some(Cell::Failed(_))) => false,
             (_, Some(Cell::Proven)) => true,
-            (Cell::Failed(_), Some(Cell::Limited(_))) => true,
+
             (Cell::Failed(_) | Cell::Limited(_), Some(Cell::NotApplicable(_))) => true,
             // The attribute is no argument now.
             (Cell::Failed(_), None) if attribute_of(key).is_some() => {

@@ -23,7 +23,7 @@ use tfsdk_rest::observe::Codec;
 
 /// How to test one resource.
 #[derive(Clone, Debug)]
-pub struct Recipe {
+pub struct TestPlan {
     pub type_name: String,
     pub resource: Resource,
     /// The path of the attribute that carries the unique name.
@@ -44,7 +44,7 @@ pub struct Recipe {
     codec: std::cell::OnceCell<Codec>,
 }
 
-/// Makes the recipes of one model.
+/// Makes the test plans of one model.
 pub struct Planner<'a> {
     pub model: &'a Provider,
     /// The whole overrides file.
@@ -55,7 +55,7 @@ pub struct Planner<'a> {
 }
 
 impl Planner<'_> {
-    pub fn recipe(&self, type_name: &str) -> Option<Recipe> {
+    pub fn test_plan(&self, type_name: &str) -> Option<TestPlan> {
         let resource = self.model.resources.get(type_name)?;
         let overrides = values::for_resource(&self.overrides["resources"][type_name], resource);
         let is_set = |setting: &String| {
@@ -77,7 +77,7 @@ impl Planner<'_> {
             .filter_map(|(path, one)| Some((path.clone(), self.why_untried(one)?)));
         let untried = BTreeMap::from_iter(untried);
         references.retain(|path, _| !untried.contains_key(path));
-        Some(Recipe {
+        Some(TestPlan {
             type_name: type_name.to_owned(),
             name,
             untried,
@@ -106,11 +106,11 @@ impl Planner<'_> {
         })
     }
 
-    /// The recipes of the resource and of all that it needs, parents first.
+    /// The test plans of the resource and of all that it needs, parents first.
     ///
     /// # Errors
     /// Why it is not tested.
-    pub fn with_parents(&self, type_name: &str) -> Result<Vec<Recipe>, String> {
+    pub fn with_parents(&self, type_name: &str) -> Result<Vec<TestPlan>, String> {
         let mut order = Vec::new();
         self.visit(type_name, &mut Vec::new(), &mut order)?;
         Ok(order)
@@ -120,7 +120,7 @@ impl Planner<'_> {
         &self,
         type_name: &str,
         path: &mut Vec<String>,
-        order: &mut Vec<Recipe>,
+        order: &mut Vec<TestPlan>,
     ) -> Result<(), String> {
         if order.iter().any(|one| one.type_name == type_name) {
             return Ok(());
@@ -131,30 +131,30 @@ impl Planner<'_> {
                     .to_owned(),
             );
         }
-        let mut recipe = self
-            .recipe(type_name)
+        let mut test_plan = self
+            .test_plan(type_name)
             .ok_or("the provider does not have it")?;
-        recipe
+        test_plan
             .obstacle(self.searched.contains(type_name))
             .map_or(Ok(()), Err)?;
         path.push(type_name.to_owned());
-        for (name, reference) in recipe.references.clone() {
+        for (name, reference) in test_plan.references.clone() {
             let mut with_parent = order.clone();
             match self.visit(&reference.type_name, &mut path.clone(), &mut with_parent) {
                 Ok(()) => *order = with_parent,
                 Err(why) if reference.is_needed => {
                     return Err(format!("it needs `{}`: {why}", reference.type_name));
                 }
-                Err(_) => drop(recipe.references.remove(&name)),
+                Err(_) => drop(test_plan.references.remove(&name)),
             }
         }
         path.pop();
-        order.push(recipe);
+        order.push(test_plan);
         Ok(())
     }
 }
 
-impl Recipe {
+impl TestPlan {
     pub fn attribute(&self, path: &str) -> Option<&Attribute> {
         self.resource.attributes.find(path)
     }

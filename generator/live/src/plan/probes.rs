@@ -1,7 +1,7 @@
 //! The changes that a test tries: those of the overrides, and a made-up value where that is safe.
 
 use super::values::{choices, has_form, in_days, is_deadline};
-use super::{Recipe, Sampler, arguments};
+use super::{Sampler, TestPlan, arguments};
 use crate::body::{self, normalised};
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
@@ -199,21 +199,21 @@ impl Class {
 }
 
 /// The arguments that may be changed, in the order in which they are tried.
-pub fn candidates(recipe: &Recipe) -> Vec<String> {
-    let resource = &recipe.resource;
+pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
+    let resource = &test_plan.resource;
     let mut all = arguments(&resource.attributes, DEEPEST);
     all.retain(|(path, one)| {
         // A text deep inside shows whether updates reach the object around it.
         let is_near = path.matches('.').count() < DEEPEST || Class::of(path, one) == Class::Text;
         let is_excluded = ["create", "update"]
             .iter()
-            .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
-        let is_given = recipe.overrides["update"].get(path).is_some();
+            .any(|step| test_plan.overrides[step].get(path) == Some(&Json::Null));
+        let is_given = test_plan.overrides["update"].get(path).is_some();
         !is_excluded
             && is_near
-            && recipe.own_parent().is_none_or(|(name, _)| name != path)
-            && Some(path) != recipe.name.as_ref()
-            && (!recipe.is_reference(path) || is_given && recipe.untried.contains_key(path))
+            && test_plan.own_parent().is_none_or(|(name, _)| name != path)
+            && Some(path) != test_plan.name.as_ref()
+            && (!test_plan.is_reference(path) || is_given && test_plan.untried.contains_key(path))
             && !resource.import.contains(path)
             && !resource
                 .operations
@@ -240,7 +240,7 @@ pub fn candidates(recipe: &Recipe) -> Vec<String> {
 impl Sampler<'_> {
     /// `None` if the overrides have no value for the argument, and none can safely be made up.
     pub fn probe(&self, path: &str) -> Option<Probe> {
-        let attribute = self.recipe.attribute(path);
+        let attribute = self.test_plan.attribute(path);
         let attribute = attribute.filter(|_| !self.suspects.contains(path))?;
         let class = match Class::of(path, attribute) {
             Class::Other
@@ -252,7 +252,7 @@ impl Sampler<'_> {
             }
             class => class,
         };
-        let given = ["update", "create"].map(|step| self.recipe.overrides[step].get(path));
+        let given = ["update", "create"].map(|step| self.test_plan.overrides[step].get(path));
         let mut values: Vec<_> = given
             .into_iter()
             .flatten()
@@ -269,7 +269,7 @@ impl Sampler<'_> {
             values.push(sample.clone());
         } else if is_given && matches!(class, Class::Flag | Class::Text)
             || !is_given
-                && is_safe(self.recipe, path, attribute)
+                && is_safe(self.test_plan, path, attribute)
                 && !self.adjustments.exclusive.iter().any(|one| one == path)
         {
             values.extend(generated(self, path, attribute, class));
@@ -289,13 +289,13 @@ impl Sampler<'_> {
             .strip_suffix("_name")
             .and_then(|start| start.rsplit(['_', '.']).next());
         owner.is_some_and(|word| {
-            !self.recipe.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
+            !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
         })
     }
 }
 
-pub(super) fn is_text(recipe: &Recipe, path: &str) -> bool {
-    let attribute = recipe.attribute(path);
+pub(super) fn is_text(test_plan: &TestPlan, path: &str) -> bool {
+    let attribute = test_plan.attribute(path);
     attribute.is_some_and(|one| Class::of(path, one) == Class::Text)
 }
 
@@ -313,27 +313,27 @@ pub fn is_harmless(name: &str) -> bool {
     !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
 }
 
-fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
+fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     // A member alone would make its object incomplete, unless the first configuration has that.
     let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
     let is_in_simple_object = around.all(|outer| {
-        let object = recipe
+        let object = test_plan
             .attribute(outer)
             .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
-        let is_named_here = (recipe.name.as_ref()).is_some_and(|name| name.starts_with(outer));
+        let is_named_here = (test_plan.name.as_ref()).is_some_and(|name| name.starts_with(outer));
         let is_configured =
-            is_named_here || body::get(&recipe.overrides["create"], outer).is_object();
+            is_named_here || body::get(&test_plan.overrides["create"], outer).is_object();
         let members = object.and_then(|one| one.kind.object());
         members.is_some_and(|all| {
             is_configured || all.values().all(|one| one.presence != Presence::Required)
         })
     });
     // The overrides have decided on it, or on a whole value around it.
-    let is_given = !body::get(&recipe.overrides["create"], path).is_null()
+    let is_given = !body::get(&test_plan.overrides["create"], path).is_null()
         || path
             .split_once('.')
-            .is_some_and(|(root, _)| recipe.overrides["update"].get(root).is_some());
-    let selects_others = recipe.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
+            .is_some_and(|(root, _)| test_plan.overrides["update"].get(root).is_some());
+    let selects_others = test_plan.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
         matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
     });
     let is_optional_type = ["type", "kind"].contains(&path)
@@ -349,7 +349,7 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
         && !attribute.validators.iter().any(Validator::is_relation)
         && (!is_risky(path) || is_optional_type)
         && !path.starts_with("timeouts")
-        && path != recipe.resource.protected_by
+        && path != test_plan.resource.protected_by
 }
 
 /// A list of made-up words. A server that keeps a hash set returns two elements in their order half of the time.

@@ -1,6 +1,6 @@
 //! The values that may have made an object undeletable, and are not sent to another.
 
-use super::Recipe;
+use super::TestPlan;
 use super::probes::is_text;
 use crate::body;
 use serde_json::Value as Json;
@@ -21,11 +21,11 @@ enum Sample {
 }
 
 impl Changes {
-    pub fn note(&mut self, recipe: &Recipe, marker: &str, path: &str, value: &Json) {
+    pub fn note(&mut self, test_plan: &TestPlan, marker: &str, path: &str, value: &Json) {
         let sample = match () {
-            () if value.is_null() || recipe.name.as_deref() == Some(path) => return,
+            () if value.is_null() || test_plan.name.as_deref() == Some(path) => return,
             () if !body::mentions(value, marker) => Sample::Common,
-            () if is_text(recipe, path) => Sample::Text,
+            () if is_text(test_plan, path) => Sample::Text,
             () => Sample::Unique,
         };
         let own = self.0.entry(marker.to_owned()).or_default();

@@ -9,7 +9,7 @@ pub(super) use overrides::for_resource;
 
 use super::names;
 use super::references::placeholders;
-use super::{Recipe, candidates, is_argument};
+use super::{TestPlan, candidates, is_argument};
 use crate::body;
 use gen_emit::view;
 use gen_model::model::{
@@ -46,7 +46,7 @@ pub struct Adjustments {
 /// Makes the values of one object.
 #[derive(Clone, Copy)]
 pub struct Sampler<'a> {
-    pub recipe: &'a Recipe,
+    pub test_plan: &'a TestPlan,
     pub adjustments: &'a Adjustments,
     /// The arguments whose values may have made an object undeletable.
     pub suspects: &'a BTreeSet<String>,
@@ -79,10 +79,10 @@ impl Sampler<'_> {
     /// # Errors
     /// No valid value was found.
     pub fn configuration(&self) -> Result<Json, String> {
-        let (recipe, resource) = (self.recipe, &self.recipe.resource);
-        let given = overrides::nested(&self.expand(&recipe.overrides["create"]));
+        let (test_plan, resource) = (self.test_plan, &self.test_plan.resource);
+        let given = overrides::nested(&self.expand(&test_plan.overrides["create"]));
         let mut config = self.required_values(&given)?;
-        let name = recipe
+        let name = test_plan
             .name
             .as_ref()
             .filter(|path| !overrides::decides(&given, path));
@@ -93,13 +93,13 @@ impl Sampler<'_> {
         if given.is_object() {
             overrides::merge(&mut config, &given);
         }
-        let has_literal_name = recipe.name.is_some() && !body::mentions(&config, self.marker);
+        let has_literal_name = test_plan.name.is_some() && !body::mentions(&config, self.marker);
         if !self.adjustments.is_bare || has_literal_name {
             self.add_texts(&mut config, &given);
         }
         // What belongs to an object of the run needs no marker.
-        let is_inside = recipe.references.values().any(|one| one.is_needed);
-        let needs_marker = !is_inside && !recipe.is_singleton() && !self.adjustments.is_unmarked;
+        let is_inside = test_plan.references.values().any(|one| one.is_needed);
+        let needs_marker = !is_inside && !test_plan.is_singleton() && !self.adjustments.is_unmarked;
         if needs_marker && !body::mentions(&config, self.marker) {
             self.add_marker(&mut config, &given);
         }
@@ -111,19 +111,22 @@ impl Sampler<'_> {
 
     /// Samples of what the create needs, and neither `given` nor a reference supplies.
     fn required_values(&self, given: &Json) -> Result<Json, String> {
-        let (recipe, resource) = (self.recipe, &self.recipe.resource);
+        let (test_plan, resource) = (self.test_plan, &self.test_plan.resource);
         let mut attributes = AttributeMap::clone(&resource.attributes);
         attributes.retain(|name, one| {
             let is_defaulted = one.default.is_some()
                 && one.is(Fact::Needed)
                 && !self.adjustments.added.iter().any(|own| own == name);
-            !recipe.references.contains_key(name)
-                && !recipe.provided.contains(name)
+            !test_plan.references.contains_key(name)
+                && !test_plan.provided.contains(name)
                 && !is_defaulted
         });
         overrides::leave_open(&mut attributes, given);
         let in_path = resource.operations.create.path_parameters.values();
-        for path in in_path.chain(&recipe.name).chain(&self.adjustments.added) {
+        for path in in_path
+            .chain(&test_plan.name)
+            .chain(&self.adjustments.added)
+        {
             require(&mut attributes, path);
         }
         let mut config = view::configuration(&attributes)
@@ -134,7 +137,7 @@ impl Sampler<'_> {
 
     /// Puts the marker into the first optional texts.
     fn add_texts(&self, config: &mut Json, given: &Json) {
-        let probes = candidates(self.recipe)
+        let probes = candidates(self.test_plan)
             .into_iter()
             .filter_map(|path| self.probe(&path));
         for probe in probes.take_while(super::Probe::is_text).take(2) {
@@ -152,15 +155,16 @@ impl Sampler<'_> {
     fn add_marker(&self, config: &mut Json, given: &Json) {
         let is_open = |path: &String| {
             let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
-            self.recipe.attribute(path).is_some_and(in_create) && !overrides::decides(given, path)
+            self.test_plan.attribute(path).is_some_and(in_create)
+                && !overrides::decides(given, path)
         };
-        let mut open = candidates(self.recipe);
+        let mut open = candidates(self.test_plan);
         open.retain(is_open);
         // A map's own key has no meaning to the server, unlike an element of a list.
         let is_map = |one: &Attribute| matches!(one.kind, Kind::Map(_));
-        open.sort_by_key(|path| !self.recipe.attribute(path).is_some_and(is_map));
+        open.sort_by_key(|path| !self.test_plan.attribute(path).is_some_and(is_map));
         let alias = open.iter().find_map(|path| {
-            let attribute = self.recipe.resource.attributes.get(path)?;
+            let attribute = self.test_plan.resource.attributes.get(path)?;
             let is_alias = attribute.kind == Kind::String && path.ends_with("alias");
             let name = names::unique(attribute, self.marker, self.adjustments.style, "");
             Some((path, name.filter(|_| is_alias)?.into()))
@@ -178,7 +182,7 @@ impl Sampler<'_> {
 
     fn name(&self, path: &str, sample: &str) -> String {
         let is_shaped = sample.contains('@') || sample.contains("://");
-        let attribute = self.recipe.attribute(path);
+        let attribute = self.test_plan.attribute(path);
         match attribute.filter(|_| !is_shaped || !sample.to_lowercase().contains(self.marker)) {
             Some(attribute) => {
                 names::unique(attribute, self.marker, self.adjustments.style, sample)
@@ -219,7 +223,7 @@ impl Sampler<'_> {
 
     /// A text that no other attribute has.
     pub fn text(&self, path: &str, word: &str) -> Option<Json> {
-        let attribute = self.recipe.attribute(path)?;
+        let attribute = self.test_plan.attribute(path)?;
         let own = body::normalised(path);
         let texts = [
             format!("{word} {own} {}", self.marker),

@@ -36,13 +36,13 @@ impl Repair<'_, '_> {
     }
 
     fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
-        let recipe = self
+        let test_plan = self
             .context
             .options
             .planner(&self.best.analysis)
-            .recipe(self.type_name)?;
+            .test_plan(self.type_name)?;
         let proposals = Proposals {
-            recipe: &recipe,
+            test_plan: &test_plan,
             analysis: &self.best.analysis,
             table: &self.table,
             outcome: &self.best.outcome,
@@ -117,27 +117,29 @@ impl Repair<'_, '_> {
     /// Whether a search may find what the resource lacks.
     pub(super) fn may_lack_operations(&self) -> bool {
         let (searches, outcome) = (&self.context.options.searches, &self.best.outcome);
-        let Some(recipe) = self
+        let Some(test_plan) = self
             .context
             .options
             .planner(&self.best.analysis)
-            .recipe(self.type_name)
+            .test_plan(self.type_name)
         else {
             return false;
         };
         let has_unused = searches.family(self.type_name).is_some_and(|family| {
             let mut writes = family.updates.iter().chain(&family.deletes);
-            writes.any(|one| !uses(&self.best.analysis, &recipe.resource, one.index))
+            writes.any(|one| !uses(&self.best.analysis, &test_plan.resource, one.index))
         });
         let is_replaced = |(step, path): &Key| {
-            *step == Step::Update && recipe.replaces(path) && !recipe.resource.import.contains(path)
+            *step == Step::Update
+                && test_plan.replaces(path)
+                && !test_plan.resource.import.contains(path)
         };
         let is_structural = |(key, failure): (&Key, &crate::outcome::Failure)| {
             key.1.is_empty() || key.0 == Step::Update && failure.cause != Cause::ProviderWarning
         };
         searches.may_search(self.type_name)
             && (outcome.failures().any(is_structural)
-                || has_unused && (!recipe.can_delete() || outcome.cells.keys().any(is_replaced)))
+                || has_unused && (!test_plan.can_delete() || outcome.cells.keys().any(is_replaced)))
     }
 }
 

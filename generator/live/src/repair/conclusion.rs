@@ -88,15 +88,15 @@ impl Repair<'_, '_> {
         let mut outcome = self.best.outcome.clone();
         let remedies = self.remedies(&best, &mut outcome);
         let analysis = &self.best.analysis;
-        if let Some(recipe) = self
+        if let Some(test_plan) = self
             .context
             .options
             .planner(analysis)
-            .recipe(self.type_name)
+            .test_plan(self.type_name)
         {
             outcome
                 .notes
-                .extend(derive::note_on_refresh(&self.table, analysis, &recipe));
+                .extend(derive::note_on_refresh(&self.table, analysis, &test_plan));
         }
         if outcome.has_failures() && remedies.is_empty() {
             outcome.notes.append(&mut self.notes);
@@ -106,7 +106,7 @@ impl Repair<'_, '_> {
             remedies,
             unused: self.unused(),
             tried: self.tried,
-            requests: self.context.server.requests_in_lane(),
+            requests: self.context.server.own_requests(),
         }
     }
 

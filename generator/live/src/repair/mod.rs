@@ -110,7 +110,7 @@ impl Repair<'_, '_> {
     async fn improve(&mut self) -> Result<(), String> {
         let is_untestable = self
             .context
-            .recipes(&self.best.analysis, self.type_name)
+            .test_plans(&self.best.analysis, self.type_name)
             .is_err();
         let is_first = match self.fixer.borrow().is_assumed(self.type_name) {
             true => is_untestable,
@@ -200,8 +200,14 @@ impl Repair<'_, '_> {
 
     async fn measure(&mut self) -> Result<(), String> {
         let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
-        let recipes = self.context.recipes(&analysis, self.type_name)?;
-        self.table = Box::pin(experiment::run(self.context, &analysis, &recipes, may_fix)).await?;
+        let test_plans = self.context.test_plans(&analysis, self.type_name)?;
+        self.table = Box::pin(experiment::run(
+            self.context,
+            &analysis,
+            &test_plans,
+            may_fix,
+        ))
+        .await?;
         self.context.note(self.type_name, || {
             Observed::Experiment(self.table.clone().into())
         });
@@ -302,11 +308,11 @@ impl Repair<'_, '_> {
         analysis: &Analysis,
         scope: Option<BTreeSet<String>>,
     ) -> Result<Outcome, String> {
-        let recipes = self.context.recipes(analysis, self.type_name)?;
+        let test_plans = self.context.test_plans(analysis, self.type_name)?;
         Box::pin(lifecycle::run(
             self.context,
             analysis,
-            &recipes,
+            &test_plans,
             &self.table,
             scope,
         ))

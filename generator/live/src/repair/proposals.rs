@@ -3,7 +3,7 @@
 use crate::body;
 use crate::derive::{self, Fix};
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::searches::uses;
 use crate::table::Table;
 use crate::table::blame::named_arguments;
@@ -13,7 +13,7 @@ use gen_search::{Family, Operation, tree};
 use serde_json::{Value as Json, json};
 
 pub struct Proposals<'a> {
-    pub recipe: &'a Recipe,
+    pub test_plan: &'a TestPlan,
     pub analysis: &'a Analysis,
     pub table: &'a Table,
     pub outcome: &'a Outcome,
@@ -34,7 +34,7 @@ impl Proposals<'_> {
             all.extend(derive::relocations(
                 self.table,
                 self.analysis,
-                self.recipe,
+                self.test_plan,
                 path,
                 keys,
             ));
@@ -59,25 +59,26 @@ impl Proposals<'_> {
 
     fn unused(&self, all: impl Fn(&Family) -> &Vec<Operation>) -> Vec<String> {
         let all = self.family.iter().flat_map(all);
-        let unused = all.filter(|one| !uses(self.analysis, &self.recipe.resource, one.index));
+        let unused = all.filter(|one| !uses(self.analysis, &self.test_plan.resource, one.index));
         unused.map(Operation::call).collect()
     }
 
     /// For an argument whose change replaces an object that has no update.
     fn unused_updates(&self, path: &str) -> Vec<Fix> {
         let (resource, create) = (
-            &self.recipe.resource,
-            &self.recipe.resource.operations.create,
+            &self.test_plan.resource,
+            &self.test_plan.resource.operations.create,
         );
-        let has_sample = self.outcome.is_proven(Step::Create, path) && self.recipe.replaces(path);
+        let has_sample =
+            self.outcome.is_proven(Step::Create, path) && self.test_plan.replaces(path);
         let is_key = resource.import.iter().any(|one| one == path)
-            || self.recipe.name.as_deref() == Some(path);
+            || self.test_plan.name.as_deref() == Some(path);
         if !has_sample || is_key || resource.operations.update.is_some() {
             return Vec::new();
         }
         // Where the name is the key, a second create can only fail or change the object.
         let is_named = self
-            .recipe
+            .test_plan
             .name
             .as_ref()
             .is_some_and(|name| resource.import.last() == Some(name));
@@ -101,10 +102,10 @@ impl Proposals<'_> {
             .analysis
             .mapping
             .resources
-            .get(self.analysis.short(&self.recipe.type_name));
-        if self.recipe.is_singleton()
+            .get(self.analysis.short(&self.test_plan.type_name));
+        if self.test_plan.is_singleton()
             || entry.is_some_and(|one| one.on_destroy.is_some())
-            || self.recipe.can_delete()
+            || self.test_plan.can_delete()
         {
             return Vec::new();
         }
@@ -125,7 +126,7 @@ impl Proposals<'_> {
         let Some(rejection) = failure.rejection() else {
             return all;
         };
-        for (name, attribute) in named_arguments(self.recipe, &rejection.body) {
+        for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
             let evidence = format!("an update without it returns {}", rejection.status);
             let fix = |key, value: Json| Fix::attribute(name, key, value, &evidence);
             match body::get(&failure.config, name) {
@@ -149,19 +150,19 @@ impl Proposals<'_> {
 
     /// What every new object has, unless that may be a reference or a time.
     fn initial(&self, path: &str) -> Option<Json> {
-        derive::setting(self.table, self.analysis, self.recipe, path)
+        derive::setting(self.table, self.analysis, self.test_plan, path)
     }
 
     /// The ways of making an argument that is not configured what it is in a new object.
     fn removals(&self, step: Step, path: &str) -> Vec<Fix> {
         let is_optional = |path: &str| {
-            let presence = self.recipe.attribute(path).map(|one| one.presence);
+            let presence = self.test_plan.attribute(path).map(|one| one.presence);
             matches!(
                 presence,
                 Some(Presence::Optional | Presence::OptionalComputed)
             )
         };
-        let is_decided = (self.recipe.attribute(path))
+        let is_decided = (self.test_plan.attribute(path))
             .is_some_and(|one| derive::is_stated(one, &["default", "computed"]));
         let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
         if !is_optional(path) || is_decided && is_limited {
@@ -203,35 +204,21 @@ impl Proposals<'_> {
             }));
         }
         let is_rejected = matches!(self.outcome.cell(step, path), Some(Cell::Failed(one) | Cell::Limited(one)) if one.rejection().is_some());
-        match step {
-            Step::Remove if !is_rejected => {}
-            Step::Remove
-                if self
-                    .table
-                    .created
-                    .iter()
-                    .any(|one| !body::get(&one.config, path).is_null()) =>
-            {
-                all.push(Fix::attribute(
-                    path,
-                    "required",
-                    true,
-                    "the server rejects its removal",
-                ));
-            }
-            Step::Remove => all.push(Fix::attribute(
-                path,
-                "default",
-                "server",
-                "the server rejects its removal",
-            )),
-            _ => all.push(Fix::attribute(
+        let is_given = self
+            .table
+            .created
+            .iter()
+            .any(|one| !body::get(&one.config, path).is_null());
+        all.extend(match step {
+            Step::Remove => (is_rejected && is_given)
+                .then(|| Fix::attribute(path, "required", true, "the server rejects its removal")),
+            _ => Some(Fix::attribute(
                 path,
                 "default",
                 "server",
                 "the server fills in a value",
             )),
-        }
+        });
         all
     }
 
@@ -256,10 +243,10 @@ impl Proposals<'_> {
         places.retain(|keys| {
             let [own, first] = [&after.body, existing[0]].map(|read| tree::get(read, keys));
             // A user may give an argument that value.
-            let is_argument = crate::plan::arguments(&self.recipe.resource.attributes, 0)
+            let is_argument = crate::plan::arguments(&self.test_plan.resource.attributes, 0)
                 .iter()
                 .any(|(path, _)| {
-                    self.recipe
+                    self.test_plan
                         .wire_keys(path)
                         .first()
                         .is_some_and(|key| keys.contains(key))

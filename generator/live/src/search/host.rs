@@ -1,6 +1,6 @@
-//! The server of one search: its values come from the bench, and its requests pass the guard.
+//! The server of one search: its values come from the fixture, and its requests pass the guard.
 
-use crate::bench::{self, Bench, Instance};
+use crate::fixture::{self, Fixture, Instance};
 use crate::plan::{Adjustments, is_harmless};
 use crate::server::{Exchange, Object, Parameters, Route, decoded};
 use crate::{body, table};
@@ -10,7 +10,7 @@ use std::time::Duration;
 use tfsdk_rest::observe::HttpRequest;
 
 pub struct Host<'a> {
-    bench: Bench<'a>,
+    fixture: Fixture<'a>,
     family: &'a Family,
     /// The model's create, which has the server and the constant headers.
     base: Route,
@@ -30,19 +30,19 @@ pub struct Host<'a> {
 }
 
 impl<'a> Host<'a> {
-    pub fn new(bench: Bench<'a>, family: &'a Family, is_assumed: bool) -> Self {
-        let (recipe, initial) = (
-            bench.recipe,
-            bench.context.adjustments(&bench.recipe.type_name),
+    pub fn new(fixture: Fixture<'a>, family: &'a Family, is_assumed: bool) -> Self {
+        let (test_plan, initial) = (
+            fixture.test_plan,
+            fixture.context.adjustments(&fixture.test_plan.type_name),
         );
         let with_texts = Adjustments {
             needs_texts: true,
             ..initial.clone()
         };
-        bench.context.adjust(&recipe.type_name, with_texts);
+        fixture.context.adjust(&test_plan.type_name, with_texts);
         Self {
             family,
-            base: Route::to_create(&recipe.resource),
+            base: Route::to_create(&test_plan.resource),
             headers: Vec::new(),
             instances: Vec::new(),
             modelled: None,
@@ -50,45 +50,48 @@ impl<'a> Host<'a> {
             initial,
             obstacle: None,
             is_assumed,
-            bench,
+            fixture,
         }
     }
 
     /// Removes what is left, and returns why no object could be created.
     pub async fn finish(mut self) -> Option<String> {
-        let context = self.bench.context;
-        // The experiment draws its own lessons, because some of them become entries.
-        context.adjust(&self.bench.recipe.type_name, self.initial);
+        let context = self.fixture.context;
+        // The experiment makes its own adjustments, because some of them become entries.
+        context.adjust(&self.fixture.test_plan.type_name, self.initial);
         // The model's routes are of use only if they have another delete, and are no guess.
-        let delete = self.bench.recipe.resource.operations.delete.as_ref();
-        let index = delete.and_then(|one| self.bench.analysis.index_of(one));
+        let delete = self.fixture.test_plan.resource.operations.delete.as_ref();
+        let index = delete.and_then(|one| self.fixture.analysis.index_of(one));
         let is_other =
             index.is_some_and(|index| self.tried_deletes.iter().all(|one| *one != index));
         if let Some((index, modelled)) = self.modelled.filter(|_| is_other && !self.is_assumed) {
             context.server.update(index, |object| *object = modelled);
         }
         self.instances.reverse();
-        self.bench.tear_down(self.instances).await;
+        self.fixture.tear_down(self.instances).await;
         self.obstacle
     }
 
     async fn configure(&mut self) -> Result<Sample, String> {
-        let (recipe, mut instance) = (self.bench.recipe, self.instances.pop().unwrap_or_default());
-        let configured = self.bench.configure(recipe, &mut instance).await;
+        let (test_plan, mut instance) = (
+            self.fixture.test_plan,
+            self.instances.pop().unwrap_or_default(),
+        );
+        let configured = self.fixture.configure(test_plan, &mut instance).await;
         self.instances.push(instance.clone());
         configured.map_err(|failure| failure.message)?;
         // It may join a peer or a backend to the server, which need not survive that.
-        let has_address = [self.bench.context.sink.as_str(), ".invalid"]
+        let has_address = [self.fixture.context.sink.as_str(), ".invalid"]
             .iter()
             .any(|one| body::mentions(&instance.config, one));
-        if has_address && self.is_assumed && !recipe.is_named {
-            let name = self.bench.analysis.short(&recipe.type_name);
+        if has_address && self.is_assumed && !test_plan.is_named {
+            let name = self.fixture.analysis.short(&test_plan.type_name);
             return Err(format!(
                 "it needs an address that the server may call, so it is tried only when you name `{name}` on the command line"
             ));
         }
-        recipe.provide(&self.bench.analysis.model, &mut instance.config);
-        let request = recipe.codec().create(&instance.config.to_string())?;
+        test_plan.provide(&self.fixture.analysis.model, &mut instance.config);
+        let request = test_plan.codec().create(&instance.config.to_string())?;
         let mut sample =
             json!({BODY: serde_json::from_slice::<Json>(&request.body).unwrap_or_default()});
         for (name, value) in self
@@ -130,7 +133,7 @@ impl<'a> Host<'a> {
     }
 
     async fn send(&self, request: Option<HttpRequest>) -> Response {
-        let server = &self.bench.context.server;
+        let server = &self.fixture.context.server;
         server.take_traffic();
         let sent = match request {
             Some(request) => server.send(&request).await,
@@ -156,11 +159,11 @@ impl<'a> Host<'a> {
             let paths = (0..names.len())
                 .flat_map(|start| (start..names.len()).rev().map(move |end| start..=end));
             let mut paths = paths.map(|range| names[range].join("."));
-            if let Some(path) = paths.find(|path| self.bench.recipe.attribute(path).is_some())
+            if let Some(path) = paths.find(|path| self.fixture.test_plan.attribute(path).is_some())
                 && !body::covers(body::get(&instance.config, &path), value)
                 && !body::get(&instance.config, &path).is_array()
             {
-                self.bench.note_change(instance, &path, value);
+                self.fixture.note_change(instance, &path, value);
             }
         }
     }
@@ -178,7 +181,7 @@ impl<'a> Host<'a> {
         read.envelope = tree::pointer(&proof.envelope);
         let read = Some(read).filter(|_| !proof.lacks_key);
         if let Some((index, _)) = &self.modelled {
-            self.bench.context.server.update(*index, |object| {
+            self.fixture.context.server.update(*index, |object| {
                 (object.read, object.list) = if is_by_key {
                     (read, None)
                 } else {
@@ -198,7 +201,8 @@ impl<'a> Host<'a> {
 
 impl gen_search::Server for Host<'_> {
     async fn sample(&mut self) -> Option<Sample> {
-        self.instances.push(self.bench.instance(self.bench.recipe));
+        self.instances
+            .push(self.fixture.instance(self.fixture.test_plan));
         self.next_sample().await
     }
 
@@ -207,33 +211,33 @@ impl gen_search::Server for Host<'_> {
             status: rejected.status,
             body: rejected.body.clone(),
         };
-        self.bench
-            .adjust(self.bench.recipe, self.instances.last()?, &rejected)?;
+        self.fixture
+            .adjust(self.fixture.test_plan, self.instances.last()?, &rejected)?;
         self.next_sample().await
     }
 
     fn may_set(&self, name: &str) -> bool {
-        let overrides = &self.bench.recipe.overrides;
+        let overrides = &self.fixture.test_plan.overrides;
         gen_model::naming::attribute(name).is_ok_and(|name| {
             let is_excluded = ["create", "update"]
                 .iter()
                 .any(|step| overrides[step].get(&name) == Some(&Json::Null));
             is_harmless(&name)
                 && !is_excluded
-                && !self.bench.recipe.is_reference(&name)
-                && !self.bench.withholds(&name)
+                && !self.fixture.test_plan.is_reference(&name)
+                && !self.fixture.withholds(&name)
         })
     }
 
     async fn create(&mut self, call: &Call) -> Creation {
         let (server, instance) = (
-            &self.bench.context.server,
+            &self.fixture.context.server,
             self.instances.last().cloned().unwrap_or_default(),
         );
-        let mut intent = bench::intent(self.bench.recipe, &instance);
+        let mut intent = fixture::intent(self.fixture.test_plan, &instance);
         intent.object.is_read_guessed = self.is_assumed;
         // A read without a key is not that of a new object.
-        if intent.object.is_singleton() && !self.bench.recipe.is_singleton() {
+        if intent.object.is_singleton() && !self.fixture.test_plan.is_singleton() {
             intent.object.read = None;
         }
         let has_name = tree::leaves(&call.request).iter().any(|(steps, value)| {
@@ -256,7 +260,7 @@ impl gen_search::Server for Host<'_> {
         if response.status == 0 {
             self.obstacle = response.body.as_str().map(str::to_owned);
         }
-        let is_rejected = response.status != 0 && self.bench.is_rejected(&instance).await;
+        let is_rejected = response.status != 0 && self.fixture.is_rejected(&instance).await;
         let index = server
             .latest(&instance.marker)
             .filter(|_| response.is_success());
@@ -270,7 +274,7 @@ impl gen_search::Server for Host<'_> {
     async fn read(&mut self, call: &Call) -> Response {
         let (route, id) = self.route(call);
         let request = route.request(&id);
-        self.bench.context.server.allow_read(route);
+        self.fixture.context.server.allow_read(route);
         self.send(request).await
     }
 
@@ -289,13 +293,13 @@ impl gen_search::Server for Host<'_> {
 
     async fn forget(&mut self) {
         if let Some((index, _)) = self.modelled.take() {
-            self.bench.context.server.mark_gone(index).await;
+            self.fixture.context.server.mark_gone(index).await;
         }
     }
 
     async fn wait(&mut self, time: Duration) -> bool {
         tokio::time::sleep(time).await;
-        self.bench.context.server.stopped().is_none()
+        self.fixture.context.server.stopped().is_none()
     }
 }
 

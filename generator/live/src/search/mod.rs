@@ -6,11 +6,11 @@
 mod host;
 mod lines;
 
-use crate::bench::Bench;
 use crate::context::Context;
 use crate::derive::Fix;
 use crate::draft::edit;
 use crate::fix::Fixer;
+use crate::fixture::Fixture;
 use crate::log::Observed;
 use gen_search::{Entry, Family, Log, Miss};
 use host::Host;
@@ -66,10 +66,10 @@ async fn probe(
     family: &Family,
 ) -> Result<(Log, Option<String>), String> {
     let analysis = fixer.borrow().analysis.clone();
-    let recipes = context.recipes(&analysis, type_name)?;
-    let bench = Bench::start(context, &analysis, &recipes).await?;
-    bench.report("searching");
-    let mut host = Host::new(bench, family, fixer.borrow().is_assumed(type_name));
+    let test_plans = context.test_plans(&analysis, type_name)?;
+    let fixture = Fixture::start(context, &analysis, &test_plans).await?;
+    fixture.report("searching");
+    let mut host = Host::new(fixture, family, fixer.borrow().is_assumed(type_name));
     let log = Box::pin(gen_search::probe(family, &mut host)).await;
     Ok((log, host.finish().await))
 }

@@ -3,9 +3,7 @@
 use super::guard::is_below;
 use super::{Lookup, Object, Server, Stage};
 use crate::body::{self, Member, members};
-use gen_model::model::Resource;
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
 use std::time::Duration;
 use tfsdk_conventions::status::marks_deletion;
 use tokio::time::{Instant, sleep};
@@ -81,9 +79,9 @@ impl Object {
 impl Server {
     /// While `is_cleaning`, requests are sent although the run has stopped.
     pub fn set_cleaning(&self, is_cleaning: bool) {
-        let mut lane = self.lane();
-        lane.is_cleaning = is_cleaning;
-        lane.intent = None;
+        let mut worker = self.worker();
+        worker.is_cleaning = is_cleaning;
+        worker.intent = None;
     }
 
     /// The indexes of the objects that may still exist, children first.
@@ -93,10 +91,10 @@ impl Server {
         (0..state.objects.len()).rev().filter(alive).collect()
     }
 
-    /// Those of [`Self::remaining`] that this lane created.
-    pub fn remaining_in_lane(&self) -> Vec<usize> {
-        let (lane, mut all) = (self.lane().number, self.remaining());
-        all.retain(|index| self.state().objects[*index].lane == lane);
+    /// Those of [`Self::remaining`] that this worker created.
+    pub fn own_remaining(&self) -> Vec<usize> {
+        let (worker, mut all) = (self.worker().number, self.remaining());
+        all.retain(|index| self.state().objects[*index].worker == worker);
         all
     }
 
@@ -126,33 +124,11 @@ impl Server {
         }
     }
 
-    /// Notes operations that have worked for a type, and deletes what other ones have left behind.
-    pub async fn learn_routes(&self, type_name: &str, resource: &Resource) {
-        (self.state().working).insert(type_name.to_owned(), resource.clone());
-        for index in self.remaining_in_lane() {
-            if self.reroute(index) {
-                // What remains is tried again, and reported, at the end of the run.
-                let _ = self.remove_by_its_routes(index, Duration::ZERO).await;
-            }
-        }
-    }
-
-    pub fn working_resources(&self) -> BTreeMap<String, Resource> {
-        self.state().working.clone()
-    }
-
-    fn reroute(&self, index: usize) -> bool {
-        let mut object = self.object(index);
-        let resource = self.state().working.get(&object.type_name).cloned();
-        let is_new = object.stage != Stage::Borrowed
-            && resource.is_some_and(|one| object.reroute(&one).is_some());
-        if is_new {
-            self.update(index, |old| *old = object);
-        }
-        is_new
-    }
-
-    async fn remove_by_its_routes(&self, index: usize, patience: Duration) -> Result<(), String> {
+    pub(super) async fn remove_by_its_routes(
+        &self,
+        index: usize,
+        patience: Duration,
+    ) -> Result<(), String> {
         let object = self.object(index);
         let found = match object.stage {
             Stage::Gone | Stage::Rejected => return Ok(()),
@@ -194,7 +170,10 @@ impl Server {
     /// Whether a new element of the list may be this object, which has no name and whose create got no response.
     async fn may_be_listed(&self, object: &Object) -> bool {
         let is_answered = object.creation.as_ref().is_some_and(|one| one.is_success());
-        if is_answered || object.name.is_some() || !object.ids.is_empty() || object.census.is_none()
+        if is_answered
+            || object.name.is_some()
+            || !object.ids.is_empty()
+            || object.existing_objects.is_none()
         {
             return false;
         }

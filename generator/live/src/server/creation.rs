@@ -1,8 +1,8 @@
 //! Checks that a create harms nothing and that its object can be recognised, and journals it.
 
-use super::census::Census;
 use super::collision::Create;
 use super::exchange::{self, Exchange};
+use super::existing_objects::ExistingObjects;
 use super::guard::is_below;
 use super::locate::has_content;
 use super::restore::Original;
@@ -156,8 +156,11 @@ impl Server {
         if has_unique_name && is_inside {
             return Ok(());
         }
-        let existing = self.take_census(object, has_unique_name).await;
-        let is_complete = object.census.as_ref().is_some_and(|one| one.is_complete);
+        let existing = self.list_existing(object, has_unique_name).await;
+        let is_complete = object
+            .existing_objects
+            .as_ref()
+            .is_some_and(|one| one.is_complete);
         let listing = (existing.as_deref().unwrap_or_default(), is_complete);
         for (attribute, name) in plain_names(intent, object, sent) {
             self.check_name(object, (&attribute, &name), listing, is_inside)
@@ -167,8 +170,8 @@ impl Server {
         if is_inside || !object.references.is_empty() && !has_unique_name {
             let is_nested =
                 (object.read.as_ref()).is_none_or(|read| is_below(&read.path, &object.create.path));
-            if object.census.is_none() && (is_nested || !is_inside) {
-                object.census = Some(Census::of(&[], None, true));
+            if object.existing_objects.is_none() && (is_nested || !is_inside) {
+                object.existing_objects = Some(ExistingObjects::of(&[], None, true));
             }
             return Ok(());
         }
@@ -188,16 +191,16 @@ impl Server {
         }
     }
 
-    /// Gives the object the census of its collection, and returns the elements if they were listed now.
-    async fn take_census(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
+    /// Notes in the object which others its collection has, and returns the elements if they were listed now.
+    async fn list_existing(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
         let same = |other: &&Object| {
             other.type_name == object.type_name && other.parents == object.parents
         };
-        let earlier =
-            (self.state().objects.iter().filter(same)).find_map(|other| other.census.clone());
-        if let Some(mut census) = earlier.filter(|one| may_be_old && one.len() >= LARGE) {
-            census.is_complete = false;
-            object.census = Some(census);
+        let earlier = (self.state().objects.iter().filter(same))
+            .find_map(|other| other.existing_objects.clone());
+        if let Some(mut existing_objects) = earlier.filter(|one| may_be_old && one.len() >= LARGE) {
+            existing_objects.is_complete = false;
+            object.existing_objects = Some(existing_objects);
             return None;
         }
         let (elements, is_complete) = self.list(object).await?;
@@ -211,24 +214,25 @@ impl Server {
                     .any(|own| !own.existed(one) && is_marked(one, &own.marker))
             });
         }
-        object.census = Some(Census::of(&foreign, object.own_key(), is_complete));
+        object.existing_objects =
+            Some(ExistingObjects::of(&foreign, object.own_key(), is_complete));
         Some(elements)
     }
 
     fn journal_create(&self, mut object: Object) -> Result<(), String> {
-        (object.lane, object.was_checked) = (self.lane().number, true);
+        (object.worker, object.was_checked) = (self.worker().number, true);
         let index = self.object_count();
         self.state().objects.push(object);
         self.save().inspect_err(|why| {
             self.stop(why);
             self.state().objects.pop();
         })?;
-        self.lane().creating = Some(index);
+        self.worker().creating = Some(index);
         Ok(())
     }
 
     pub(super) fn finish_create(&self, exchange: &Exchange) {
-        let Some(index) = self.lane().creating.take() else {
+        let Some(index) = self.worker().creating.take() else {
             return;
         };
         if exchange.is_success() {

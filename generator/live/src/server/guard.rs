@@ -8,7 +8,7 @@ use tfsdk_rest::observe::HttpRequest;
 impl Server {
     pub(super) fn is_read(&self, request: &HttpRequest) -> bool {
         let is_search = || {
-            self.lane()
+            self.worker()
                 .searches
                 .iter()
                 .any(|route| route.matches(request).is_some())
@@ -29,12 +29,12 @@ impl Server {
         if self.is_read(request) {
             return self.expect_findable(request).await;
         }
-        let intent = self.lane().intent.clone();
+        let intent = self.worker().intent.clone();
         let create =
             intent.and_then(|one| one.object.create.matches(request).map(|found| (one, found)));
         let verdict = match create {
             Some((intent, parents)) => self.begin_create(intent, parents, request).await,
-            None => (self.own_target(request).await).map(|target| self.lane().target = target),
+            None => (self.own_target(request).await).map(|target| self.worker().target = target),
         };
         verdict.map_err(|why| {
             format!(
@@ -48,7 +48,13 @@ impl Server {
     async fn expect_findable(&self, request: &HttpRequest) -> Result<(), String> {
         let is_miss =
             |one: &&Exchange| !one.is_raw && one.status == 404 && one.request.path == request.path;
-        let misses = self.lane().traffic.iter().rev().take_while(is_miss).count();
+        let misses = self
+            .worker()
+            .traffic
+            .iter()
+            .rev()
+            .take_while(is_miss)
+            .count();
         let Some(index) = self.newest().filter(|_| misses == 2) else {
             return Ok(());
         };

@@ -58,7 +58,7 @@ impl Server {
     fn record_of(&self, index: usize) -> Object {
         let mut object = self.object(index);
         // A proven id needs no protection from the objects that existed before.
-        object.census.take_if(|_| !object.ids.is_empty());
+        object.existing_objects.take_if(|_| !object.ids.is_empty());
         (object.ids).retain(|id| id.values().all(|value| self.mask(value) == *value));
         for text in object.parents.values_mut().chain([&mut object.created_at]) {
             *text = self.mask(text);

@@ -248,7 +248,7 @@ impl Server {
 
     /// An absolute path without the endpoint's base path.
     pub fn relative(&self, path: &str) -> String {
-        let client = self.lane().client.clone();
+        let client = self.worker().client.clone();
         client
             .and_then(|client| client.below_endpoint(path))
             .unwrap_or(path)

@@ -1,14 +1,14 @@
 //! The only way to the real server: bounds, guards, journals and records every request.
 //!
 //! `guard` sends a create to `creation`, which asks `vacancy` about its name, and any other write to `ownership`, which
-//! decides by the evidence in `object`: its marks, the `census` before it and its `history`. `locate` finds objects by
+//! decides by the evidence in `object`: its marks, the `existing_objects` before it and its `history`. `locate` finds objects by
 //! raw requests, `journal` persists them, and `cleanup` deletes them.
 
-mod census;
 mod cleanup;
 mod collision;
 mod creation;
 mod exchange;
+mod existing_objects;
 mod form;
 mod guard;
 mod history;
@@ -17,6 +17,7 @@ mod keys;
 mod locate;
 mod object;
 mod ownership;
+mod reroute;
 mod restore;
 mod route;
 mod secrets;
@@ -44,12 +45,12 @@ use tokio::sync::RwLock;
 /// because some servers return it for a body that they dislike.
 const MOST_DENIALS: usize = 3;
 
-/// The server as one lane sees it. A lane runs one test at a time, concurrently with other lanes.
+/// The server as one worker sees it. A worker runs one test at a time, concurrently with other workers.
 pub struct Server {
     /// Unique to the run, and part of every marker.
     pub token: String,
     run: Arc<Run>,
-    lane: Mutex<Lane>,
+    worker: Mutex<Worker>,
 }
 
 struct Run {
@@ -61,14 +62,14 @@ struct Run {
     turn: Arc<RwLock<()>>,
 }
 
-/// What all lanes share.
+/// What all workers share.
 #[derive(Default)]
 struct State {
     objects: Vec<Object>,
     /// By type name: the resource whose operations have worked best.
     working: BTreeMap<String, Resource>,
     secrets: Secrets,
-    lanes: usize,
+    workers: usize,
     requests: u32,
     denials: Vec<String>,
     has_response: bool,
@@ -78,7 +79,7 @@ struct State {
 }
 
 #[derive(Default)]
-struct Lane {
+struct Worker {
     number: usize,
     client: Option<Arc<Client>>,
     /// The create that may be sent next.
@@ -130,34 +131,34 @@ impl Server {
         Arc::new(Self {
             token: journal.token,
             run: Arc::new(run),
-            lane: Mutex::default(),
+            worker: Mutex::default(),
         })
     }
 
-    /// Another lane of the same run. It uses this lane's client until it has a provider of its own.
-    pub fn new_lane(&self) -> Arc<Self> {
+    /// Another worker of the same run. It uses this worker's client until it has a provider of its own.
+    pub fn new_worker(&self) -> Arc<Self> {
         let mut state = self.state();
-        state.lanes += 1;
-        let own = self.lane();
+        state.workers += 1;
+        let own = self.worker();
         Arc::new(Self {
             token: self.token.clone(),
             run: self.run.clone(),
-            lane: Mutex::new(Lane {
-                number: state.lanes,
+            worker: Mutex::new(Worker {
+                number: state.workers,
                 client: own.client.clone(),
                 searches: own.searches.clone(),
-                ..Lane::default()
+                ..Worker::default()
             }),
         })
     }
 
-    /// Shows a provider's requests to this lane.
+    /// Shows a provider's requests to this worker.
     pub fn observer(self: &Arc<Self>) -> Arc<dyn Observer> {
-        Arc::new(LaneObserver(Arc::downgrade(self)))
+        Arc::new(WorkerObserver(Arc::downgrade(self)))
     }
 
-    fn lane(&self) -> MutexGuard<'_, Lane> {
-        self.lane.lock().unwrap_or_else(PoisonError::into_inner)
+    fn worker(&self) -> MutexGuard<'_, Worker> {
+        self.worker.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -185,16 +186,16 @@ impl Server {
             });
             own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
         };
-        self.lane().searches = model.resources.values().flat_map(reads).collect();
+        self.worker().searches = model.resources.values().flat_map(reads).collect();
     }
 
     /// Lets the requests of `route` pass as reads, until the next provider is prepared.
     pub fn allow_read(&self, route: Route) {
-        self.lane().searches.push(route);
+        self.worker().searches.push(route);
     }
 
     pub fn expect_create(&self, intent: Option<Intent>) {
-        self.lane().intent = intent;
+        self.worker().intent = intent;
     }
 
     pub fn object(&self, index: usize) -> Object {
@@ -205,12 +206,12 @@ impl Server {
         self.state().objects.len()
     }
 
-    pub fn object_count_in_lane(&self) -> usize {
-        let lane = self.lane().number;
+    pub fn own_object_count(&self) -> usize {
+        let worker = self.worker().number;
         self.state()
             .objects
             .iter()
-            .filter(|one| one.lane == lane)
+            .filter(|one| one.worker == worker)
             .count()
     }
 
@@ -222,31 +223,31 @@ impl Server {
             .rposition(|one| one.marker == marker)
     }
 
-    /// The index of the object that this lane created last.
+    /// The index of the object that this worker created last.
     fn newest(&self) -> Option<usize> {
-        let lane = self.lane().number;
+        let worker = self.worker().number;
         self.state()
             .objects
             .iter()
-            .rposition(|one| one.lane == lane)
+            .rposition(|one| one.worker == worker)
     }
 
-    /// The lane's exchanges since the last call.
+    /// The worker's exchanges since the last call.
     pub fn take_traffic(&self) -> Vec<Exchange> {
-        let mut lane = self.lane();
+        let mut worker = self.worker();
         // A request that timed out has no response to end its turn.
-        lane.turn = None;
-        std::mem::take(&mut lane.traffic)
+        worker.turn = None;
+        std::mem::take(&mut worker.traffic)
     }
 
     pub fn traffic(&self) -> Vec<Exchange> {
-        self.lane().traffic.clone()
+        self.worker().traffic.clone()
     }
 
-    /// The read that the lane has just sent several times in a row.
+    /// The read that the worker has just sent several times in a row.
     pub fn polled(&self) -> Option<String> {
-        let lane = self.lane();
-        let [first, second, last] = lane.traffic.last_chunk()?.each_ref().map(Exchange::line);
+        let worker = self.worker();
+        let [first, second, last] = worker.traffic.last_chunk()?.each_ref().map(Exchange::line);
         (first == last && second == last).then_some(last)
     }
 
@@ -254,8 +255,8 @@ impl Server {
         self.state().requests
     }
 
-    pub fn requests_in_lane(&self) -> u32 {
-        self.lane().requests
+    pub fn own_requests(&self) -> u32 {
+        self.worker().requests
     }
 
     pub fn stop(&self, reason: &str) {
@@ -296,25 +297,25 @@ impl Server {
     pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
         self.admit(request).await?;
         let sent = self.send_unguarded(request).await;
-        let exchange = sent.inspect_err(|_| self.lane().turn = None)?;
+        let exchange = sent.inspect_err(|_| self.worker().turn = None)?;
         self.conclude(&exchange);
         Ok(exchange)
     }
 
     async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
         // A request that timed out has no response to wait for.
-        self.lane().creating = None;
-        self.lane().target = None;
-        self.lane().turn = None;
+        self.worker().creating = None;
+        self.worker().target = None;
+        self.worker().turn = None;
         self.count()?;
         let turn = self.await_turn(request).await;
         Box::pin(self.authorise(request)).await?;
-        self.lane().turn = turn;
+        self.worker().turn = turn;
         Ok(())
     }
 
     async fn await_turn(&self, request: &HttpRequest) -> Option<Box<dyn Send>> {
-        let (turn, is_create) = (self.run.turn.clone(), self.lane().intent.is_some());
+        let (turn, is_create) = (self.run.turn.clone(), self.worker().intent.is_some());
         match is_create {
             _ if self.is_read(request) => None,
             true => Some(Box::new(turn.write_owned().await)),
@@ -324,9 +325,9 @@ impl Server {
 
     /// Notes what an admitted request has done to the run's objects.
     fn conclude(&self, exchange: &Exchange) {
-        self.lane().turn = None;
+        self.worker().turn = None;
         self.finish_create(exchange);
-        let target = self.lane().target.take();
+        let target = self.worker().target.take();
         if let Some(target) = target {
             self.note_write(&target, exchange);
         }
@@ -341,7 +342,7 @@ impl Server {
 
     async fn send_unguarded(&self, request: &HttpRequest) -> Result<Exchange, String> {
         let client = self
-            .lane()
+            .worker()
             .client
             .clone()
             .ok_or("The provider is not configured.")?;
@@ -352,7 +353,7 @@ impl Server {
     }
 
     fn count(&self) -> Result<(), String> {
-        let is_cleaning = self.lane().is_cleaning;
+        let is_cleaning = self.worker().is_cleaning;
         let mut state = self.state();
         if state.requests >= self.run.most_requests && !is_cleaning {
             let reason = format!(
@@ -386,10 +387,10 @@ impl Server {
         {
             object.task = exchange.body.clone();
         }
-        let mut lane = self.lane();
-        lane.requests += 1;
-        lane.proof = None;
-        lane.traffic.push(exchange);
+        let mut worker = self.worker();
+        worker.requests += 1;
+        worker.proof = None;
+        worker.traffic.push(exchange);
     }
 }
 
@@ -439,16 +440,16 @@ impl State {
     }
 }
 
-/// Weak, because the lane owns the client that owns its observer.
+/// Weak, because the worker owns the client that owns its observer.
 #[derive(Debug)]
-struct LaneObserver(Weak<Server>);
+struct WorkerObserver(Weak<Server>);
 
 #[async_trait]
-impl Observer for LaneObserver {
+impl Observer for WorkerObserver {
     fn configured(&self, client: &Arc<Client>) {
         if let Some(server) = self.0.upgrade() {
             server.state().secrets.credentials.add(client);
-            server.lane().client = Some(client.clone());
+            server.worker().client = Some(client.clone());
         }
     }
 

@@ -1,8 +1,8 @@
 //! An object that the run created, and the evidence by which it is recognised.
 
-use super::census::{self, Census};
 use super::collision::PossibleKey;
 use super::exchange::Exchange;
+use super::existing_objects::{self, ExistingObjects};
 use super::history::History;
 use super::restore::Original;
 use super::route::{Parameters, Route};
@@ -60,9 +60,9 @@ pub struct Object {
     /// The responses by which the mapping knows that it is gone.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gone: Vec<Gone>,
-    /// The lane that created it.
+    /// The worker that created it.
     #[serde(skip)]
-    pub lane: usize,
+    pub worker: usize,
     #[serde(skip)]
     pub creation: Option<Exchange>,
     /// The latest response for the task that its create has started.
@@ -72,8 +72,8 @@ pub struct Object {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub owner: Option<String>,
     /// The collection before the create.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub census: Option<Census>,
+    #[serde(default, rename = "census", skip_serializing_if = "Option::is_none")]
+    pub existing_objects: Option<ExistingObjects>,
     #[serde(default)]
     pub history: History,
     /// The indexes of its owner, and of the run's objects whose ids its create sent.
@@ -161,11 +161,11 @@ impl Object {
                 .iter()
                 .flat_map(|read| read.gone.clone())
                 .collect(),
-            lane: 0,
+            worker: 0,
             creation: None,
             task: Json::Null,
             owner: None,
-            census: None,
+            existing_objects: None,
             history: History::default(),
             references: Vec::new(),
             was_checked: false,
@@ -249,28 +249,6 @@ impl Object {
         })
     }
 
-    /// Whether both are read and deleted in the same way.
-    pub fn has_routes_of(&self, other: &Self) -> bool {
-        let routes = |one: &'_ Self| (one.read.clone(), one.delete.clone(), one.gone.clone());
-        routes(self) == routes(other)
-            && (&self.soft_delete, &self.id_source) == (&other.soft_delete, &other.id_source)
-    }
-
-    /// Takes the routes of `resource`; `None` if they are the same, or its create is another.
-    pub fn reroute(&mut self, resource: &Resource) -> Option<()> {
-        let new = Self::new(&self.type_name, resource, &self.marker);
-        let parents = new.create.matches(&self.creation.as_ref()?.request);
-        let parents = parents.filter(|_| !self.has_routes_of(&new) && !self.is_searched)?;
-        if (&new.read, &parents) != (&self.read, &self.parents) {
-            self.ids.clear();
-        }
-        (self.create, self.read, self.list) = (new.create, new.read, new.list);
-        (self.delete, self.writes, self.listed_keys) = (new.delete, new.writes, new.listed_keys);
-        (self.gone, self.soft_delete, self.parents) = (new.gone, new.soft_delete, parents);
-        self.id_source = new.id_source;
-        Some(())
-    }
-
     /// Notes a response that is proven to show it.
     pub fn see(&mut self, found: &Json) {
         let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
@@ -279,13 +257,15 @@ impl Object {
 
     /// Whether the list showed `found` before the create.
     pub fn existed(&self, found: &Json) -> bool {
-        self.census.as_ref().is_some_and(|one| one.shows(found))
+        self.existing_objects
+            .as_ref()
+            .is_some_and(|one| one.shows(found))
     }
 
     /// Whether a response to a read by `id` is this object.
     pub fn is_read_by(&self, id: &Parameters, body: &Json) -> bool {
         let key = self.own_key().and_then(|key| Some((key, id.get(key)?)));
-        let is_listed = (self.census.as_ref().zip(key))
+        let is_listed = (self.existing_objects.as_ref().zip(key))
             .is_some_and(|(all, (key, value))| all.shows_id(key, value));
         let is_placed = self.is_created_in_place() && *id == self.parents;
         match () {
@@ -338,7 +318,7 @@ impl Object {
                 .pointer(pointer)
                 .and_then(body::text)
                 .is_some_and(|own| own == value),
-            None => census::has_id(element, name, value),
+            None => existing_objects::has_id(element, name, value),
         }
     }
 
@@ -381,7 +361,8 @@ impl Object {
     /// Whether the create has returned an object with the marker and this id.
     fn was_returned(&self, id: &str) -> bool {
         let mut responses = self.creation.iter().map(|one| &one.body);
-        responses.any(|body| is_marked(body, &self.marker) && census::has_id(body, "id", id))
+        responses
+            .any(|body| is_marked(body, &self.marker) && existing_objects::has_id(body, "id", id))
     }
 
     /// Whether a create without the marker, such as the first of two steps, returned `id` as its `Location`.
@@ -452,7 +433,7 @@ impl Object {
 
     /// A 201 proves nothing: a get-or-create returns it for somebody else's object too.
     fn is_new(&self, found: &Json) -> bool {
-        (self.census.as_ref()).is_some_and(|one| one.is_complete && !one.shows(found))
+        (self.existing_objects.as_ref()).is_some_and(|one| one.is_complete && !one.shows(found))
     }
 
     fn agrees_with(&self, found: &Json) -> bool {

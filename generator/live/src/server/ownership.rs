@@ -86,7 +86,7 @@ impl Server {
             Stage::Borrowed => !has_own_id && object.was_checked,
             Stage::Gone => object.ids.contains(id) && self.is_vacant(index, id).await,
             _ if !has_own_id && object.owner.is_some() => self.owns_owner(&object).await,
-            _ if self.lane().proof.as_ref() == Some(&(index, id.clone())) => true,
+            _ if self.worker().proof.as_ref() == Some(&(index, id.clone())) => true,
             _ if !object.ids.contains(id) && !self.may_search_for(&object) => false,
             _ => self.prove_now(index, id).await,
         }
@@ -95,7 +95,7 @@ impl Server {
     async fn prove_now(&self, index: usize, id: &Parameters) -> bool {
         let had_seen = self.object(index).history.has_seen();
         match self.read(index, id).await {
-            Lookup::Found(_) => self.lane().proof.as_ref() == Some(&(index, id.clone())),
+            Lookup::Found(_) => self.worker().proof.as_ref() == Some(&(index, id.clone())),
             // A read that has worked shows that nobody else's object is there.
             Lookup::Missing if had_seen => self.object(index).ids.contains(id),
             _ => {
@@ -145,10 +145,10 @@ impl Server {
         }
     }
 
-    /// A lane does not spend requests on the objects of the others.
+    /// A worker does not spend requests on the objects of the others.
     fn may_search_for(&self, object: &Object) -> bool {
-        let lane = self.lane();
-        object.lane == lane.number || lane.number == 0
+        let worker = self.worker();
+        object.worker == worker.number || worker.number == 0
     }
 
     pub(super) fn has_token(&self, text: &str) -> bool {
@@ -231,7 +231,7 @@ impl Server {
         };
         if object.is_read_by(id, found) {
             self.remember(index, id, Some(found));
-            self.lane().proof = Some((index, id.clone()));
+            self.worker().proof = Some((index, id.clone()));
         } else if !(is_known && object.history.is_remnant(found)) {
             return Lookup::Unknown;
         }

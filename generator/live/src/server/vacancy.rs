@@ -80,6 +80,12 @@ pub(super) fn expect_free(
     // A list may leave out what the credentials must not read.
     let is_hidden = read.is_some_and(|one| one.status == 403)
         && object.gone.iter().all(|one| one.status != 403);
+    // Where a missing object can be read, as an option without a value, the list has it too.
+    if read.is_some_and(|one| {
+        one.is_success() && object.is_gone_in(one) && proves_absence(object, one)
+    }) {
+        return Ok(());
+    }
     let proofs = [
         read.map_or(Proof::Nothing, |read| by_read(object, read)),
         by_list(object, attribute, name, (all, is_complete && !is_hidden)),

@@ -1,12 +1,15 @@
 //! The arguments that an error is about.
 
 use crate::body::{self, normalised};
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use gen_model::model::{Attribute, Presence};
 use serde_json::Value as Json;
 
 /// The top-level arguments whose request property an error body names.
-pub fn named_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(&'r String, &'r Attribute)> {
+pub fn named_arguments<'r>(
+    test_plan: &'r TestPlan,
+    error: &Json,
+) -> Vec<(&'r String, &'r Attribute)> {
     let mut words = body::words(error);
     // Prose has "project name" for `project_name`.
     for text in body::texts(error) {
@@ -25,7 +28,7 @@ pub fn named_arguments<'r>(recipe: &'r Recipe, error: &Json) -> Vec<(&'r String,
         let is_compound = |word: &String| word.starts_with(&name) && word.ends_with("required");
         !name.is_empty() && (count(&words) > count(&keys) || words.iter().any(is_compound))
     };
-    let all = recipe.resource.attributes.iter();
+    let all = test_plan.resource.attributes.iter();
     all.filter(|(_, one)| {
         !matches!(one.presence, Presence::Computed | Presence::Constant) && is_named(one)
     })

@@ -1,7 +1,7 @@
 //! The ways of removing an argument: which one the provider tries first, and whether one has worked.
 
 use crate::body;
-use crate::plan::{Recipe, fits};
+use crate::plan::{TestPlan, fits};
 use crate::table::trace::select;
 use crate::table::{Removal, Style, Write};
 use gen_model::model::{Clear, Kind, Presence};
@@ -9,10 +9,10 @@ use serde_json::Value as Json;
 
 impl Removal {
     /// What the provider sends first when the argument at `path` is removed; `None` if it keeps the value.
-    pub fn usual(recipe: &Recipe, path: &str, style: Option<Style>) -> Option<Self> {
-        let attribute = recipe.attribute(path)?;
+    pub fn usual(test_plan: &TestPlan, path: &str, style: Option<Style>) -> Option<Self> {
+        let attribute = test_plan.attribute(path)?;
         let resets = attribute.effective_reset().is_some();
-        let is_merge_patch = recipe
+        let is_merge_patch = test_plan
             .resource
             .operations
             .update

@@ -1,7 +1,7 @@
 //! Finds a value that was sent in a raw response, whatever the provider's schema says.
 
 use crate::body::{self, covers, members, normalised};
-use crate::plan::Recipe;
+use crate::plan::TestPlan;
 use crate::table::Write;
 use serde_json::Value as Json;
 
@@ -55,14 +55,14 @@ enum Kinship {
 }
 
 impl<'a> Tracer<'a> {
-    pub fn new(recipe: &Recipe, path: &str, value: &'a Json, token: &'a str) -> Self {
-        let sent = recipe
+    pub fn new(test_plan: &TestPlan, path: &str, value: &'a Json, token: &'a str) -> Self {
+        let sent = test_plan
             .attribute(path)
             .and_then(|one| one.request_path().pop());
         Self {
             value,
             token,
-            wire: recipe
+            wire: test_plan
                 .wire_keys(path)
                 .iter()
                 .map(|key| normalised(key))
@@ -233,7 +233,12 @@ pub fn holds(stored: &Json, sent: &Json) -> bool {
 }
 
 /// The keys of the envelope around the object in `body`, by where that has the values of `config`.
-pub fn envelope(recipe: &Recipe, config: &Json, body: &Json, token: &str) -> Option<Vec<String>> {
+pub fn envelope(
+    test_plan: &TestPlan,
+    config: &Json,
+    body: &Json,
+    token: &str,
+) -> Option<Vec<String>> {
     let root = match body.as_array().map(Vec::as_slice) {
         Some([only]) => only,
         _ => body,
@@ -246,8 +251,8 @@ pub fn envelope(recipe: &Recipe, config: &Json, body: &Json, token: &str) -> Opt
         .chain(nested.map(|one| (one.keys, one.value)));
     let score = |object: &Json| {
         let (mut marked, mut named) = (0, 0);
-        for (name, _) in &recipe.resource.attributes {
-            let keys = recipe.wire_keys(name);
+        for (name, _) in &test_plan.resource.attributes {
+            let keys = test_plan.wire_keys(name);
             let stored = keys.iter().try_fold(object, |value, key| value.get(key));
             let stored = stored.filter(|_| !keys.is_empty());
             named += usize::from(stored.is_some());

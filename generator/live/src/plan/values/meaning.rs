@@ -101,6 +101,9 @@ pub fn is_setting(name: &str, attribute: &Attribute, value: &Json) -> bool {
             let is_short = text.len() <= 12 && !text.contains(['-', ':']);
             choices(attribute).is_some() || is_short && !text_may_identify(name, attribute, text)
         }
+        Json::Array(all) => {
+            !all.is_empty() && all.iter().all(|one| is_setting(name, attribute, one))
+        }
         _ => false,
     }
 }

@@ -119,12 +119,12 @@ impl Sampler<'_> {
     /// Whether an argument is called like one of the API's collections.
     fn names_objects(&self, name: &str) -> bool {
         let last = name.rsplit(['_', '.']).next().unwrap_or(name);
-        self.recipe.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
+        self.test_plan.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
     }
 
     /// An id that nothing has, or a random key.
     fn number(&self, name: &str, attribute: &Attribute) -> Option<u64> {
-        let is_own = self.recipe.resource.import.iter().any(|one| one == name);
+        let is_own = self.test_plan.resource.import.iter().any(|one| one == name);
         let range = match () {
             () if attribute.default.is_some() => return None,
             () if meaning::is_numeric_key(name) && name.contains("port") => (20_000, 10_000),

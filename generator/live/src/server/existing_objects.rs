@@ -13,13 +13,13 @@ type Ids = BTreeMap<String, BTreeSet<String>>;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "Ids", into = "Ids")]
-pub struct Census {
+pub struct ExistingObjects {
     ids: Arc<Ids>,
     /// Whether any other object is new.
     pub is_complete: bool,
 }
 
-impl Census {
+impl ExistingObjects {
     /// `own` is the attribute that distinguishes the elements, if a single one does.
     pub fn of(elements: &[Json], own: Option<&str>, is_complete: bool) -> Self {
         let mut ids = Ids::new();
@@ -104,7 +104,7 @@ fn last_segment(element: &Json) -> Json {
     }
 }
 
-impl From<Ids> for Census {
+impl From<Ids> for ExistingObjects {
     fn from(ids: Ids) -> Self {
         Self {
             ids: Arc::new(ids),
@@ -113,8 +113,8 @@ impl From<Ids> for Census {
     }
 }
 
-impl From<Census> for Ids {
-    fn from(census: Census) -> Self {
-        Arc::unwrap_or_clone(census.ids)
+impl From<ExistingObjects> for Ids {
+    fn from(existing_objects: ExistingObjects) -> Self {
+        Arc::unwrap_or_clone(existing_objects.ids)
     }
 }

@@ -2,16 +2,17 @@
 
 use super::Facts;
 use super::location::{is_listed_for_others, sighting};
+use super::side_effects::side_effects;
 use super::update::{in_create, in_update, updates_anything};
-use super::values::{side_effects, usual_removal, working_removals};
-use crate::plan::Recipe;
+use super::values::{usual_removal, working_removals};
+use crate::plan::TestPlan;
 use crate::table::trace::Trace;
 use crate::table::{Argument, Table, Write};
 use gen_lower::report::Analysis;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Standing {
+pub enum ArgumentStatus {
     /// The server stores it, the provider reads it back, and its way of removal works.
     Verified,
     /// The server takes the sample, but the model does not explain all that it does with it.
@@ -22,21 +23,24 @@ pub enum Standing {
     Unusable(String),
 }
 
-pub fn standings(
+pub fn statuses(
     table: &Table,
     analysis: &Analysis,
-    recipe: &Recipe,
-) -> BTreeMap<String, Standing> {
-    let facts = Facts::new(table, analysis, recipe);
-    let all = table
-        .arguments
-        .iter()
-        .filter_map(|(path, argument)| Some((path.clone(), standing(&facts, path, argument)?)));
+    test_plan: &TestPlan,
+) -> BTreeMap<String, ArgumentStatus> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let all = table.arguments.iter().filter_map(|(path, argument)| {
+        Some((path.clone(), argument_status(&facts, path, argument)?))
+    });
     all.collect()
 }
 
-fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Standing> {
-    let attribute = facts.recipe.attribute(path)?;
+fn argument_status<'a>(
+    facts: &Facts<'a>,
+    path: &str,
+    argument: &'a Argument,
+) -> Option<ArgumentStatus> {
+    let attribute = facts.test_plan.attribute(path)?;
     let [updated, created] = [
         in_update(facts, path, argument),
         in_create(facts, path, argument),
@@ -47,7 +51,7 @@ fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option
     }
     let sighting = sighting(facts, path)?;
     if matches!(sighting.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
-        return Some(Standing::Unusable(
+        return Some(ArgumentStatus::Unusable(
             "the server changes it by itself".to_owned(),
         ));
     }
@@ -55,10 +59,10 @@ fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option
         .is_none_or(|all| usual_removal(facts, path).is_some_and(|usual| all.contains(&usual)));
     let is_changed = attribute.replaces || is_stored(&updated) && argument.call.is_none();
     Some(match (&sighting.trace, sighting.is_read(facts)) {
-        _ if !is_removed || !is_changed => Standing::Suspect,
-        (Trace::At(_), true) => Standing::Verified,
-        (Trace::At(_), false) => Standing::Suspect,
-        _ => Standing::Unseen,
+        _ if !is_removed || !is_changed => ArgumentStatus::Suspect,
+        (Trace::At(_), true) => ArgumentStatus::Verified,
+        (Trace::At(_), false) => ArgumentStatus::Suspect,
+        _ => ArgumentStatus::Unseen,
     })
 }
 
@@ -67,9 +71,9 @@ fn unproven(
     path: &str,
     argument: &Argument,
     trace: Option<Trace>,
-) -> Option<Standing> {
+) -> Option<ArgumentStatus> {
     let is_readable = facts
-        .recipe
+        .test_plan
         .attribute(path)
         .is_some_and(|one| one.is_readable() && !one.sensitive);
     let rejection = argument
@@ -91,12 +95,12 @@ fn unproven(
             rejected.status, rejected.body
         ),
         (None, None) => return None,
-        (None, Some(_)) if !is_readable => return Some(Standing::Unseen),
+        (None, Some(_)) if !is_readable => return Some(ArgumentStatus::Unseen),
         (None, Some(Trace::Absent)) if is_listed_for_others(facts, path) => {
             "its sample was not stored, although other objects have it".to_owned()
         }
         (None, Some(Trace::Absent)) => "no response shows its sample".to_owned(),
         (None, Some(_)) => "the server ignores its sample".to_owned(),
     };
-    Some(Standing::Unusable(reason))
+    Some(ArgumentStatus::Unusable(reason))
 }
