@@ -303,3 +303,35 @@ fn a_long_step_is_reported_every_ten_seconds() {
         "{progress}"
     );
 }
+
+#[test]
+fn a_replacement_is_not_proven_while_an_unused_write_takes_a_value_that_no_read_shows() {
+    let shop = Shop::start(|call| {
+        call.body
+            .as_object_mut()
+            .map(|all| all.remove("description"));
+        let (status, mut body) = call.usual();
+        body.as_object_mut().map(|all| all.remove("description"));
+        (status, body)
+    });
+    let entry = "create: POST /vans, read: 'GET /vans/{id}', delete: 'DELETE /vans/{id}', \
+        attributes: {description: {read: never}, admin: {ignore: true}, name: {replace: true}}";
+    shop.project.write(
+        "mapping.yaml",
+        &format!("{{generate: {{resources: listed}}, resources: {{wagon: {{{entry}}}}}}}"),
+    );
+    let output = shop
+        .project
+        .command("wagon --yes --format json")
+        .output()
+        .unwrap();
+    let report: Json = serde_json::from_slice(&output.stdout).unwrap();
+    let update = &report["resources"]["shop_wagon"]["arguments"]["description"]["update"];
+    assert!(
+        update["not_tried"]
+            .to_string()
+            .contains("PATCH /vans/{id} stores it"),
+        "{report}"
+    );
+    assert_eq!(report["passed"], 0);
+}

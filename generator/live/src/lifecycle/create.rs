@@ -82,6 +82,7 @@ impl Lifecycle<'_> {
 
     /// The inner result is the provider's warning.
     async fn create_subject(&mut self) -> Checked<Checked> {
+        self.current = None;
         let mut subject = self.fixture.instance(self.test_plan);
         if self.test_plan.is_singleton() {
             self.fixture.configure(self.test_plan, &mut subject).await?;
@@ -217,7 +218,7 @@ impl Lifecycle<'_> {
     }
 
     async fn configure_another(&mut self) -> bool {
-        self.subject = self.fixture.instance(self.test_plan);
+        (self.subject, self.current) = (self.fixture.instance(self.test_plan), None);
         self.fixture
             .configure(self.test_plan, &mut self.subject)
             .await

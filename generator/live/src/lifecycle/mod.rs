@@ -47,6 +47,8 @@ struct Lifecycle<'a> {
     /// The smallest configuration, and the raw read of a new object with it.
     base: Json,
     initial: Json,
+    /// The subject's raw read since the last write.
+    current: Option<Json>,
     /// The values of references, each for an object of its own.
     targets: BTreeMap<String, Json>,
     /// How the raw read showed each argument's latest value.
@@ -85,6 +87,7 @@ pub async fn run(
         subject: Instance::default(),
         base: Json::Null,
         initial: Json::Null,
+        current: None,
         targets: BTreeMap::new(),
         seen: BTreeMap::new(),
         unseen: BTreeSet::new(),
@@ -202,8 +205,11 @@ impl Lifecycle<'_> {
     }
 
     /// The raw read; null if there is none.
-    async fn read(&self) -> Json {
-        self.look().await.found().unwrap_or_default()
+    async fn read(&mut self) -> Json {
+        if self.current.is_none() {
+            self.current = self.look().await.found();
+        }
+        self.current.clone().unwrap_or_default()
     }
 
     fn state(&self) -> Json {

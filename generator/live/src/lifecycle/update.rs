@@ -31,11 +31,19 @@ impl Lifecycle<'_> {
             }
             _ => return Err(self.unexpected(&plan, "before the update")),
         }
-        let later = self.fixture.terraform.apply(&address, &config).await?;
-        self.expect_awaited().await?;
-        self.fixture
-            .expect_identified(self.test_plan, &self.subject)
+        let id = self.id();
+        self.current = None;
+        let later = self
+            .fixture
+            .terraform
+            .apply_planned(&address, &config)
             .await?;
+        self.expect_awaited().await?;
+        if self.id() != id || self.read().await.is_null() {
+            self.fixture
+                .expect_identified(self.test_plan, &self.subject)
+                .await?;
+        }
         Ok(self.unless_known(later).and(self.unless_known(warning)))
     }
 

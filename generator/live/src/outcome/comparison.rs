@@ -40,6 +40,17 @@ impl Outcome {
         found.map(|(key, _)| key)
     }
 
+    /// These cells, with those that `later` has checked again.
+    pub fn updated_by(&self, later: Self) -> Self {
+        let mut outcome = self.clone();
+        outcome.cells.retain(|key, _| !later.includes(key));
+        let cells = later.cells.iter().filter(|(key, _)| later.includes(key));
+        outcome
+            .cells
+            .extend(cells.map(|(key, cell)| (key.clone(), cell.clone())));
+        outcome
+    }
+
     /// Whether the scope has let the lifecycle check the cell.
     fn includes(&self, key: &Key) -> bool {
         let is_related =

@@ -217,6 +217,15 @@ impl TestPlan {
         self.resource.operations.update.is_some() && is_sent(root) && is_sent(path)
     }
 
+    /// Whether the argument names or addresses the object.
+    pub fn is_key(&self, path: &str) -> bool {
+        let in_path = self.resource.operations.create.path_parameters.values();
+        in_path
+            .chain(&self.resource.import)
+            .chain(&self.name)
+            .any(|one| one == path)
+    }
+
     /// Whether every change of the argument replaces the object.
     pub fn replaces(&self, path: &str) -> bool {
         let mut ends = path

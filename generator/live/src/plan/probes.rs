@@ -422,6 +422,13 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         {
             vec![unsorted(marker), json!([format!("{marker}c")])]
         }
+        // A create has sent a made-up secret anyway.
+        (_, Kind::String)
+            if attribute.sensitive
+                && (attribute.presence == Presence::Required || path.ends_with("password")) =>
+        {
+            [sample(), sample()].into_iter().flatten().collect()
+        }
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
             .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())

@@ -2,7 +2,7 @@
 
 use super::conclusion::describe;
 use super::proposals::Proposals;
-use super::{Kind, Line, Repair};
+use super::{Attempt, Kind, Line, Repair};
 use crate::body;
 use crate::derive::Fix;
 use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
@@ -16,23 +16,55 @@ impl Repair<'_, '_> {
     /// Returns whether a line for the whole object has helped.
     pub(super) async fn try_candidates(&mut self) -> bool {
         let (mut seen, mut trials, mut is_restructured) = (Vec::new(), 0, false);
+        // The best attempt that a whole lifecycle has checked, if there is a better one since.
+        let mut checked = None;
         while let Some((key, line)) = self
             .next_candidate(&seen)
             .filter(|_| trials < MOST_TRIALS && !self.is_stopped())
         {
             seen.push(line.fix.clone());
+            let earlier = self.best.clone();
             let Some(has_helped) = self.try_candidate(&key, &line).await else {
                 continue;
             };
             trials += 1;
             if has_helped {
-                is_restructured |=
-                    line.fix.attribute_path().is_none() || attribute_of(&key).is_none();
-                self.learn_routes().await;
-                self.prune(false).await;
+                checked.get_or_insert(earlier);
+                // One lifecycle checks the lines of many arguments, but any other line may change all cells.
+                if line.fix.attribute_path().is_none() || attribute_of(&key).is_none() {
+                    is_restructured |= self.check(checked.take()).await;
+                }
             }
         }
+        self.check(checked).await;
         is_restructured
+    }
+
+    /// Repeats all cells, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
+    async fn check(&mut self, earlier: Option<Attempt>) -> bool {
+        let Some(earlier) = earlier else { return false };
+        let attempt = self
+            .attempt(self.best.lines.clone(), None, "with the new lines")
+            .await;
+        let Some(attempt) = attempt else {
+            self.best = earlier;
+            return false;
+        };
+        let is_sound = attempt.outcome.loss(&earlier.outcome).is_none()
+            && !attempt.outcome.gains(&earlier.outcome).is_empty();
+        self.best = attempt;
+        for line in self
+            .best
+            .lines
+            .iter_mut()
+            .filter(|one| !is_sound && earlier.lines.iter().all(|own| own.fix != one.fix))
+        {
+            line.proof = None;
+        }
+        self.prune(false).await;
+        let stays = self.keep_unless_worse(earlier);
+        self.learn_routes().await;
+        stays
     }
 
     fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
@@ -73,7 +105,7 @@ impl Repair<'_, '_> {
         })
     }
 
-    /// Repeats the cell with the line, and then all cells. `None` if the line gives no other provider.
+    /// Repeats the cell with the line, and returns whether that has helped. `None` if the line gives no other provider.
     async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
         let mut lines = self.best.lines.clone();
         lines.retain(|one| !one.fix.overlaps(&line.fix));
@@ -90,28 +122,26 @@ impl Repair<'_, '_> {
         let own = attribute_of(key)
             .into_iter()
             .chain(line.fix.attribute_path());
-        let scopes = [Some(BTreeSet::from_iter(own.map(str::to_owned))), None];
+        let scope = Some(BTreeSet::from_iter(own.map(str::to_owned))).filter(|_| !needs_all);
         let purpose = format!("with {}", self.spelled(&line.fix));
-        for scope in scopes.into_iter().skip(usize::from(needs_all)) {
-            let is_whole = scope.is_none();
-            let mut attempt = self.attempt(lines.clone(), scope, &purpose).await?;
-            let gains = attempt.outcome.gains(&self.best.outcome);
-            let gain = gains.iter().find(|one| **one == key).or(gains.first());
-            match (attempt.outcome.loss(&self.best.outcome), gain) {
-                (None, Some(gain)) if is_whole => {
-                    attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, gain));
-                    self.best = attempt;
-                    return Some(true);
-                }
-                (None, Some(_)) => {}
-                (lost, _) => {
-                    let result = describe(&attempt.outcome, lost.unwrap_or(key));
-                    self.discard(line, result);
-                    break;
-                }
+        let mut attempt = self.attempt(lines, scope, &purpose).await?;
+        self.note_update(&line.fix, &attempt.outcome);
+        let gains = attempt.outcome.gains(&self.best.outcome);
+        match (
+            attempt.outcome.loss(&self.best.outcome),
+            gains.iter().find(|one| **one == key).or(gains.first()),
+        ) {
+            (None, Some(gain)) => {
+                attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, gain));
+                attempt.outcome = self.best.outcome.updated_by(attempt.outcome);
+                self.best = attempt;
+                Some(true)
+            }
+            (lost, _) => {
+                self.discard(line, describe(&attempt.outcome, lost.unwrap_or(key)));
+                Some(false)
             }
         }
-        Some(false)
     }
 
     /// Whether a search may find what the resource lacks.
@@ -130,9 +160,7 @@ impl Repair<'_, '_> {
             writes.any(|one| !uses(&self.best.analysis, &test_plan.resource, one.index))
         });
         let is_replaced = |(step, path): &Key| {
-            *step == Step::Update
-                && test_plan.replaces(path)
-                && !test_plan.resource.import.contains(path)
+            *step == Step::Update && test_plan.replaces(path) && !test_plan.is_key(path)
         };
         let is_structural = |(key, failure): (&Key, &crate::outcome::Failure)| {
             key.1.is_empty() || key.0 == Step::Update && failure.cause != Cause::ProviderWarning

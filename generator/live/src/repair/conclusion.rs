@@ -6,10 +6,7 @@ use crate::derive::{self, Fix};
 use crate::draft::Addition;
 use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
-use crate::searches::uses;
 use std::collections::BTreeMap;
-
-const MOST_UNUSED: usize = 6;
 
 pub struct Tested {
     /// With the mapping as it is now.
@@ -87,6 +84,7 @@ impl Repair<'_, '_> {
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
         let mut outcome = self.best.outcome.clone();
         let remedies = self.remedies(&best, &mut outcome);
+        self.doubt_replacements(&mut outcome);
         let analysis = &self.best.analysis;
         if let Some(test_plan) = self
             .context
@@ -104,7 +102,7 @@ impl Repair<'_, '_> {
         Tested {
             outcome,
             remedies,
-            unused: self.unused(),
+            unused: self.unused_calls(),
             tried: self.tried,
             requests: self.context.server.own_requests(),
         }
@@ -200,49 +198,6 @@ impl Repair<'_, '_> {
         let all = remedies.into_iter();
         all.map(|(key, lines)| (key, lines.iter().flat_map(located).collect()))
             .collect()
-    }
-
-    /// The operations of the resource's family and those at or below its URL, the writes first.
-    fn unused(&self) -> Vec<String> {
-        let (analysis, family) = (
-            &self.best.analysis,
-            self.context.options.searches.family(self.type_name),
-        );
-        let Some(resource) = analysis.model.resources.get(self.type_name) else {
-            return Vec::new();
-        };
-        let read = resource
-            .operations
-            .read
-            .iter()
-            .filter_map(|one| analysis.documented(one));
-        let urls = Vec::from_iter(
-            read.map(|one| one.path.as_str())
-                .filter(|path| path.contains('{')),
-        );
-        let all = analysis
-            .api
-            .operations
-            .iter()
-            .enumerate()
-            .filter(|(index, one)| {
-                let is_near = urls.iter().any(|url| one.path.starts_with(url))
-                    || family
-                        .iter()
-                        .flat_map(|all| all.operations())
-                        .any(|own| own.index == *index);
-                is_near
-                    && !analysis
-                        .model
-                        .resources
-                        .values()
-                        .any(|other| uses(analysis, other, *index))
-            });
-        let mut calls =
-            Vec::from_iter(all.map(|(_, one)| format!("{} {}", one.method.as_str(), one.path)));
-        calls.sort_by_key(|call| call.starts_with("GET"));
-        calls.truncate(MOST_UNUSED);
-        calls
     }
 }
 

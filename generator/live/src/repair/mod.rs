@@ -7,6 +7,7 @@ mod candidates;
 mod conclusion;
 mod proposals;
 mod prune;
+mod unused;
 
 pub use conclusion::{Tested, Tried};
 
@@ -20,7 +21,7 @@ use crate::table::Table;
 use crate::{experiment, lifecycle, search};
 use gen_lower::report::Analysis;
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A line for the whole object may let the experiment see more.
@@ -72,6 +73,8 @@ struct Repair<'a, 'f> {
     /// Lines that were proposed, and are not among the best.
     spare: Vec<Line>,
     tried: Vec<Tried>,
+    /// The arguments for which another update was tried: its operation, or `None` if it has failed.
+    updates: BTreeMap<String, Option<String>>,
     notes: Vec<String>,
 }
 
@@ -96,6 +99,7 @@ pub async fn run(
         best,
         spare: Vec::new(),
         tried: Vec::new(),
+        updates: BTreeMap::new(),
         notes: Vec::new(),
     };
     let result = Box::pin(repair.improve()).await;
@@ -278,15 +282,24 @@ impl Repair<'_, '_> {
             self.drop_if_useless(known).await;
         }
         self.prune(false).await;
-        if let Some(known) = known
-            && let Some(key) = self.best.outcome.loss(&known.outcome).cloned()
-        {
-            let worse = std::mem::replace(&mut self.best, known);
-            for line in &worse.lines {
-                self.discard(line, conclusion::describe(&worse.outcome, &key));
-            }
+        if let Some(known) = known {
+            self.keep_unless_worse(known);
         }
         Ok(())
+    }
+
+    /// Goes back to `known` if one of its proven cells is lost. Returns whether further lines stay.
+    fn keep_unless_worse(&mut self, known: Attempt) -> bool {
+        let mut new = self.best.lines.clone();
+        new.retain(|line| known.lines.iter().all(|one| one.fix != line.fix));
+        let Some(key) = self.best.outcome.loss(&known.outcome).cloned() else {
+            return !new.is_empty();
+        };
+        let worse = std::mem::replace(&mut self.best, known);
+        for line in &new {
+            self.discard(line, conclusion::describe(&worse.outcome, &key));
+        }
+        false
     }
 
     /// `None` if the mapping with these lines is invalid, or lacks the resource.

@@ -69,11 +69,12 @@ impl Proposals<'_> {
             &self.test_plan.resource,
             &self.test_plan.resource.operations.create,
         );
-        let has_sample =
-            self.outcome.is_proven(Step::Create, path) && self.test_plan.replaces(path);
-        let is_key = resource.import.iter().any(|one| one == path)
-            || self.test_plan.name.as_deref() == Some(path);
-        if !has_sample || is_key || resource.operations.update.is_some() {
+        let is_open = self.test_plan.replaces(path) && !self.test_plan.is_key(path);
+        let is_sent = !matches!(
+            self.outcome.cell(Step::Create, path),
+            Some(Cell::NotTried(_))
+        );
+        if !is_open || !is_sent || resource.operations.update.is_some() {
             return Vec::new();
         }
         // Where the name is the key, a second create can only fail or change the object.

@@ -17,12 +17,7 @@ impl Repair<'_, '_> {
                 doubtful.push(line.fix);
                 continue;
             };
-            let failed = self
-                .best
-                .outcome
-                .failures()
-                .filter_map(|(key, _)| attribute_of(key));
-            let scope = BTreeSet::from_iter(failed.take(2).chain([path]).map(str::to_owned));
+            let scope = BTreeSet::from([path.to_owned()]);
             let without = self
                 .without(std::slice::from_ref(&line.fix), Some(scope))
                 .await;

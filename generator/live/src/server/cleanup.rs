@@ -276,7 +276,10 @@ impl Server {
             deleted = self.send(&request).await?;
         }
         // A read may go on showing what an earlier delete has removed.
-        if object.history.deletion.is_some() && matches!(deleted.status, 404 | 410) {
+        if matches!(deleted.status, 404 | 410)
+            && (object.history.deletion.is_some()
+                || matches!(self.find_listed(&object).await, Lookup::Missing))
+        {
             return Ok(());
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);

@@ -76,7 +76,7 @@ pub struct LiveArguments {
         long,
         value_name = "COUNT",
         requires = "live",
-        default_value_t = 20_000
+        default_value_t = 100_000
     )]
     max_requests: u32,
 

@@ -1,0 +1,127 @@
+//! The operations near a resource that nothing uses.
+
+use super::Repair;
+use crate::body;
+use crate::derive::{Fix, is_stated};
+use crate::outcome::{Cell, Outcome, Step};
+use crate::searches::uses;
+use gen_input::openapi::{Method, Operation};
+
+const MOST_SHOWN: usize = 6;
+
+impl Repair<'_, '_> {
+    /// Those of the resource's family, and those at or below its URL or its create's folder.
+    fn unused(&self) -> Vec<&Operation> {
+        let (analysis, family) = (
+            &self.best.analysis,
+            self.context.options.searches.family(self.type_name),
+        );
+        let resource = analysis.model.resources.get(self.type_name);
+        let read = resource.and_then(|one| analysis.documented(one.operations.read.as_ref()?));
+        let url = read
+            .map(|one| one.path.as_str())
+            .filter(|path| path.ends_with(['}', '/']));
+        // `/user/add` and `/user/get` have their siblings in `/user/`.
+        let folder = family.as_ref().and_then(|family| {
+            let (folder, _) = family.create.path.rsplit_once('/')?;
+            let is_topic = folder.rsplit('/').next()?.starts_with(family.topic.last()?);
+            is_topic.then(|| format!("{folder}/"))
+        });
+        let all = analysis
+            .api
+            .operations
+            .iter()
+            .enumerate()
+            .filter(|(index, one)| {
+                let is_near = url
+                    .iter()
+                    .copied()
+                    .chain(folder.as_deref())
+                    .any(|start| one.path.starts_with(start))
+                    || family
+                        .iter()
+                        .flat_map(|all| all.operations())
+                        .any(|own| own.index == *index);
+                is_near
+                    && !analysis.is_ignored(one)
+                    && !analysis
+                        .model
+                        .resources
+                        .values()
+                        .any(|other| uses(analysis, other, *index))
+            });
+        all.map(|(_, one)| one).collect()
+    }
+
+    /// The writes first.
+    pub(super) fn unused_calls(&self) -> Vec<String> {
+        let mut all = self.unused();
+        all.sort_by_key(|one| one.method == Method::Get);
+        all.into_iter().take(MOST_SHOWN).map(call).collect()
+    }
+
+    /// Notes what a line that names an update has shown of each argument.
+    pub(super) fn note_update(&mut self, fix: &Fix, outcome: &Outcome) {
+        let call = fix.entries.iter().find(|(keys, _)| *keys == ["update"]);
+        let Some(call) = call.and_then(|(_, call)| call.as_str()) else {
+            return;
+        };
+        // An operation that fails for one argument may be no update at all.
+        let has_failed = outcome
+            .failures()
+            .any(|((step, _), _)| *step == Step::Update);
+        for (_, path) in self
+            .best
+            .outcome
+            .cells
+            .keys()
+            .filter(|(step, _)| *step == Step::Update)
+        {
+            let known = self.updates.entry(path.clone()).or_default();
+            *known = known.take().or((!has_failed).then(|| call.to_owned()));
+        }
+    }
+
+    /// A replacement is not proven necessary while a write takes the argument, and no trial has shown what it does.
+    pub(super) fn doubt_replacements(&self, outcome: &mut Outcome) -> Option<()> {
+        let (api, unused) = (&self.best.analysis.api, self.unused());
+        let plan = self
+            .context
+            .options
+            .planner(&self.best.analysis)
+            .test_plan(self.type_name)?;
+        for ((step, path), cell) in &mut outcome.cells {
+            let Some(attribute) = plan
+                .attribute(body::root(path))
+                .filter(|_| *step == Step::Update)
+            else {
+                continue;
+            };
+            let takes_it = |one: &&&Operation| {
+                let schema = one.body().and_then(|body| body.schema.as_ref());
+                schema.is_some_and(|schema| {
+                    api.schema(schema)
+                        .property(&attribute.request_property())
+                        .is_some()
+                })
+            };
+            let write = match self.updates.get(path) {
+                Some(write) => write.clone(),
+                None => unused.iter().find(takes_it).map(|one| call(one)),
+            };
+            let is_open =
+                plan.replaces(path) && !plan.is_key(path) && !is_stated(attribute, &["replace"]);
+            if let Some(write) = write.filter(|_| is_open && matches!(cell, Cell::NotApplicable(_)))
+            {
+                *cell = Cell::NotTried(format!(
+                    "a change replaces the object, and the test could not show whether {write} stores it"
+                ));
+            }
+        }
+        Some(())
+    }
+}
+
+fn call(operation: &Operation) -> String {
+    format!("{} {}", operation.method.as_str(), operation.path)
+}
