@@ -139,6 +139,13 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
         {
             true
         }
+        (Json::String(stored), Json::String(sent))
+            if parses(stored, |stored| {
+                stored.is_object() && parses(sent, |sent| sent == stored)
+            }) =>
+        {
+            true
+        }
         _ if is_empty(stored) || is_empty(sent) => is_empty(stored) && is_empty(sent),
         (Json::Array(stored), Json::Array(sent)) => sent
             .iter()

@@ -243,8 +243,14 @@ impl<'a> Context<'a> {
 
     /// Whether few enough objects of the type are stuck on the server to risk another.
     pub fn may_create(&self, type_name: &str) -> bool {
-        let stuck = self.stuck();
-        stuck.iter().filter(|(name, _)| name == type_name).count() < MOST_ABANDONED
+        self.stuck_count(type_name) < MOST_ABANDONED
+    }
+
+    pub fn stuck_count(&self, type_name: &str) -> usize {
+        self.stuck()
+            .iter()
+            .filter(|(name, _)| name == type_name)
+            .count()
     }
 
     /// The arguments of the type whose values may have made an object undeletable.

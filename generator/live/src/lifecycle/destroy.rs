@@ -36,6 +36,15 @@ impl Lifecycle<'_> {
             warning => (self.expect_destroyed(before.as_ref()).await, warning),
         };
         let is_destroyed = result.is_ok();
+        let reads = before.zip(self.look().await.found());
+        let with_reads = |failure: Box<Failure>| match &reads {
+            Some((before, after)) => Box::new(Failure {
+                reads: Some([before.clone(), after.clone()]),
+                ..*failure
+            }),
+            None => failure,
+        };
+        let result = result.map_err(with_reads);
         self.record(
             Step::Destroy,
             "",
@@ -56,7 +65,7 @@ impl Lifecycle<'_> {
                 _ => Err(self.unexpected(&plan, "after a deletion on the server")),
             });
             self.fixture.terraform.forget(&address);
-            self.record(Step::Disappears, "", result);
+            self.record(Step::Disappears, "", result.map_err(with_reads));
         }
     }
 

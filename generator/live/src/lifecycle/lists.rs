@@ -217,7 +217,7 @@ impl Lifecycle<'_> {
             .last()
             .map(|name| body::get(&state, name))
             .filter(|id| !id.is_null());
-        for delay in [Duration::ZERO, LIST_DELAY] {
+        for delay in [Duration::ZERO, LIST_DELAY, 2 * LIST_DELAY] {
             tokio::time::sleep(delay).await;
             self.context.server.take_traffic();
             let listed = match data_source {

@@ -204,7 +204,8 @@ impl Lifecycle<'_> {
             self.targets.insert(path.to_owned(), value);
         }
         // An optional reference is inferred from its name alone.
-        Some(self.sample(path, self.targets[path].clone(), reference.is_needed))
+        let is_new = !body::covers(body::get(&self.subject.config, path), &self.targets[path]);
+        is_new.then(|| self.sample(path, self.targets[path].clone(), reference.is_needed))
     }
 
     fn new_value(&self, path: &str) -> Option<Sample> {

@@ -56,6 +56,8 @@ pub struct Failure {
     pub traffic: Vec<Exchange>,
     /// The argument's value as it was sent, and as the server has it.
     pub values: Option<[Json; 2]>,
+    /// The raw reads before and after a delete, if the object can still be read.
+    pub reads: Option<[Json; 2]>,
     /// Where the raw read has a value that the provider does not read.
     pub place: Option<Vec<String>>,
     /// The resource's entries that the provider's diagnostic suggests.
@@ -71,6 +73,7 @@ impl Failure {
             config: Json::Null,
             traffic: Vec::new(),
             values: None,
+            reads: None,
             place: None,
             advice: Vec::new(),
         })

@@ -26,6 +26,8 @@ use std::rc::Rc;
 
 /// A line for the whole object may let the experiment see more.
 const MOST_ROUNDS: usize = 3;
+/// Each trial of a type that cannot be deleted leaves one more object.
+const MOST_STUCK: usize = 6;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Kind {
@@ -120,17 +122,15 @@ impl Repair<'_, '_> {
             true => is_untestable,
             false => self.context.options.searches.is_pending(self.type_name),
         };
-        if is_first {
-            self.search().await?;
-            self.measure().await?;
-        } else {
-            self.measure().await?;
+        let has_structure = is_first && self.search().await?;
+        self.measure().await?;
+        if !has_structure {
             self.best.outcome = self.prove(&self.best.analysis, None).await?;
             self.baseline = Some(self.best.clone());
             if !self.may_improve() {
                 return Ok(());
             }
-            if self.may_lack_operations() && self.search().await? {
+            if !is_first && self.may_lack_operations() && self.search().await? {
                 self.measure().await?;
             }
         }
@@ -155,6 +155,10 @@ impl Repair<'_, '_> {
                 && matches!(failure.cause, Cause::Parent | Cause::InvalidConfiguration)
         });
         !is_blocked && !self.is_stopped() && self.fixer.borrow().can_draft()
+    }
+
+    fn may_try(&self) -> bool {
+        self.context.stuck_count(self.type_name) < MOST_STUCK
     }
 
     fn is_stopped(&self) -> bool {
@@ -244,7 +248,10 @@ impl Repair<'_, '_> {
                 self.measure().await?;
             }
         }
-        if self.is_stopped() {
+        if self.is_stopped()
+            || !self.may_try() && self.baseline.is_some() && !earlier.outcome.cells.is_empty()
+        {
+            self.best = earlier;
             return Ok(());
         }
         let derived = self.derive(&self.table);
@@ -342,7 +349,9 @@ impl Repair<'_, '_> {
         if let Some(baseline) = self.baseline.as_ref().filter(|_| lines.is_empty()) {
             return Some(baseline.clone());
         }
-        let analysis = self.draft(&lines).filter(|_| !self.is_stopped())?;
+        let analysis = self
+            .draft(&lines)
+            .filter(|_| !self.is_stopped() && self.may_try())?;
         self.context.set_purpose(purpose);
         let outcome = self.prove(&analysis, scope).await;
         self.context.set_purpose("");

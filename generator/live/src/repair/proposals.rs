@@ -3,7 +3,7 @@
 use crate::body;
 use crate::derive::{self, Fix};
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
-use crate::plan::TestPlan;
+use crate::plan::{TestPlan, arguments};
 use crate::searches::uses;
 use crate::table::Table;
 use crate::table::blame::named_arguments;
@@ -50,7 +50,7 @@ impl Proposals<'_> {
                 all.extend(self.removals(*step, path))
             }
             Step::Update if failure.cause == Cause::Overwritten => all.extend(bodies()),
-            Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence()),
+            Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
         all.extend(failure.advice.iter().map(advised));
@@ -223,49 +223,41 @@ impl Proposals<'_> {
         all
     }
 
-    /// The values that only the read of a deleted object had, which the list lacked.
-    fn signs_of_absence(&self) -> Vec<Fix> {
-        let deletion = self.table.deletion.iter();
-        let Some(after) = deletion
-            .filter(|one| one.is_unlisted && one.after.status < 300)
-            .map(|one| &one.after)
-            .next()
-        else {
+    /// The values that a delete has changed in the read of an object, which the list then lacks.
+    fn signs_of_absence(&self, failure: &Failure) -> Vec<Fix> {
+        let deletion = self
+            .table
+            .deletion
+            .as_ref()
+            .filter(|one| one.is_unlisted && one.after.status < 300);
+        let Some(([before, after], deletion)) = failure.reads.as_ref().zip(deletion) else {
             return Vec::new();
         };
-        let existing = Vec::from_iter(self.table.reads());
-        let mut places = Vec::from_iter(
-            existing
+        let arguments = arguments(&self.test_plan.resource.attributes, 0);
+        let properties = Vec::from_iter(
+            arguments
                 .iter()
-                .take(1)
-                .flat_map(|read| tree::leaves(read))
-                .map(|(keys, _)| keys),
+                .flat_map(|(path, _)| self.test_plan.wire_keys(path)),
         );
-        places.retain(|keys| {
-            let [own, first] = [&after.body, existing[0]].map(|read| tree::get(read, keys));
+        let mut places = tree::leaves(before);
+        places.retain(|(keys, value)| {
+            let [own, other] = [after, &deletion.after.body].map(|read| tree::get(read, keys));
             // A user may give an argument that value.
-            let is_argument = crate::plan::arguments(&self.test_plan.resource.attributes, 0)
-                .iter()
-                .any(|(path, _)| {
-                    self.test_plan
-                        .wire_keys(path)
-                        .first()
-                        .is_some_and(|key| keys.contains(key))
-                });
-            !is_argument
-                && !body::is_empty(first)
-                && existing.iter().all(|read| tree::get(read, keys) != own)
+            own != *value
+                && own == other
+                && !body::is_empty(value)
+                && !keys.iter().any(|key| properties.contains(key))
         });
-        let fix = |keys: &tree::Steps| {
+        let fix = |(keys, _): &(tree::Steps, &Json)| {
             let mut sign = Json::Null;
-            tree::put(&mut sign, keys, tree::get(&after.body, keys).clone());
+            tree::put(&mut sign, keys, tree::get(after, keys).clone());
             let evidence = format!(
-                "only the read of a deleted object had this `{}`",
+                "the reads of two deleted objects had this `{}`",
                 tree::spelled(keys)
             );
             Fix::new(
                 &["read", "gone"],
-                json!([404, {"status": after.status, "body": sign}]),
+                json!([404, {"status": deletion.after.status, "body": sign}]),
                 &evidence,
             )
         };

@@ -116,7 +116,7 @@ impl Repair<'_, '_> {
     /// Decides by a whole lifecycle without the line, and returns whether it is gone.
     async fn decide(&mut self, fix: &Fix) -> bool {
         let Some(without) = self.without(std::slice::from_ref(fix), None).await else {
-            // The other lines are invalid without it.
+            // The other lines are invalid without it, or no further object may be created.
             self.set_proof(fix, String::new());
             return false;
         };

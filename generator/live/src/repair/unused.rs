@@ -70,6 +70,13 @@ impl Repair<'_, '_> {
         let has_failed = outcome
             .failures()
             .any(|((step, _), _)| *step == Step::Update);
+        // Nothing suggests that a plain create is an upsert.
+        let family = self.context.options.searches.family(self.type_name);
+        let is_void = has_failed
+            || family
+                .iter()
+                .flat_map(|all| &all.updates)
+                .all(|one| one.call() != call);
         for (_, path) in self
             .best
             .outcome
@@ -78,7 +85,7 @@ impl Repair<'_, '_> {
             .filter(|(step, _)| *step == Step::Update)
         {
             let known = self.updates.entry(path.clone()).or_default();
-            *known = known.take().or((!has_failed).then(|| call.to_owned()));
+            *known = known.take().or((!is_void).then(|| call.to_owned()));
         }
     }
 

@@ -103,8 +103,12 @@ impl Writer<'_> {
         let has_run = |step: Step| {
             matches!(report.steps.get(&step), Some(Verdict::Passed)) || self.waiver(step).is_some()
         };
-        let is_updatable =
-            |path: &String| outcome.cell(Step::Update, path).is_some_and(Cell::is_open);
+        let resource = self.fixer.analysis.model.resources.get(self.type_name);
+        let is_updatable = |path: &String| {
+            let root = resource.and_then(|one| one.attributes.get(body::root(path)));
+            outcome.cell(Step::Update, path).is_some_and(Cell::is_open)
+                && root.is_none_or(|one| !one.replaces)
+        };
         let has_changed = [Step::Update, Step::Rename, Step::Reference]
             .into_iter()
             .any(has_run);

@@ -8,7 +8,12 @@ use std::time::Duration;
 impl Object {
     /// Whether both are read and deleted in the same way.
     pub fn has_routes_of(&self, other: &Self) -> bool {
-        let routes = |one: &'_ Self| (one.read.clone(), one.delete.clone(), one.gone.clone());
+        let routes = |one: &'_ Self| {
+            (
+                [&one.read, &one.list, &one.delete].map(Clone::clone),
+                one.gone.clone(),
+            )
+        };
         routes(self) == routes(other)
             && (&self.soft_delete, &self.id_source) == (&other.soft_delete, &other.id_source)
     }
