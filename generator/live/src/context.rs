@@ -105,9 +105,14 @@ impl<'a> Context<'a> {
 
     /// Repeats the step each second, with the read that the provider or the test keeps sending.
     pub async fn report_waits(&self) -> std::convert::Infallible {
+        let mut earlier = None;
         loop {
             tokio::time::sleep(std::time::Duration::from_secs(1)).await;
-            let polled = self.server.polled();
+            // A step may repeat a read without waiting.
+            let now = self.server.polled();
+            let polled = std::mem::replace(&mut earlier, now.clone())
+                .filter(|one| Some(one) == now.as_ref());
+
             self.show(
                 &polled
                     .map(|line| format!("waiting for {line}"))

@@ -185,3 +185,34 @@ fn a_bulk_create_beside_a_sound_resource_is_no_missing_resource() {
     );
     shop.assert_untouched();
 }
+
+#[test]
+fn a_create_that_needs_an_optional_property_sends_null() {
+    let shop = shop(
+        "parent: {type: integer, nullable: true}",
+        false,
+        |call| match (call.method, call.body.get("parent")) {
+            ("POST", None) => (400, json!({"parent": ["This field is required."]})),
+            (_, Some(id)) if !id.is_null() => (400, json!({"parent": ["No such object."]})),
+            _ => call.usual(),
+        },
+    );
+    shop.project.write("mapping.yaml", "version: 4\n");
+    shop.project.json("van --fix", 0);
+    assert_eq!(
+        entry(&shop, "van")["attributes"],
+        json!({"parent": {"default": null}})
+    );
+}
+
+#[test]
+fn a_property_that_only_the_error_names_becomes_an_argument() {
+    let shop = Shop::start(|call| match (call.method, call.body.get("colour")) {
+        ("POST", None) => (400, json!({"colour": ["This field is required."]})),
+        _ => call.usual(),
+    });
+    shop.project.write("mapping.yaml", "version: 4\n");
+    shop.project.json("van --fix", 0);
+    let colour = json!({"undocumented": true, "required": true});
+    assert_eq!(entry(&shop, "van")["attributes"], json!({"colour": colour}));
+}

@@ -2,6 +2,7 @@
 
 use crate::body;
 use crate::derive::{self, Fix};
+use crate::fixture::unknown_properties;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
 use crate::plan::{TestPlan, arguments};
 use crate::searches::uses;
@@ -43,6 +44,9 @@ impl Proposals<'_> {
             && matches!(step, Step::Update | Step::Remove | Step::Drift)
         {
             all.extend(self.named_by_error(path, failure));
+        }
+        if failure.cause == Cause::Rejected && *step == Step::Create && path.is_empty() {
+            all.extend(self.demanded_by_create(failure));
         }
         let is_unconfigured = body::get(&failure.config, path).is_null();
         match step {
@@ -119,6 +123,26 @@ impl Proposals<'_> {
             .into_iter()
             .flat_map(fixes)
             .collect()
+    }
+
+    /// The properties that the error of the first create names: null for an optional one, or a new argument.
+    fn demanded_by_create(&self, failure: &Failure) -> Vec<Fix> {
+        let Some(rejection) = failure.rejection() else {
+            return Vec::new();
+        };
+        let evidence = format!("a create without it returns {}", rejection.status);
+        let mut optional = named_arguments(self.test_plan, &rejection.body);
+        optional.retain(|(name, one)| {
+            one.presence != Presence::Required && !self.test_plan.is_overridden(name)
+        });
+        let null = |(name, _): (&String, _)| Fix::attribute(name, "default", Json::Null, &evidence);
+        let add = |name: String| {
+            Fix::attribute(&name, "undocumented", true, &evidence)
+                .and(&["attributes", &name, "required"], true)
+        };
+        let unknown = unknown_properties(self.test_plan, &rejection.body);
+        let unknown = unknown.into_iter().map(add);
+        optional.into_iter().map(null).chain(unknown).collect()
     }
 
     /// The arguments that the error of an update names, and that its request lacked.

@@ -235,7 +235,8 @@ impl Writer<'_> {
             .rejection()
             .map_or_else(|| failure.message.as_str().into(), |one| one.body.clone());
         let mut words = body::words(&error);
-        // The keys of the error body name no argument.
+        // The keys of the error body name no argument, and neither does "required".
+        words.retain(|word| word != "required" || error.get("required").is_some());
         for key in body::members(&error)
             .iter()
             .filter(|one| !one.value.is_array())
@@ -245,6 +246,7 @@ impl Writer<'_> {
                 words.swap_remove(index);
             }
         }
+
         let attributes = self
             .fixer
             .analysis
