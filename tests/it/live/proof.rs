@@ -334,4 +334,55 @@ fn a_replacement_is_not_proven_while_an_unused_write_takes_a_value_that_no_read_
         "{report}"
     );
     assert_eq!(report["passed"], 0);
+    let text = shop.project.command("wagon --yes").output().unwrap().stdout;
+    let text = String::from_utf8(text).unwrap();
+    assert!(
+        text.contains("not verified: `description`") && !text.contains("give it a value"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_create_that_is_no_upsert_says_nothing_of_another_write() {
+    let shop = Shop::start(|call| {
+        let (key, name) = (
+            format!("/keys/{}", call.body["name"].as_str().unwrap_or("")),
+            &call.body["name"],
+        );
+        match (call.method, call.objects.contains_key(&key)) {
+            ("POST", true) => (409, Json::Null),
+            ("POST", false) => {
+                call.objects.insert(key, json!({"name": name}));
+                (201, json!({"name": name}))
+            }
+            _ if call.objects.contains_key(call.path) => call.usual(),
+            _ => (404, Json::Null),
+        }
+    });
+    let body = |names: &str| {
+        format!("content: {{application/json: {{schema: {{type: object, {names}}}}}}}")
+    };
+    let (name, password) = ("name: {type: string}", "password: {type: string}");
+    let key = format!(
+        "responses: {{'200': {{description: A key., {}}}}}",
+        body(&format!("properties: {{{name}}}"))
+    );
+    let parameters = "parameters: [{name: name, in: path, required: true, schema: {type: string}}]";
+    let document = format!(
+        "openapi: 3.0.3\ninfo: {{title: Shop, version: '1'}}\npaths:\n  \
+        /keys: {{post: {{requestBody: {{{}}}, {key}}}}}\n  \
+        /keys/{{name}}: {{{parameters}, get: {{{key}}}, delete: {{{key}}}}}\n  \
+        /keys/{{name}}/rotate: {{{parameters}, post: {{requestBody: {{{}}}, {key}}}}}",
+        body(&format!(
+            "required: [name], properties: {{{name}, {password}}}"
+        )),
+        body(&format!("properties: {{{password}}}")),
+    );
+    shop.project.write("openapi.yaml", &document);
+    let report = shop.project.json("key", 0);
+    let update = &report["resources"]["shop_key"]["arguments"]["password"]["update"];
+    assert!(
+        update["not_tried"].to_string().contains("rotate stores it"),
+        "{report}"
+    );
 }

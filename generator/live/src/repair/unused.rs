@@ -62,8 +62,7 @@ impl Repair<'_, '_> {
 
     /// Notes what a line that names an update has shown of each argument.
     pub(super) fn note_update(&mut self, fix: &Fix, outcome: &Outcome) {
-        let call = fix.entries.iter().find(|(keys, _)| *keys == ["update"]);
-        let Some(call) = call.and_then(|(_, call)| call.as_str()) else {
+        let Some(call) = update_of(fix) else {
             return;
         };
         // An operation that fails for one argument may be no update at all.
@@ -89,6 +88,11 @@ impl Repair<'_, '_> {
         }
     }
 
+    fn has_tried_update(&self, call: &str) -> bool {
+        let mut all = self.tried.iter().filter_map(|one| update_of(&one.fix));
+        all.any(|own| own == call)
+    }
+
     /// A replacement is not proven necessary while a write takes the argument, and no trial has shown what it does.
     pub(super) fn doubt_replacements(&self, outcome: &mut Outcome) -> Option<()> {
         let (api, unused) = (&self.best.analysis.api, self.unused());
@@ -112,21 +116,27 @@ impl Repair<'_, '_> {
                         .is_some()
                 })
             };
-            let write = match self.updates.get(path) {
-                Some(write) => write.clone(),
-                None => unused.iter().find(takes_it).map(|one| call(one)),
-            };
+            let mut others = unused.iter().filter(takes_it).map(|one| call(one));
+            let write = (self.updates.get(path).cloned().flatten())
+                .or_else(|| others.find(|call| !self.has_tried_update(call)));
+
             let is_open =
                 plan.replaces(path) && !plan.is_key(path) && !is_stated(attribute, &["replace"]);
             if let Some(write) = write.filter(|_| is_open && matches!(cell, Cell::NotApplicable(_)))
             {
                 *cell = Cell::NotTried(format!(
-                    "a change replaces the object, and the test could not show whether {write} stores it"
+                    "a change replaces the object, and the test could not show whether {write} stores it; \
+                    name the operation that does under `update`, or confirm the replacement with `replace`"
                 ));
             }
         }
         Some(())
     }
+}
+
+fn update_of(fix: &Fix) -> Option<&str> {
+    let (_, call) = fix.entries.iter().find(|(keys, _)| *keys == ["update"])?;
+    call.as_str()
 }
 
 fn call(operation: &Operation) -> String {

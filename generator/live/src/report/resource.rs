@@ -38,7 +38,9 @@ impl Writer<'_> {
             requests: self.tested.requests,
             ..ResourceReport::default()
         };
-        for (key, cell) in &outcome.cells {
+        let mut cells = Vec::from_iter(&outcome.cells);
+        cells.sort_by_key(|(_, cell)| !cell.is_open());
+        for (key, cell) in cells {
             let is_unseen = cell.reason().is_some()
                 && outcome.unreturned.contains(&key.1)
                 && key.0 == Step::Import;

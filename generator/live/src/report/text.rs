@@ -213,12 +213,14 @@ fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
 /// One line for each reason.
 fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
+    let mut wants_value = false;
     for (path, reason) in &resource.unverified {
         let checks = resource.arguments.get(path).into_iter().flatten();
         let open = checks
             .clone()
             .filter(|(_, one)| matches!(one, Check::NotTried(_)));
-        let open = Vec::from_iter(open.map(|(step, _)| step.to_string()));
+        let open = Vec::from_iter(open.map(|(step, _)| *step));
+
         let name = match () {
             () if checks
                 .clone()
@@ -226,15 +228,18 @@ fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
             {
                 continue;
             }
-            () if resource.unreturned.contains(path) => continue,
+            () if resource.unreturned.contains(path) && open.is_empty() => continue,
             () if checks.clone().any(|(_, one)| matches!(one, Check::Proven)) => {
+                let open = Vec::from_iter(open.iter().map(Step::to_string));
                 format!("`{path}` ({})", open.join(", "))
             }
             () => format!("`{path}`"),
         };
+        // An update alone stays open where a change replaces the object, whatever its value.
+        wants_value |= open.iter().any(|step| *step != Step::Update);
         by_reason.entry(reason).or_default().push(name);
     }
-    let help = (!by_reason.is_empty()).then(|| {
+    let help = wants_value.then(|| {
         format!("to test one of these, give it a value under `resources.{type_name}.update` in the `--overrides` file")
     });
     for (step, reason) in &resource.waived {
