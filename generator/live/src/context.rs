@@ -115,7 +115,12 @@ impl<'a> Context<'a> {
 
             self.show(
                 &polled
-                    .map(|line| format!("waiting for {line}"))
+                    .map(|line| {
+                        format!(
+                            "waiting for {line} (`--timeout` is {:?})",
+                            self.options.timeout
+                        )
+                    })
                     .unwrap_or_default(),
             );
         }

@@ -2,12 +2,26 @@
 
 use crate::draft::{Addition, Rebuild};
 use gen_input::mapping::Extent;
+use gen_input::openapi;
 use gen_lower::infer::changes_existing;
+use gen_lower::lower::spelled;
 use gen_lower::report::Analysis;
-use gen_model::model::{OnDestroy, Operation, Resource};
+use gen_model::model::{Method, OnDestroy, Operation, Resource};
 use gen_search::Family;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Any other `POST` below an object may create something that the journal does not know.
+const SETTINGS: [&str; 8] = [
+    "config",
+    "configuration",
+    "edit",
+    "options",
+    "rename",
+    "settings",
+    "tune",
+    "update",
+];
 
 /// The searches of a run.
 #[derive(Default)]
@@ -135,6 +149,33 @@ impl Searches {
         self.families.get(type_name).cloned()
     }
 
+    /// The operations that the test of a resource may send, its own included.
+    pub fn calls(&self, analysis: &Analysis, type_name: &str) -> Vec<String> {
+        let (all, family) = (&analysis.api.operations, self.families.get(type_name));
+        let Some(resource) = analysis.model.resources.get(type_name) else {
+            return Vec::new();
+        };
+        let own = &resource.operations;
+        let searched = family.into_iter().flat_map(Family::operations);
+        let used = (0..all.len()).filter(|index| uses(analysis, resource, *index));
+        let indexes = searched.map(|one| one.index).chain(used);
+        let reads = family.into_iter().flat_map(|family| &family.reads);
+        let reads = reads.map(|one| spelled(&all[one.index]).1);
+        let reads = reads.chain(own.read.iter().map(|one| one.path.clone()));
+        let reads = Vec::from_iter(reads.filter(|path| path.ends_with(['}', '/'])));
+        let nearby = reads.iter().flat_map(|path| writes_at(analysis, path));
+        let put = own
+            .update
+            .iter()
+            .filter_map(|update| put_beside(analysis, update));
+        let (operations, mut seen) = (
+            indexes.map(|index| &all[index]).chain(nearby).chain(put),
+            BTreeSet::new(),
+        );
+        let calls = operations.map(|one| format!("{} {}", one.method.as_str(), one.path));
+        calls.filter(|call| seen.insert(call.clone())).collect()
+    }
+
     pub fn finish(&self, type_name: &str) {
         self.pending.borrow_mut().remove(type_name);
     }
@@ -258,4 +299,34 @@ pub(crate) fn uses(analysis: &Analysis, resource: &Resource, index: usize) -> bo
         .chain([&all.create])
         .chain(all.then.iter().map(|one| &one.call));
     own.any(|one| analysis.index_of(one) == Some(index))
+}
+
+/// The writes with a body at an object's URL, or one segment below it, that may change the object.
+pub(crate) fn writes_at<'a>(
+    analysis: &'a Analysis,
+    url: &'a str,
+) -> impl Iterator<Item = &'a openapi::Operation> {
+    analysis.api.operations.iter().filter(move |one| {
+        let (method, path) = spelled(one);
+        let rest = path
+            .strip_prefix(url.trim_end_matches('/'))
+            .map(|rest| rest.trim_end_matches('/'));
+        let last = rest.and_then(|rest| rest.strip_prefix('/').or(rest.is_empty().then_some("")));
+        let is_update = last.is_some_and(|last| match method {
+            Method::Put | Method::Patch => !last.contains(['/', '{']),
+            Method::Post => last.is_empty() || SETTINGS.contains(&last),
+            Method::Get | Method::Delete => false,
+        });
+        is_update && one.body().is_some() && !analysis.is_ignored(one)
+    })
+}
+
+/// The `PUT` at the URL of a `PATCH`.
+pub(crate) fn put_beside<'a>(
+    analysis: &'a Analysis,
+    update: &Operation,
+) -> Option<&'a openapi::Operation> {
+    let mut all = analysis.api.operations.iter();
+    let put = all.find(|one| spelled(one) == (Method::Put, update.path.clone()));
+    put.filter(|one| update.method == Method::Patch && !analysis.is_ignored(one))
 }

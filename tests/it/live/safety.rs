@@ -77,6 +77,39 @@ fn nothing_is_sent_without_confirmation() {
 }
 
 #[test]
+fn the_prompt_lists_a_write_that_only_the_test_uses_and_ignore_excludes_it() {
+    // No update stores the description, so the test looks for another.
+    let shop = Shop::start(|call| {
+        if call.method == "PATCH" {
+            call.body.as_object_mut().unwrap().remove("description");
+        }
+        match call.path.ends_with("/tune") {
+            true => (500, Json::Null),
+            false => call.usual(),
+        }
+    });
+    let tune = "  /vans/{id}/tune:
+    parameters: [{name: id, in: path, required: true, schema: {type: integer}}]
+    post: {requestBody: {$ref: '#/components/requestBodies/Shelf'}, responses: {'204': {description: Tuned.}}}
+  /settings:";
+    let document = include_str!("shop.yaml").replacen("  /settings:", tune, 1);
+    shop.project.write("openapi.yaml", &document);
+    for (ignored, is_tried) in [("", true), ("'POST /vans/{id}/tune'", false)] {
+        shop.project
+            .write("mapping.yaml", &format!("ignore: [{ignored}]"));
+        let prompt = printed(&shop.project.output("van", 1));
+        assert_eq!(
+            prompt.contains("POST /vans/{id}/tune"),
+            is_tried,
+            "{prompt}"
+        );
+        shop.project.json("van", 1);
+        let requests = format!("{:?}", shop.api.take());
+        assert_eq!(requests.contains("/tune"), is_tried);
+    }
+}
+
+#[test]
 fn a_named_singleton_is_tested_and_restored() {
     let shop = Shop::start(|call| call.usual());
     assert_eq!(shop.project.json("settings", 0)["passed"], 1);

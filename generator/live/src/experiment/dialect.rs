@@ -3,23 +3,12 @@
 use super::Experiment;
 use super::requests::Variant;
 use crate::body;
+use crate::searches::writes_at;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
 use crate::table::{Dialect, Style, Write};
 use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
-
-/// Any other `POST` below an object may create something that the journal does not know.
-const SETTINGS: [&str; 8] = [
-    "config",
-    "configuration",
-    "edit",
-    "options",
-    "rename",
-    "settings",
-    "tune",
-    "update",
-];
 
 impl Experiment<'_> {
     /// Sets the argument by the update so far, and else by each other one. The first that works is kept.
@@ -315,18 +304,8 @@ impl Experiment<'_> {
         let known: Vec<_> = known.map(|one| (one.method, &one.path)).collect();
         let other = |documented: &gen_input::openapi::Operation| {
             let (method, url) = gen_lower::lower::spelled(documented);
-            let rest = url
-                .strip_prefix(read.path.trim_end_matches('/'))?
-                .trim_end_matches('/');
-            let last = rest.strip_prefix('/').or(rest.is_empty().then_some(""))?;
-            let is_update = match method {
-                Method::Put | Method::Patch => {
-                    !last.contains(['/', '{']) && (last != "status" || root == last)
-                }
-                Method::Post => last.is_empty() || SETTINGS.contains(&last),
-                Method::Get | Method::Delete => false,
-            };
-            let schema = api.schema(documented.body().filter(|_| is_update)?.schema.as_ref()?);
+            let is_status = url.trim_end_matches('/').ends_with("/status") && root != "status";
+            let schema = api.schema(documented.body().filter(|_| !is_status)?.schema.as_ref()?);
             schema
                 .property(&attribute.request_property())
                 .filter(|_| !known.contains(&(method, &url)))?;
@@ -337,7 +316,9 @@ impl Experiment<'_> {
                 ..read.clone()
             })
         };
-        api.operations.iter().filter_map(other).collect()
+        writes_at(self.fixture.analysis, &read.path)
+            .filter_map(other)
+            .collect()
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Experiment;
 use super::requests::Variant;
 use crate::body;
+use crate::searches::put_beside;
 use crate::table::trace::select;
 use crate::table::{Argument, Write};
 use gen_lower::lower::spelled;
@@ -12,12 +13,9 @@ use serde_json::Value as Json;
 impl Experiment<'_> {
     /// The `PUT` at the URL of the `PATCH`.
     fn put(&self) -> Option<Variant> {
-        let update = self.test_plan.resource.operations.update.as_ref();
-        let update = update.filter(|one| one.method == Method::Patch)?;
-        let mut all = self.fixture.analysis.api.operations.iter().map(spelled);
+        let update = self.test_plan.resource.operations.update.as_ref()?;
         let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
-        let applies =
-            is_open && all.any(|(method, path)| method == Method::Put && path == update.path);
+        let applies = is_open && put_beside(self.fixture.analysis, update).is_some();
         applies.then(|| Variant {
             operation: Some(Operation {
                 method: Method::Put,

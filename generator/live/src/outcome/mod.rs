@@ -157,6 +157,10 @@ impl Outcome {
         self.failures().next().is_some()
     }
 
+    pub fn has_timed_out(&self) -> bool {
+        self.failures().any(|(_, one)| one.cause == Cause::Timeout)
+    }
+
     pub fn is_proven(&self, step: Step, subject: &str) -> bool {
         matches!(self.cell(step, subject), Some(Cell::Proven))
     }

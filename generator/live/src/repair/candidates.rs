@@ -123,7 +123,7 @@ impl Repair<'_, '_> {
             .into_iter()
             .chain(line.fix.attribute_path());
         let scope = Some(BTreeSet::from_iter(own.map(str::to_owned))).filter(|_| !needs_all);
-        let purpose = format!("with {}", self.spelled(&line.fix));
+        let purpose = format!("with `{}`", self.spelled(&line.fix));
         let mut attempt = self.attempt(lines, scope, &purpose).await?;
         self.note_update(&line.fix, &attempt.outcome);
         let gains = attempt.outcome.gains(&self.best.outcome);

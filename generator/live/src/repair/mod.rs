@@ -78,6 +78,8 @@ struct Repair<'a, 'f> {
     /// The arguments for which another update was tried: its operation, or `None` if it has failed.
     updates: BTreeMap<String, Option<String>>,
     notes: Vec<String>,
+    /// The lifecycles that have run into the timeout.
+    timeouts: std::cell::Cell<usize>,
 }
 
 /// # Errors
@@ -103,6 +105,7 @@ pub async fn run(
         tried: Vec::new(),
         updates: BTreeMap::new(),
         notes: Vec::new(),
+        timeouts: 0.into(),
     };
     let result = Box::pin(repair.improve()).await;
     if result.is_err() {
@@ -158,7 +161,9 @@ impl Repair<'_, '_> {
     }
 
     fn may_try(&self) -> bool {
-        self.context.stuck_count(self.type_name) < MOST_STUCK
+        // Each further trial would take as long.
+        let is_slow = self.best.outcome.has_timed_out() && self.timeouts.get() > 1;
+        !is_slow && self.context.stuck_count(self.type_name) < MOST_STUCK
     }
 
     fn is_stopped(&self) -> bool {
@@ -329,14 +334,11 @@ impl Repair<'_, '_> {
         scope: Option<BTreeSet<String>>,
     ) -> Result<Outcome, String> {
         let test_plans = self.context.test_plans(analysis, self.type_name)?;
-        Box::pin(lifecycle::run(
-            self.context,
-            analysis,
-            &test_plans,
-            &self.table,
-            scope,
-        ))
-        .await
+        let run = lifecycle::run(self.context, analysis, &test_plans, &self.table, scope);
+        let outcome = Box::pin(run).await?;
+        self.timeouts
+            .update(|count| count + usize::from(outcome.has_timed_out()));
+        Ok(outcome)
     }
 
     /// A lifecycle with these lines; `None` if there can be none. `purpose` is for the progress.

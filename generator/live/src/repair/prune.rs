@@ -109,7 +109,7 @@ impl Repair<'_, '_> {
     }
 
     async fn without(&self, fixes: &[Fix], scope: Option<BTreeSet<String>>) -> Option<Attempt> {
-        let purpose = format!("without {}", self.spelled(&fixes[0]));
+        let purpose = format!("without `{}`", self.spelled(&fixes[0]));
         self.attempt(self.others(fixes), scope, &purpose).await
     }
 

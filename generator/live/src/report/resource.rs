@@ -172,6 +172,8 @@ impl Writer<'_> {
             (Cause::Parent, _) => Fault::Parent,
             (_, 401..=403 | 429) | (Cause::Timeout, _) => Fault::Server,
             (Cause::InvalidConfiguration, _) => Fault::Values,
+            // The provider has sent the rejected request of its own accord.
+            (Cause::ProviderWarning, 400..500) => Fault::Gen,
             (_, 400 | 404 | 409 | 422) if step == Step::Create => Fault::Values,
             // The guard has refused the create.
             (Cause::ProviderError, _)

@@ -284,7 +284,12 @@ impl Server {
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
         let started = Instant::now();
-        // Only a server that says that it is at work gets the whole time.
+        // Only a server that says that it is at work gets the whole time, and only until that has been in vain.
+        let patience = match self.state().lingering.contains(&object.type_name) {
+            true => patience.min(APPEARANCE),
+            false => patience,
+        };
+
         let patience = |found: &Lookup| match found {
             Lookup::Found(found)
                 if is_deleting(found) && (is_accepted || deleted.status == 409) =>
@@ -308,7 +313,10 @@ impl Server {
                 _ if deleted.is_success() && object.is_singleton() => return Ok(()),
 
                 found if started.elapsed() < patience(&found) => sleep(pause).await,
-                _ => {
+                found => {
+                    if patience(&found) > APPEARANCE {
+                        self.state().lingering.insert(object.type_name);
+                    }
                     return Err(format!(
                         "{} returned {}, and it is still there",
                         deleted.line(),

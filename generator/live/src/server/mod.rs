@@ -35,7 +35,7 @@ use async_trait::async_trait;
 use gen_model::model::{Provider, Resource};
 use secrets::Secrets;
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
@@ -68,6 +68,8 @@ struct State {
     objects: Vec<Object>,
     /// By type name: the resource whose operations have worked best.
     working: BTreeMap<String, Resource>,
+    /// The types of which a deleted object has outlasted the timeout.
+    lingering: BTreeSet<String>,
     secrets: Secrets,
     workers: usize,
     requests: u32,

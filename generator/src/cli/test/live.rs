@@ -192,7 +192,7 @@ async fn execute(
         ));
     } else {
         let selection = options.select(&analysis, own.fix);
-        confirm(arguments, &options, &selection)?;
+        confirm(arguments, &options, &analysis, &selection)?;
         live::run(&options, analysis, selection, environment).await
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
@@ -259,7 +259,12 @@ fn options(
     })
 }
 
-fn confirm(arguments: &Arguments, options: &Options, selection: &Selection) -> Result<(), Problem> {
+fn confirm(
+    arguments: &Arguments,
+    options: &Options,
+    analysis: &Analysis,
+    selection: &Selection,
+) -> Result<(), Problem> {
     if selection.tests.is_empty() || arguments.live.yes && arguments.input.format == Format::Json {
         return Ok(());
     }
@@ -272,10 +277,8 @@ fn confirm(arguments: &Arguments, options: &Options, selection: &Selection) -> R
             [] => format!("  {name}\n"),
             parents => format!("  {name}, with {}\n", parents.join(", ")),
         };
-        if let Some(family) = options.searches.family(name) {
-            let calls = Vec::from_iter(family.operations().map(|one| one.call()));
-            text += &format!("    tries {}\n", calls.join(", "));
-        }
+        let calls = options.searches.calls(analysis, name);
+        text += &format!("    tries {}\n", calls.join(", "));
     }
     report::err(&harmless(&text));
     if arguments.live.yes {
