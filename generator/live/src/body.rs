@@ -194,6 +194,11 @@ pub fn is_within(path: &str, outer: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
+/// Whether one of the paths is within the other.
+pub fn is_related(one: &str, other: &str) -> bool {
+    is_within(one, other) || is_within(other, one)
+}
+
 /// The top-level attribute of such a path.
 pub fn root(path: &str) -> &str {
     path.split('.').next().unwrap_or(path)

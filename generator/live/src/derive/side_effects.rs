@@ -18,11 +18,10 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
                 [&facts.decoded(before), &facts.decoded(after)],
                 &mut own,
             );
-            let is_related = |other: &String| {
-                format!("{path}.").starts_with(&format!("{other}."))
-                    || other.starts_with(&format!("{path}."))
-            };
-            changed.extend(own.into_iter().filter(|other| !is_related(other)));
+            changed.extend(
+                own.into_iter()
+                    .filter(|other| !body::is_related(other, path)),
+            );
         }
     }
     changed

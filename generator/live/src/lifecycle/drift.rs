@@ -79,8 +79,11 @@ impl Lifecycle<'_> {
             return Err(self.unexpected(&plan, "after a change on the server"));
         }
         for Sample { path, .. } in samples {
-            let is_related = |own: &str| body::is_within(own, path) || body::is_within(path, own);
-            if plan.changes.iter().any(|(own, ..)| is_related(own)) {
+            if plan
+                .changes
+                .iter()
+                .any(|(own, ..)| body::is_related(own, path))
+            {
                 self.prove(Step::Drift, path);
                 continue;
             }

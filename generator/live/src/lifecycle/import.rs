@@ -42,8 +42,7 @@ impl Lifecycle<'_> {
         }
         let imported = self.fixture.terraform.attributes(address);
         for row in self.configured_rows("") {
-            let is_changed =
-                |(path, ..): &Change| body::is_within(path, &row) || body::is_within(&row, path);
+            let is_changed = |(path, ..): &Change| body::is_related(path, &row);
             self.note_imported(
                 &row,
                 body::get(&imported, &row),

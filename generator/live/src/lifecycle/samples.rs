@@ -98,7 +98,7 @@ impl Lifecycle<'_> {
     }
 
     pub(super) fn is_in_scope(&self, path: &str) -> bool {
-        let is_related = |own: &String| body::is_within(own, path) || body::is_within(path, own);
+        let is_related = |own: &String| body::is_related(own, path);
         (self.outcome.scope.as_ref()).is_none_or(|scope| scope.iter().any(is_related))
     }
 

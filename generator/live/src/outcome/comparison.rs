@@ -53,11 +53,9 @@ impl Outcome {
 
     /// Whether the scope has let the lifecycle check the cell.
     fn includes(&self, key: &Key) -> bool {
-        let is_related =
-            |own: &String, path: &str| body::is_within(own, path) || body::is_within(path, own);
         match (&self.scope, attribute_of(key)) {
             (Some(scope), Some(path)) if key.0 != Step::Plan => {
-                scope.iter().any(|own| is_related(own, path))
+                scope.iter().any(|own| body::is_related(own, path))
             }
             _ => true,
         }

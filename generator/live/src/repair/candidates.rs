@@ -174,7 +174,7 @@ impl Repair<'_, '_> {
 /// Whether the line may concern the cell.
 pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
     match (fix.attribute_path(), attribute_of(key)) {
-        (Some(own), Some(path)) => body::is_within(own, path) || body::is_within(path, own),
+        (Some(own), Some(path)) => body::is_related(own, path),
         (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
         (None, _) => true,
     }
