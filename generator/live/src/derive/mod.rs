@@ -129,6 +129,16 @@ impl Fix {
         })
     }
 
+    /// Whether it says how to find or delete the object, so that it changes nothing for a single argument.
+    pub fn is_about_finding(&self) -> bool {
+        let all = ["id", "find", "list", "gone", "soft_delete", "delete"];
+        let mut keys = self
+            .entries
+            .iter()
+            .filter_map(|(keys, _)| keys.first().zip(keys.last()));
+        keys.any(|(first, last)| all.contains(&first.as_str()) || last == "gone")
+    }
+
     /// The attribute that it is about; `None` for the whole object.
     pub fn attribute_path(&self) -> Option<&str> {
         match &self.entries.first()?.0[..] {

@@ -218,7 +218,14 @@ impl Lifecycle<'_> {
     }
 
     async fn configure_another(&mut self) -> bool {
-        (self.subject, self.current) = (self.fixture.instance(self.test_plan), None);
+        let next = self.fixture.instance(self.test_plan);
+        // A server may put the object's own name into its other values.
+        let initial = self
+            .initial
+            .to_string()
+            .replace(&self.subject.marker, &next.marker);
+        self.initial = serde_json::from_str(&initial).unwrap_or_default();
+        (self.subject, self.current) = (next, None);
         self.fixture
             .configure(self.test_plan, &mut self.subject)
             .await

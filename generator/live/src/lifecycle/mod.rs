@@ -36,6 +36,31 @@ use witness::Seen;
 
 pub use cleanup::clean_up;
 
+/// How much of a lifecycle is run.
+#[derive(Default)]
+pub struct Scope<'a> {
+    /// The only arguments that are tried; `None` for all. With any, the lists and data sources are not.
+    pub paths: Option<BTreeSet<String>>,
+    /// The lifecycle ends with the first failure of a cell that this one has proven.
+    reference: Option<&'a Outcome>,
+}
+
+impl<'a> Scope<'a> {
+    pub fn of<'p>(paths: impl IntoIterator<Item = &'p str>) -> Self {
+        Self {
+            paths: Some(paths.into_iter().map(str::to_owned).collect()),
+            reference: None,
+        }
+    }
+
+    pub fn until_worse_than(reference: &'a Outcome) -> Self {
+        Self {
+            paths: None,
+            reference: Some(reference),
+        }
+    }
+}
+
 struct Lifecycle<'a> {
     context: &'a Context<'a>,
     test_plan: &'a TestPlan,
@@ -59,10 +84,11 @@ struct Lifecycle<'a> {
     original: Option<Json>,
     /// The first made-up value that the server rejected.
     rejection: Option<Box<Failure>>,
+    reference: Option<&'a Outcome>,
     outcome: Outcome,
 }
 
-/// Tests the last of `test_plans`, and removes what it created. `scope` limits the arguments that are tried.
+/// Tests the last of `test_plans`, and removes what it created.
 ///
 /// # Errors
 /// The provider cannot be configured.
@@ -71,7 +97,7 @@ pub async fn run(
     analysis: &Analysis,
     test_plans: &[TestPlan],
     table: &Table,
-    scope: Option<BTreeSet<String>>,
+    scope: Scope<'_>,
 ) -> Result<Outcome, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let test_plan = fixture.test_plan;
@@ -93,14 +119,18 @@ pub async fn run(
         unseen: BTreeSet::new(),
         original: None,
         rejection: None,
+        reference: scope.reference,
         outcome: Outcome {
-            scope,
+            scope: scope.paths,
             own_steps: own_steps.map(|(path, step)| (path.clone(), step)).collect(),
             ..Outcome::default()
         },
     };
     let exists = lifecycle.steps().await;
-    lifecycle.account(exists);
+    // The cells that it has not reached say nothing about a line.
+    if !lifecycle.is_worse() {
+        lifecycle.account(exists);
+    }
     context.server.set_cleaning(true);
     lifecycle.restore_original().await;
     lifecycle.fixture.tear_down(vec![lifecycle.subject]).await;
@@ -127,7 +157,15 @@ impl Lifecycle<'_> {
     }
 
     fn is_over(&self) -> bool {
-        self.context.server.stopped().is_some()
+        self.context.server.stopped().is_some() || self.is_worse()
+    }
+
+    fn is_worse(&self) -> bool {
+        let is_lost = |(step, subject): &Key| {
+            self.reference
+                .is_some_and(|one| one.is_proven(*step, subject))
+        };
+        self.outcome.failures().any(|(key, _)| is_lost(key))
     }
 
     fn begin(&self, step: Step) {
@@ -150,7 +188,9 @@ impl Lifecycle<'_> {
 
     /// Begins the step, unless it is ruled out.
     fn applies(&self, step: Step) -> bool {
-        let applies = self.waiver(step).is_none() && !self.is_over();
+        let applies = self.waiver(step).is_none()
+            && self.outcome.includes(&(step, String::new()))
+            && !self.is_over();
         if applies {
             self.begin(step);
         }

@@ -27,17 +27,27 @@ impl Outcome {
             .collect()
     }
 
-    /// A cell that `other` has proven and this one has not, or a replacement that has become a failed update.
+    /// The first of [`Self::losses`].
     pub fn loss<'o>(&self, other: &'o Self) -> Option<&'o Key> {
+        self.losses(other).next()
+    }
+
+    /// The cells that `other` has proven and this one has not, and the replacements that have become failed updates.
+    pub fn losses<'o>(&self, other: &'o Self) -> impl Iterator<Item = &'o Key> {
         let is_loss = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
+            // An argument that keeps its value does less harm than one that fails.
+            (Cell::Proven, Some(Cell::Limited(_))) if key.0 == Step::Remove => {
+                let is_repaired =
+                    |step: &Step| other.has_failed(*step, &key.1) && self.is_proven(*step, &key.1);
+                !Step::CHECKS.iter().any(is_repaired)
+            }
             (Cell::Proven, Some(new)) => !matches!(new, Cell::Proven),
             (Cell::NotApplicable(_), Some(Cell::Failed(_))) => key.0 == Step::Update,
             _ => false,
         };
-        let mut all = other.cells.iter();
-        let found =
-            all.find(|(key, old)| self.includes(key) && other.includes(key) && is_loss(key, old));
-        found.map(|(key, _)| key)
+        let all = other.cells.iter();
+        all.filter(move |(key, old)| self.includes(key) && other.includes(key) && is_loss(key, old))
+            .map(|(key, _)| key)
     }
 
     /// These cells, with those that `later` has checked again.
@@ -52,10 +62,13 @@ impl Outcome {
     }
 
     /// Whether the scope has let the lifecycle check the cell.
-    fn includes(&self, key: &Key) -> bool {
+    pub fn includes(&self, key: &Key) -> bool {
         match (&self.scope, attribute_of(key)) {
             (Some(scope), Some(path)) if key.0 != Step::Plan => {
                 scope.iter().any(|own| body::is_related(own, path))
+            }
+            (Some(scope), None) if matches!(key.0, Step::DataSource | Step::List) => {
+                scope.is_empty()
             }
             _ => true,
         }

@@ -38,6 +38,21 @@ pub enum Cause {
     Replaced,
 }
 
+impl Cause {
+    /// Whether the requests have worked, and a value is not as it should be.
+    pub fn is_about_value(self) -> bool {
+        matches!(
+            self,
+            Self::ProviderWarning
+                | Self::NotStored
+                | Self::NotRemoved
+                | Self::UnexpectedPlan
+                | Self::NotRead
+                | Self::SharedCollection
+        )
+    }
+}
+
 impl std::fmt::Display for Cause {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         self.serialize(f)

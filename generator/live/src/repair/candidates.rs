@@ -5,9 +5,9 @@ use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
 use crate::body;
 use crate::derive::Fix;
+use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
 use crate::searches::uses;
-use std::collections::BTreeSet;
 
 /// For one resource. Each takes a short lifecycle.
 const MOST_TRIALS: usize = 30;
@@ -44,7 +44,11 @@ impl Repair<'_, '_> {
     async fn check(&mut self, earlier: Option<Attempt>) -> bool {
         let Some(earlier) = earlier else { return false };
         let attempt = self
-            .attempt(self.best.lines.clone(), None, "with the new lines")
+            .attempt(
+                self.best.lines.clone(),
+                Scope::default(),
+                "with the new lines",
+            )
             .await;
         let Some(attempt) = attempt else {
             self.best = earlier;
@@ -122,7 +126,11 @@ impl Repair<'_, '_> {
         let own = attribute_of(key)
             .into_iter()
             .chain(line.fix.attribute_path());
-        let scope = Some(BTreeSet::from_iter(own.map(str::to_owned))).filter(|_| !needs_all);
+        let scope = if needs_all {
+            Scope::default()
+        } else {
+            Scope::of(own)
+        };
         let purpose = format!("with `{}`", self.spelled(&line.fix));
         let mut attempt = self.attempt(lines, scope, &purpose).await?;
         self.note_update(&line.fix, &attempt.outcome);
@@ -176,6 +184,7 @@ pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
     match (fix.attribute_path(), attribute_of(key)) {
         (Some(own), Some(path)) => body::is_related(own, path),
         (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
-        (None, _) => true,
+        (None, Some(_)) => !fix.is_about_finding(),
+        (None, None) => true,
     }
 }

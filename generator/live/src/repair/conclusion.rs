@@ -4,6 +4,7 @@ use super::candidates::is_about;
 use super::{Attempt, Kind, Line, Repair};
 use crate::derive::{self, Fix};
 use crate::draft::Addition;
+use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
 use std::collections::BTreeMap;
@@ -134,7 +135,7 @@ impl Repair<'_, '_> {
     }
 
     async fn fall_back_to(&mut self, lines: Vec<Line>) {
-        match self.attempt(lines, None, "").await {
+        match self.attempt(lines, Scope::default(), "").await {
             Some(attempt) => self.best = attempt,
             None => {
                 self.best.lines.clear();

@@ -15,13 +15,14 @@ use crate::context::Context;
 use crate::derive::{self, Fix};
 use crate::draft::edit;
 use crate::fix::Fixer;
+use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Outcome, Step};
 use crate::table::Table;
 use crate::{experiment, lifecycle, search};
 use gen_lower::report::Analysis;
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A line for the whole object may let the experiment see more.
@@ -128,7 +129,7 @@ impl Repair<'_, '_> {
         let has_structure = is_first && self.search().await?;
         self.measure().await?;
         if !has_structure {
-            self.best.outcome = self.prove(&self.best.analysis, None).await?;
+            self.best.outcome = self.prove(&self.best.analysis, Scope::default()).await?;
             self.baseline = Some(self.best.clone());
             if !self.may_improve() {
                 return Ok(());
@@ -283,7 +284,7 @@ impl Repair<'_, '_> {
         if !self.best.outcome.cells.is_empty() {
             return Ok(());
         }
-        self.best.outcome = self.prove(&self.best.analysis, None).await?;
+        self.best.outcome = self.prove(&self.best.analysis, Scope::default()).await?;
         if self.best.outcome.is_finished {
             self.learn_routes().await;
         }
@@ -291,6 +292,7 @@ impl Repair<'_, '_> {
             .filter(|one| !one.outcome.cells.is_empty())
             .or(self.baseline.clone());
         if let Some(known) = &known {
+            self.drop_harmful(known).await;
             self.drop_if_useless(known).await;
         }
         self.prune(false).await;
@@ -328,11 +330,7 @@ impl Repair<'_, '_> {
             .then(|| analysis.into())
     }
 
-    async fn prove(
-        &self,
-        analysis: &Analysis,
-        scope: Option<BTreeSet<String>>,
-    ) -> Result<Outcome, String> {
+    async fn prove(&self, analysis: &Analysis, scope: Scope<'_>) -> Result<Outcome, String> {
         let test_plans = self.context.test_plans(analysis, self.type_name)?;
         let run = lifecycle::run(self.context, analysis, &test_plans, &self.table, scope);
         let outcome = Box::pin(run).await?;
@@ -342,12 +340,7 @@ impl Repair<'_, '_> {
     }
 
     /// A lifecycle with these lines; `None` if there can be none. `purpose` is for the progress.
-    async fn attempt(
-        &self,
-        lines: Vec<Line>,
-        scope: Option<BTreeSet<String>>,
-        purpose: &str,
-    ) -> Option<Attempt> {
+    async fn attempt(&self, lines: Vec<Line>, scope: Scope<'_>, purpose: &str) -> Option<Attempt> {
         if let Some(baseline) = self.baseline.as_ref().filter(|_| lines.is_empty()) {
             return Some(baseline.clone());
         }

@@ -1,96 +1,190 @@
-//! Leaves out each line in turn, and drops it unless a cell is then worse.
+//! Leaves out the lines that have no proof yet, and drops each one unless a cell is then worse.
+//!
+//! A lifecycle is costly, so the lines of unrelated arguments are left out together: each shows in its own cells.
 
 use super::conclusion::describe;
 use super::{Attempt, Kind, Line, Repair};
+use crate::body;
 use crate::derive::Fix;
-use crate::outcome::{Outcome, attribute_of};
+use crate::lifecycle::Scope;
+use crate::outcome::{Cell, Key, Outcome, attribute_of};
 use crate::server::Object;
-use std::collections::BTreeSet;
+use std::slice;
+
+/// Each takes a whole lifecycle. If still a cell is lost, all new lines go.
+const MOST_HARMFUL: usize = 4;
 
 impl Repair<'_, '_> {
     /// Without a baseline or `is_thorough`, a line stays if a provider without it would lose its objects.
     pub(super) async fn prune(&mut self, is_thorough: bool) {
         let mut doubtful = Vec::new();
-        // A harmful line hides what the others repair, so they are tried again when it is gone.
-        while let Some(line) = self.next_unproven(&doubtful, is_thorough) {
-            let Some(path) = line.fix.attribute_path() else {
-                doubtful.push(line.fix);
-                continue;
-            };
-            let scope = BTreeSet::from([path.to_owned()]);
-            let without = self
-                .without(std::slice::from_ref(&line.fix), Some(scope))
-                .await;
-            match without.map(|one| one.outcome) {
-                Some(without) if self.best.outcome.loss(&without).is_some() => {
-                    let is_gone = self.decide(&line.fix).await;
-                    doubtful.retain(|_| !is_gone);
-                }
-                Some(without) if self.keep_if_needed(&line.fix, &without) => {}
-                _ => doubtful.push(line.fix),
+        loop {
+            let group = self.next_group(&doubtful, is_thorough);
+            if group.is_empty() {
+                break;
             }
+            self.leave_out(group, &mut doubtful).await;
         }
-        // Most lines for attributes that are left repair nothing, which one lifecycle shows for all.
-        let needless = Vec::from_iter(
-            doubtful
-                .iter()
-                .filter(|one| one.attribute_path().is_some())
-                .cloned(),
-        );
-        if needless.len() > 1
-            && let Some(without) = self.without(&needless, None).await
-            && self.best.outcome.gains(&without.outcome).is_empty()
-        {
-            self.drop_lines(&needless, without);
-            doubtful.retain(|one| !needless.contains(one));
-        }
-        for fix in doubtful.iter().rev() {
+        self.drop_needless(doubtful).await;
+        for fix in self.unproven(is_thorough).iter().rev() {
             self.decide(fix).await;
         }
     }
 
+    /// Drops the new lines that lose a cell which `known` has proven.
+    pub(super) async fn drop_harmful(&mut self, known: &Attempt) -> Option<()> {
+        for _ in 0..MOST_HARMFUL {
+            let key = self.best.outcome.loss(&known.outcome)?.clone();
+            let new = self.beyond(known);
+            let is_restored = |without: &Outcome| without.is_proven(key.0, &key.1);
+            let (fix, _) = self.find_cause(&new, &key, is_restored).await?;
+            let fix = [fix];
+            let without = self.without(&fix, Scope::default()).await?;
+            self.drop_lines(&fix, without);
+        }
+        Some(())
+    }
+
     /// Spares the single trials if all lines beyond those of `known` together repair nothing.
     pub(super) async fn drop_if_useless(&mut self, known: &Attempt) {
-        let is_new = |line: &&Line| {
-            line.kind != Kind::Optimisation && known.lines.iter().all(|one| one.fix != line.fix)
-        };
-        let new = Vec::from_iter(
-            self.best
-                .lines
-                .iter()
-                .filter(is_new)
-                .map(|one| one.fix.clone()),
-        );
+        let mut new = self.beyond(known);
+        new.retain(|fix| !self.is_optimisation(fix));
         if !new.is_empty()
             && self.best.outcome.is_finished
             && self.best.outcome.gains(&known.outcome).is_empty()
-            && let Some(without) = self.without(&new, None).await
+            && let Some(without) = self.without(&new, Scope::default()).await
         {
             self.drop_lines(&new, without);
         }
     }
 
-    fn next_unproven(&self, doubtful: &[Fix], is_thorough: bool) -> Option<Line> {
+    fn beyond(&self, known: &Attempt) -> Vec<Fix> {
+        let all = self.best.lines.iter().map(|one| one.fix.clone());
+        all.filter(|fix| known.lines.iter().all(|one| one.fix != *fix))
+            .collect()
+    }
+
+    fn is_optimisation(&self, fix: &Fix) -> bool {
+        let mut all = self.best.lines.iter();
+        all.any(|one| one.fix == *fix && one.kind == Kind::Optimisation)
+    }
+
+    fn unproven(&self, is_thorough: bool) -> Vec<Fix> {
         let is_exempt = |line: &Line| match line.kind {
             Kind::Optimisation => !self.best.outcome.has_failures(),
             _ => self.baseline.is_none() && !is_thorough && self.is_route(line),
         };
-        let mut lines = self.best.lines.iter();
-        lines
-            .find(|one| one.proof.is_none() && !doubtful.contains(&one.fix) && !is_exempt(one))
-            .cloned()
+        let lines = self.best.lines.iter();
+        let open = lines.filter(|one| one.proof.is_none() && !is_exempt(one));
+        open.map(|one| one.fix.clone()).collect()
+    }
+
+    /// At most one line for each argument, and for the objects around it.
+    fn next_group(&self, doubtful: &[Fix], is_thorough: bool) -> Vec<Fix> {
+        let mut group = Vec::<Fix>::new();
+        for fix in self.unproven(is_thorough) {
+            let is_apart = |path| group.iter().all(|other| !concerns(other, path));
+            if !doubtful.contains(&fix) && fix.attribute_path().is_some_and(is_apart) {
+                group.push(fix);
+            }
+        }
+        group
+    }
+
+    /// Repeats the cells of the lines' arguments without them, and splits the group where that shows no cause.
+    async fn leave_out(&mut self, group: Vec<Fix>, doubtful: &mut Vec<Fix>) {
+        let mut groups = vec![group];
+        while let Some(group) = groups.pop() {
+            let scope = Scope::of(group.iter().filter_map(Fix::attribute_path));
+            let without = self.without(&group, scope).await.map(|one| one.outcome);
+            let mut unclear = Vec::new();
+            for fix in &group {
+                let is_alone = group.len() == 1;
+                match without.as_ref().map(|one| self.effect(fix, one, is_alone)) {
+                    Some(Effect::Repairs(proof)) => self.set_proof(fix, proof),
+                    // It may hide what the others repair, so they are tried again.
+                    Some(Effect::Harms) if self.decide(fix).await => doubtful.clear(),
+                    Some(Effect::Harms) => {}
+                    Some(Effect::Unclear) | None if !is_alone => unclear.push(fix.clone()),
+                    _ => doubtful.push(fix.clone()),
+                }
+            }
+            let size = group.len().div_ceil(2);
+            groups.extend(unclear.chunks(size).map(<[Fix]>::to_vec));
+        }
+    }
+
+    /// What a line does, by a lifecycle without it. Unless it `is_alone`, that lacked the lines of other arguments too.
+    fn effect(&self, fix: &Fix, without: &Outcome, is_alone: bool) -> Effect {
+        let is_own = |key: &&Key| attribute_of(key).is_some_and(|path| concerns(fix, path));
+        let mut gains = self.best.outcome.gains(without);
+        gains.sort_by_key(|key| !is_own(key));
+        // A rejection may be for want of any line, and an untried cell may follow from any failure.
+        let is_caused = |key: &Key| match &without.cells[key] {
+            Cell::Failed(failure) | Cell::Limited(failure) => {
+                concerns(fix, &failure.attribute) && failure.cause.is_about_value()
+            }
+            Cell::NotApplicable(_) => true,
+            _ => false,
+        };
+        let shown = (gains.iter()).find(|key| is_alone || is_own(key) && is_caused(key));
+        let mut losses = self.best.outcome.losses(without);
+        match shown {
+            _ if losses.any(|key| is_alone || is_own(&key)) => Effect::Harms,
+            Some(key) => Effect::Repairs(describe(without, key)),
+            None if (gains.iter()).any(|key| is_own(key) || attribute_of(key).is_none()) => {
+                Effect::Unclear
+            }
+            None => Effect::None,
+        }
+    }
+
+    /// These lines repair nothing in their own arguments. One lifecycle shows for all whether they do elsewhere.
+    async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) -> Option<()> {
+        while doubtful.len() > 1 {
+            let scope = Scope::until_worse_than(&self.best.outcome);
+            let without = self.without(&doubtful, scope).await?;
+            let Some(key) = self.best.outcome.gains(&without.outcome).first().copied() else {
+                self.drop_lines(&doubtful, without);
+                break;
+            };
+            let is_worse = |other: &Outcome| self.best.outcome.gains(other).contains(&key);
+            let (fix, without) = self.find_cause(&doubtful, key, is_worse).await?;
+            self.set_proof(&fix, describe(&without, key));
+            doubtful.retain(|one| *one != fix);
+        }
+        Some(())
+    }
+
+    /// The line without which a short lifecycle for the cell `is_changed`, and that lifecycle.
+    async fn find_cause(
+        &self,
+        fixes: &[Fix],
+        key: &Key,
+        is_changed: impl Fn(&Outcome) -> bool,
+    ) -> Option<(Fix, Outcome)> {
+        let (path, mut fixes) = (attribute_of(key), fixes.to_vec());
+        fixes.sort_by_key(|fix| {
+            let is_own = path.is_some_and(|path| concerns(fix, path));
+            (!is_own, fix.attribute_path().is_some())
+        });
+        for fix in fixes {
+            let scope = Scope::of(path.into_iter().chain(fix.attribute_path()));
+            let without = self.without(slice::from_ref(&fix), scope).await;
+            if let Some(without) = without.filter(|one| is_changed(&one.outcome)) {
+                return Some((fix, without.outcome));
+            }
+        }
+        None
     }
 
     /// Whether raw requests need the line to read or delete an object.
     fn is_route(&self, line: &Line) -> bool {
         let object = |analysis: &gen_lower::report::Analysis| {
-            Some(Object::new(
-                self.type_name,
-                analysis.model.resources.get(self.type_name)?,
-                "",
-            ))
+            let resource = analysis.model.resources.get(self.type_name)?;
+            Some(Object::new(self.type_name, resource, ""))
         };
-        let without = || object(&*self.draft(&self.others(std::slice::from_ref(&line.fix)))?);
+        let without = || object(&*self.draft(&self.others(slice::from_ref(&line.fix)))?);
         let is_alike = |(one, other): (Object, Object)| {
             one.has_routes_of(&other) && one.create == other.create
         };
@@ -108,44 +202,62 @@ impl Repair<'_, '_> {
             .collect()
     }
 
-    async fn without(&self, fixes: &[Fix], scope: Option<BTreeSet<String>>) -> Option<Attempt> {
-        let purpose = format!("without `{}`", self.spelled(&fixes[0]));
-        self.attempt(self.others(fixes), scope, &purpose).await
+    async fn without(&self, fixes: &[Fix], scope: Scope<'_>) -> Option<Attempt> {
+        let purpose = match fixes {
+            [fix] => format!("without `{}`", self.spelled(fix)),
+            _ => format!("without {} lines", fixes.len()),
+        };
+        let mut lines = self.others(fixes);
+        // The baseline may then serve.
+        if scope.paths.is_some() && lines.iter().all(|one| one.kind == Kind::Optimisation) {
+            lines.clear();
+        }
+        self.attempt(lines, scope, &purpose).await
     }
 
     /// Decides by a whole lifecycle without the line, and returns whether it is gone.
     async fn decide(&mut self, fix: &Fix) -> bool {
-        let Some(without) = self.without(std::slice::from_ref(fix), None).await else {
+        let (best, is_optimisation) = (&self.best.outcome, self.is_optimisation(fix));
+        // Only a complete lifecycle shows what the line loses, but a baseline has shown that for all lines.
+        let is_harmless = match &self.baseline {
+            Some(baseline) if fix.attribute_path().is_none() => {
+                best.loss(&baseline.outcome).is_none()
+            }
+            _ => !best.has_failures(),
+        };
+        if is_harmless && is_optimisation {
+            self.set_proof(fix, String::new());
+            return false;
+        }
+        let scope = match is_harmless {
+            true => Scope::until_worse_than(best),
+            false => Scope::default(),
+        };
+        let Some(without) = self.without(slice::from_ref(fix), scope).await else {
             // The other lines are invalid without it, or no further object may be created.
             self.set_proof(fix, String::new());
             return false;
         };
-        let is_optimisation = self
-            .best
-            .lines
-            .iter()
-            .any(|one| one.fix == *fix && one.kind == Kind::Optimisation);
-        let is_kept = self.best.outcome.loss(&without.outcome).is_none()
-            && (is_optimisation && self.set_proof(fix, String::new())
-                || self.keep_if_needed(fix, &without.outcome));
-        if !is_kept {
-            self.drop_lines(std::slice::from_ref(fix), without);
+        let proof = match self.effect(fix, &without.outcome, true) {
+            Effect::Harms if !without.outcome.is_finished && is_harmless => {
+                let gains = self.best.outcome.gains(&without.outcome);
+                gains.first().map(|key| describe(&without.outcome, key))
+            }
+            Effect::Harms => None,
+            Effect::Repairs(proof) => Some(proof),
+            _ => is_optimisation.then(String::new),
+        };
+        match proof.clone() {
+            Some(proof) => self.set_proof(fix, proof),
+            None => self.drop_lines(slice::from_ref(fix), without),
         }
-        !is_kept
+        proof.is_none()
     }
 
-    fn keep_if_needed(&mut self, fix: &Fix, without: &Outcome) -> bool {
-        let gains = self.best.outcome.gains(without);
-        let own = gains
-            .iter()
-            .find(|key| attribute_of(key) == fix.attribute_path());
-        let proof = own.or(gains.first()).map(|key| describe(without, key));
-        proof.is_some_and(|proof| self.set_proof(fix, proof))
-    }
-
-    fn set_proof(&mut self, fix: &Fix, proof: String) -> bool {
-        let line = self.best.lines.iter_mut().find(|one| one.fix == *fix);
-        line.map(|one| one.proof = Some(proof)).is_some()
+    fn set_proof(&mut self, fix: &Fix, proof: String) {
+        if let Some(line) = self.best.lines.iter_mut().find(|one| one.fix == *fix) {
+            line.proof = Some(proof);
+        }
     }
 
     fn drop_lines(&mut self, fixes: &[Fix], mut without: Attempt) {
@@ -165,4 +277,18 @@ impl Repair<'_, '_> {
             }
         }
     }
+}
+
+enum Effect {
+    /// With what happens without it.
+    Repairs(String),
+    Harms,
+    /// Another line that was left out with it may have had the effect.
+    Unclear,
+    None,
+}
+
+fn concerns(fix: &Fix, path: &str) -> bool {
+    fix.attribute_path()
+        .is_some_and(|own| body::is_related(own, path))
 }

@@ -14,6 +14,7 @@ mod guard;
 mod history;
 mod journal;
 mod keys;
+mod lag;
 mod locate;
 mod object;
 mod ownership;
@@ -37,6 +38,7 @@ use secrets::Secrets;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::time::Duration;
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
 use tokio::sync::RwLock;
@@ -76,6 +78,8 @@ struct State {
     denials: Vec<String>,
     has_response: bool,
     has_written: bool,
+    /// Whether a wait of the provider has ever changed what it read.
+    has_lagged: bool,
     /// Why nothing but cleanup is sent any more.
     stopped: Option<String>,
 }
@@ -95,6 +99,8 @@ struct Worker {
     /// Operations that read although their method is not `GET`.
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
+    wait: Option<lag::Wait>,
+    has_waited_in_vain: bool,
     is_cleaning: bool,
     /// The guard of `Run::turn`, while a write is in flight.
     turn: Option<Box<dyn Send>>,
@@ -372,6 +378,7 @@ impl Server {
     }
 
     fn record(&self, exchange: Exchange) {
+        self.follow_wait(&exchange);
         let newest = self.newest();
         let mut state = self.state();
         state.secrets.learn(&exchange.sent, &self.token);
@@ -458,6 +465,12 @@ impl Observer for WorkerObserver {
     async fn before(&self, request: &HttpRequest) -> Result<(), String> {
         let server = self.0.upgrade().ok_or("The live test has ended.")?;
         server.admit(request).await
+    }
+
+    fn lag_pause(&self, usual: Duration) -> Duration {
+        self.0
+            .upgrade()
+            .map_or(usual, |server| server.read_pause(usual))
     }
 
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {

@@ -11,6 +11,7 @@ use crate::wire::response::Response;
 use async_trait::async_trait;
 use http::header::{HeaderName, HeaderValue};
 use std::sync::Arc;
+use std::time::Duration;
 use tfsdk::Context;
 
 /// Sees every API request of a provider, once for all its retries. Token requests are not shown.
@@ -27,6 +28,11 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
 
     /// Receives the response, or the reason why there is none.
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>);
+
+    /// How long the provider pauses before it repeats a request whose response may lag behind a write.
+    fn lag_pause(&self, usual: Duration) -> Duration {
+        usual
+    }
 }
 
 /// A request without its credentials.
@@ -205,6 +211,10 @@ impl Client {
             From::Host => self.below_endpoint(&request.path),
         };
         described(request, relative)
+    }
+
+    pub(crate) fn lag_pause(&self, usual: Duration) -> Duration {
+        (self.observer.as_ref()).map_or(usual, |observer| observer.lag_pause(usual))
     }
 
     pub(crate) fn observed_by(mut self, observer: Option<Arc<dyn Observer>>) -> Arc<Self> {

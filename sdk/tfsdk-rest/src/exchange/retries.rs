@@ -41,9 +41,8 @@ impl<'a> Retries<'a> {
         if left.map_or(self.count >= 3, |left| left.is_zero()) || context.is_cancelled() {
             return false;
         }
-        client
-            .pause_for(context, self.next.min(left.unwrap_or(LONGEST)))
-            .await;
+        let pause = left.map_or_else(|| client.lag_pause(self.next), |left| self.next.min(left));
+        client.pause_for(context, pause).await;
         self.count += 1;
         self.next = (self.next * 2).min(LONGEST);
         true
