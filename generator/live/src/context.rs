@@ -2,6 +2,7 @@
 
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
+use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, TestPlan};
 use crate::server::{Journal, Server, Store};
 use gen_declared as declared;
@@ -13,6 +14,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
+use std::time::Duration;
 use tfsdk_rest::RestProvider;
 
 use tokio::io::AsyncWriteExt;
@@ -39,6 +41,8 @@ pub struct Context<'a> {
     confirmed: Rc<BTreeSet<String>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
     pub pending: Rc<RefCell<BTreeSet<String>>>,
+    /// The steps of each type whose wait has once been in vain.
+    waited: Rc<RefCell<BTreeSet<(String, Step)>>>,
     pub changes: Rc<RefCell<Changes>>,
     /// Kept only if the log is to be saved.
     events: Rc<RefCell<Vec<Event>>>,
@@ -76,6 +80,7 @@ impl<'a> Context<'a> {
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            waited: Rc::default(),
             changes: Rc::default(),
             events: Rc::default(),
             markers: Rc::default(),
@@ -107,7 +112,7 @@ impl<'a> Context<'a> {
     pub async fn report_waits(&self) -> std::convert::Infallible {
         let mut earlier = None;
         loop {
-            tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+            tokio::time::sleep(Duration::from_secs(1)).await;
             // A step may repeat a read without waiting.
             let now = self.server.polled();
             let polled = std::mem::replace(&mut earlier, now.clone())
@@ -128,7 +133,11 @@ impl<'a> Context<'a> {
 
     fn show(&self, wait: &str) {
         let [step, purpose] = &*self.activity.borrow();
-        let parts = [step, wait, purpose]
+        let stop = self.server.stopped().map_or(
+            "",
+            |_| "stopping (a second Ctrl-C leaves the objects for `--cleanup`)",
+        );
+        let parts = [step, wait, purpose, stop]
             .into_iter()
             .filter(|one| !one.is_empty());
         if !step.is_empty() {
@@ -236,6 +245,20 @@ impl<'a> Context<'a> {
                 .observed_by(self.server.observer()),
             self.provider_block(model),
         )
+    }
+
+    /// How long the step waits for the server. Each trial would repeat a wait that has been in vain.
+    pub fn patience(&self, type_name: &str, step: Step, usual: Duration) -> Duration {
+        match self.waited.borrow().contains(&(type_name.to_owned(), step)) {
+            true => usual / 10,
+            false => usual,
+        }
+    }
+
+    pub fn note_vain_wait(&self, type_name: &str, step: Step) {
+        self.waited
+            .borrow_mut()
+            .insert((type_name.to_owned(), step));
     }
 
     /// Notes an object that could not be deleted.

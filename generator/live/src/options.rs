@@ -36,6 +36,14 @@ pub struct Selection {
 }
 
 impl Options {
+    /// How many arguments of a resource are tried, and how many references, each of which needs an object of its own.
+    pub(crate) fn limits(&self) -> [usize; 2] {
+        match self.every_attribute {
+            true => [usize::MAX; 2],
+            false => [80, 6],
+        }
+    }
+
     pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
         Planner {
             model: &analysis.model,

@@ -1,6 +1,7 @@
 //! `gen test --live` against a loopback server that departs from its document in one way at a time.
 
 mod cases;
+mod cost;
 mod fix;
 pub(crate) mod hazards;
 mod proof;

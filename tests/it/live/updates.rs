@@ -227,6 +227,24 @@ fn a_record_with_a_stamp_is_equal_by_its_subset() {
 }
 
 #[test]
+fn a_property_without_an_argument_leaves_the_resource_incomplete_unless_the_mapping_ignores_it() {
+    let shop = shop(
+        "'€': {type: string}, motto: {type: string}",
+        false,
+        |call| call.usual(),
+    );
+    let mapping = "resources: {van: {attributes: {motto: {ignore: true}}}}\n";
+    shop.project.write("mapping.yaml", mapping);
+    let van = shop.project.json("van", 0)["resources"]["shop_van"].take();
+    assert_eq!(van["verdict"], "incomplete", "{van}");
+    assert!(
+        van["arguments"]["€"]["create"]["not_tried"].is_string(),
+        "{van}"
+    );
+    assert_eq!(van["arguments"]["motto"], Json::Null, "{van}");
+}
+
+#[test]
 fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
     let shop = shop("motto: {type: string}", false, |call| call.usual());
     let mapping =

@@ -1,4 +1,4 @@
-//! `gen test --live --fix` on the core objects of four real servers, which `tests/servers` installs.
+//! `gen test --live`, without and with `--fix`, on the core objects of four real servers, which `tests/servers` installs.
 
 use crate::build;
 use crate::process::{once, report};
@@ -7,8 +7,10 @@ use std::path::Path;
 use std::process::Command;
 
 const SERVERS: &str = "gitea kubernetes meilisearch vault";
+/// The flag, and the aim in seconds.
+const MODES: [(&str, u32); 2] = [("", 60), ("--fix", 180)];
 const RUN: &str = r#". "$0" && exec "$1" test $RESOURCES --spec document --overrides overrides.yaml \
-    --live "$LIVE_URL" --yes --fix --format json >report.json"#;
+    --live "$LIVE_URL" --yes $FIX --format json >report.json"#;
 
 /// All four, or those in `SERVERS`, one at a time on `PORT` and the next two.
 pub fn measure(root: &Path) -> Result<()> {
@@ -23,7 +25,9 @@ pub fn measure(root: &Path) -> Result<()> {
             .arg(data.path())
             .output()?;
         let result = match started.status.success() {
-            true => run(root, &generator, server, data.path()),
+            true => MODES
+                .iter()
+                .try_for_each(|mode| run(root, &generator, server, data.path(), mode)),
             false => Err(anyhow::anyhow!(
                 "{server} does not start: {}",
                 String::from_utf8_lossy(&started.stderr)
@@ -37,10 +41,20 @@ pub fn measure(root: &Path) -> Result<()> {
     Ok(())
 }
 
-fn run(root: &Path, generator: &Path, server: &str, data: &Path) -> Result<()> {
+fn run(
+    root: &Path,
+    generator: &Path,
+    server: &str,
+    data: &Path,
+    (flag, aim): &(&str, u32),
+) -> Result<()> {
     let folder = tempfile::tempdir()?;
     let project = root.join("tests/it/live/servers/project.sh");
-    let environment = [("SERVER", server), ("DATA", &data.to_string_lossy())];
+    let environment = [
+        ("SERVER", server),
+        ("FIX", flag),
+        ("DATA", &data.to_string_lossy()),
+    ];
     let command = [
         "bash",
         "-c",
@@ -58,7 +72,7 @@ fn run(root: &Path, generator: &Path, server: &str, data: &Path) -> Result<()> {
     );
     report(
         &format!(
-            "live --fix, {server}, {} requests (aim 180 s, 200 MB)",
+            "live {server} {flag}, {} requests (aim {aim} s, 200 MB)",
             result["requests"]
         ),
         ran.cost,

@@ -15,6 +15,8 @@ use std::collections::BTreeMap;
 pub enum ArgumentStatus {
     /// The server stores it, the provider reads it back, and its way of removal works.
     Verified,
+    /// The same, but its way of removal has left the value.
+    Unremoved,
     /// The server takes the sample, but the model does not explain all that it does with it.
     Suspect,
     /// The server takes the sample, and no response shows it as it was sent.
@@ -59,7 +61,9 @@ fn argument_status<'a>(
         .is_none_or(|all| usual_removal(facts, path).is_some_and(|usual| all.contains(&usual)));
     let is_changed = attribute.replaces || is_stored(&updated) && argument.call.is_none();
     Some(match (&sighting.trace, sighting.is_read(facts)) {
-        _ if !is_removed || !is_changed => ArgumentStatus::Suspect,
+        _ if !is_changed => ArgumentStatus::Suspect,
+        (Trace::At(_), true) if !is_removed => ArgumentStatus::Unremoved,
+        _ if !is_removed => ArgumentStatus::Suspect,
         (Trace::At(_), true) => ArgumentStatus::Verified,
         (Trace::At(_), false) => ArgumentStatus::Suspect,
         _ => ArgumentStatus::Unseen,

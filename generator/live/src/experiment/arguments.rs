@@ -10,18 +10,11 @@ use crate::table::{Argument, Style, Write};
 use gen_model::model::{Kind, Operation};
 use serde_json::Value as Json;
 
-/// Without `--attributes`.
-const MOST_ARGUMENTS: usize = 80;
-/// Each needs an object of its own.
-const MOST_REFERENCES: usize = 6;
 const MOST_CHOICES: usize = 8;
 
 impl Experiment<'_> {
     pub(super) async fn update_arguments(&mut self) {
-        let most = match self.context.options.every_attribute {
-            true => usize::MAX,
-            false => MOST_ARGUMENTS,
-        };
+        let [most, most_references] = self.context.options.limits();
         for path in candidates(self.test_plan) {
             if self.table.arguments.len() < most
                 && let Some(value) = self.sample(&path)
@@ -36,7 +29,7 @@ impl Experiment<'_> {
                 && self.test_plan.attribute(path).is_some()
                 && !self.fixture.withholds(path)
         });
-        for (path, reference) in Vec::from_iter(references.take(MOST_REFERENCES)) {
+        for (path, reference) in Vec::from_iter(references.take(most_references)) {
             if let Ok(target) = self.fixture.create_referenced(reference).await {
                 let value = self
                     .fixture

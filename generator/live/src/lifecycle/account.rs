@@ -4,7 +4,7 @@ use super::Lifecycle;
 use super::update::REPLACES;
 use crate::body;
 use crate::derive::ArgumentStatus;
-use crate::outcome::{Cause, Cell, Failure, Step};
+use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
 use gen_model::model::Body;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -60,6 +60,11 @@ impl Lifecycle<'_> {
             }
         }
         self.outcome.lacking = self.lacking_properties();
+        for name in self.outcome.lacking.clone() {
+            if !self.may_be_ignored(&name) && self.outcome.scope.is_none() {
+                self.record(Step::Create, &name, Cell::not_tried(NO_ARGUMENT));
+            }
+        }
         let replacing = rows
             .iter()
             .filter(|row| self.test_plan.replaces(row) && !self.test_plan.is_reference(row));
@@ -152,6 +157,18 @@ impl Lifecycle<'_> {
         reason.to_owned()
     }
 
+    /// Whether the mapping may have left the property out.
+    fn may_be_ignored(&self, property: &str) -> bool {
+        let analysis = self.fixture.analysis;
+        let entry = analysis
+            .mapping
+            .resources
+            .get(analysis.short(&self.test_plan.type_name));
+        let mut own = entry.into_iter().flat_map(|one| &one.attributes);
+        own.any(|(name, one)| one.ignore && body::normalised(name) == body::normalised(property))
+            || analysis.mapping.rules.iter().any(|one| one.settings.ignore)
+    }
+
     /// The writable properties of the create's object that no attribute stands for.
     fn lacking_properties(&self) -> Vec<String> {
         let (analysis, resource) = (self.fixture.analysis, &self.test_plan.resource);
@@ -173,7 +190,9 @@ impl Lifecycle<'_> {
         let object = object().filter(|_| create.body == Body::ByMethod && !is_open);
         let has_attribute = |name: &String| {
             let mut all = resource.attributes.values();
+            let mut parameters = create.path_parameters.iter().flat_map(<[_; 2]>::from);
             all.any(|one| one.request_path().first() == Some(name) || one.wire == *name)
+                || parameters.any(|one| body::normalised(one) == body::normalised(name))
         };
         let all = object.iter().flat_map(|one| one.properties());
         all.filter(|one| !analysis.api.schema(&one.schema).read_only && !has_attribute(&one.name))

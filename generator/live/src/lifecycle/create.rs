@@ -140,7 +140,12 @@ impl Lifecycle<'_> {
             !paths.contains(row) && body::get(&self.base, row).is_null() && self.is_in_scope(row)
         });
         let unchanged = Vec::from_iter(unchanged.filter(|row| self.initial_sample(row).is_some()));
-        let suspects = self.suspects(&paths);
+        let mut suspects = self.suspects(&paths);
+        suspects.retain(|path| {
+            !self.can_renew()
+                || !self.outcome.is_proven(Step::Import, path)
+                || self.has_failed_before(path)
+        });
         paths.retain(|path| !suspects.contains(path));
         // A create may fill in the members that an object lacks, so each object is also created with only one.
         let mut members = paths.clone();
@@ -181,7 +186,7 @@ impl Lifecycle<'_> {
                 self.data_sources().await;
                 // The provider has not seen what this object would have had without them.
                 samples.retain(|one| self.outcome.is_proven(Step::Remove, &one.path));
-                result = self.remove(&samples).await;
+                result = self.remove(&samples, false).await;
             }
             match result {
                 Ok(()) => {}

@@ -94,13 +94,18 @@ impl Lifecycle<'_> {
             server.mark_gone(index).await;
             return Ok(());
         }
-        let mut pauses = Pauses::within(SLOW_DELETE.min(self.context.options.timeout));
+        let patience = self
+            .context
+            .patience(&object.type_name, Step::Destroy, SLOW_DELETE);
+        let mut pauses = Pauses::within(patience.min(self.context.options.timeout));
         while has_deleted && !self.is_over() && pauses.next().await {
             if is_gone(&self.look().await) {
                 let message = "the object disappeared only after the destroy had returned";
                 return Err(Failure::new(Cause::NotAwaited, message));
             }
         }
+        self.context
+            .note_vain_wait(&object.type_name, Step::Destroy);
         Err(Failure::new(
             Cause::NotDestroyed,
             "the object is still there after the destroy",

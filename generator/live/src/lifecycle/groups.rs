@@ -65,11 +65,20 @@ impl Lifecycle<'_> {
         !self.test_plan.replaces(path) && self.waiver(step).is_none()
     }
 
-    /// The arguments that are tried alone: those that the experiment has left in doubt, or all if the traces of a
-    /// failed group could not be removed.
+    /// Whether a change of the argument has failed in this lifecycle or the last, and would make any group fail.
+    pub(super) fn has_failed_before(&self, path: &str) -> bool {
+        [self.earlier, &self.outcome]
+            .iter()
+            .any(|one| one.has_failed(Step::Update, path) || one.has_failed(Step::Drift, path))
+    }
+
+    /// The arguments that are tried alone: those that the experiment or a failure has left in doubt, or all if the
+    /// traces of a failed group could not be removed.
     pub(super) fn suspects(&self, paths: &[String]) -> Vec<String> {
         let is_suspect = |path: &&String| {
-            !self.can_renew() || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
+            !self.can_renew()
+                || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
+                || self.has_failed_before(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()
     }
@@ -94,6 +103,19 @@ impl Lifecycle<'_> {
     /// Puts the parts of a failed group first: the argument that the failure names and the others, or else halves.
     pub(super) fn split(&self, samples: &[Sample], failure: &Failure, groups: &mut Groups) {
         let mut paths = Vec::from_iter(samples.iter().map(|one| one.path.clone()));
+        if failure.cause == Cause::NotRemoved
+            && paths.len() > 1
+            && self.outcome.has_failed(Step::Remove, &failure.attribute)
+        {
+            let count = paths.len();
+            paths.retain(|path| {
+                !self.outcome.has_failed(Step::Remove, path)
+                    || !self.is_decided_but_for_removal(path)
+            });
+            if paths.len() < count {
+                return groups.push_front(paths);
+            }
+        }
         let named = failure
             .rejection()
             .map(|one| named_arguments(self.test_plan, &one.body));
@@ -118,6 +140,14 @@ impl Lifecycle<'_> {
         for part in paths.chunks(size).rev() {
             groups.push_front(part.to_vec());
         }
+    }
+
+    /// Whether no further turn of the argument would fill a cell.
+    fn is_decided_but_for_removal(&self, path: &str) -> bool {
+        let steps = [Step::Update, Step::Drift];
+        steps
+            .iter()
+            .all(|step| self.outcome.cell(*step, path).is_some())
     }
 
     /// The first argument changes alone, so that one update has the smallest configuration and the next must keep it.
@@ -147,10 +177,10 @@ impl Lifecycle<'_> {
                 if !is_ready || samples.is_empty() || self.update(&samples).await.is_err() {
                     return Err(failure);
                 }
-                self.remove(&samples).await
+                self.remove(&samples, true).await
             }
             Err(failure) => Err(failure),
-            Ok(()) => self.remove(samples).await,
+            Ok(()) => self.remove(samples, true).await,
         }
     }
 

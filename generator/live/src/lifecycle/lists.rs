@@ -217,7 +217,10 @@ impl Lifecycle<'_> {
             .last()
             .map(|name| body::get(&state, name))
             .filter(|id| !id.is_null());
-        for delay in [Duration::ZERO, LIST_DELAY, 2 * LIST_DELAY] {
+        let pause = self
+            .context
+            .patience(&self.test_plan.type_name, Step::List, LIST_DELAY);
+        for delay in [Duration::ZERO, pause, 2 * pause] {
             tokio::time::sleep(delay).await;
             self.context.server.take_traffic();
             let listed = match data_source {
@@ -254,6 +257,8 @@ impl Lifecycle<'_> {
                 return Ok(());
             }
         }
+        self.context
+            .note_vain_wait(&self.test_plan.type_name, Step::List);
         let list = data_source.map_or_else(
             || "the list resource".to_owned(),
             |name| format!("`data.{name}`"),

@@ -37,27 +37,17 @@ use witness::Seen;
 pub use cleanup::clean_up;
 
 /// How much of a lifecycle is run.
-#[derive(Default)]
-pub struct Scope<'a> {
-    /// The only arguments that are tried; `None` for all. With any, the lists and data sources are not.
-    pub paths: Option<BTreeSet<String>>,
-    /// The lifecycle ends with the first failure of a cell that this one has proven.
-    reference: Option<&'a Outcome>,
+pub enum Scope {
+    Whole,
+    /// Until a cell fails that the earlier lifecycle has proven.
+    UntilWorse,
+    /// Only these arguments. With any, the lists and data sources are not tried.
+    Arguments(BTreeSet<String>),
 }
 
-impl<'a> Scope<'a> {
+impl Scope {
     pub fn of<'p>(paths: impl IntoIterator<Item = &'p str>) -> Self {
-        Self {
-            paths: Some(paths.into_iter().map(str::to_owned).collect()),
-            reference: None,
-        }
-    }
-
-    pub fn until_worse_than(reference: &'a Outcome) -> Self {
-        Self {
-            paths: None,
-            reference: Some(reference),
-        }
+        Self::Arguments(paths.into_iter().map(str::to_owned).collect())
     }
 }
 
@@ -84,7 +74,9 @@ struct Lifecycle<'a> {
     original: Option<Json>,
     /// The first made-up value that the server rejected.
     rejection: Option<Box<Failure>>,
-    reference: Option<&'a Outcome>,
+    /// That of the best lifecycle so far.
+    earlier: &'a Outcome,
+    ends_if_worse: bool,
     outcome: Outcome,
 }
 
@@ -97,7 +89,8 @@ pub async fn run(
     analysis: &Analysis,
     test_plans: &[TestPlan],
     table: &Table,
-    scope: Scope<'_>,
+    earlier: &Outcome,
+    scope: Scope,
 ) -> Result<Outcome, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let test_plan = fixture.test_plan;
@@ -119,9 +112,13 @@ pub async fn run(
         unseen: BTreeSet::new(),
         original: None,
         rejection: None,
-        reference: scope.reference,
+        earlier,
+        ends_if_worse: matches!(scope, Scope::UntilWorse),
         outcome: Outcome {
-            scope: scope.paths,
+            scope: match scope {
+                Scope::Arguments(paths) => Some(paths),
+                _ => None,
+            },
             own_steps: own_steps.map(|(path, step)| (path.clone(), step)).collect(),
             ..Outcome::default()
         },
@@ -161,11 +158,8 @@ impl Lifecycle<'_> {
     }
 
     fn is_worse(&self) -> bool {
-        let is_lost = |(step, subject): &Key| {
-            self.reference
-                .is_some_and(|one| one.is_proven(*step, subject))
-        };
-        self.outcome.failures().any(|(key, _)| is_lost(key))
+        let is_lost = |(step, subject): &Key| self.earlier.is_proven(*step, subject);
+        self.ends_if_worse && self.outcome.failures().any(|(key, _)| is_lost(key))
     }
 
     fn begin(&self, step: Step) {

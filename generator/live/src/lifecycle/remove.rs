@@ -5,6 +5,7 @@ use super::samples::Sample;
 use super::update::with_advice;
 use super::witness::Seen;
 use crate::body::{self, covers};
+use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::trace::select;
 use gen_model::model::{Fact, Kind, Presence};
@@ -57,16 +58,18 @@ impl Lifecycle<'_> {
             && !body::mentions(&self.id().into(), &self.context.server.token)
     }
 
-    /// The first argument goes alone, so that one update must keep all others.
-    pub(super) async fn remove(&mut self, samples: &[Sample]) -> Checked {
+    /// With `is_staged`, one argument goes first, so that one update must keep all others.
+    pub(super) async fn remove(&mut self, samples: &[Sample], is_staged: bool) -> Checked {
         let mut removed = samples.to_vec();
         removed.retain(|one| self.why_not_removed(&one.path).is_none());
-        let Some((first, rest)) = removed.split_first() else {
+        removed.sort_by_key(|one| self.is_unremoved(&one.path));
+        let Some(first) = removed.first() else {
             return Ok(());
         };
-        for part in [std::slice::from_ref(first), rest] {
+        let count = usize::from(is_staged && !self.is_unremoved(&first.path));
+        for (part, is_last) in [(&removed[..count], false), (&removed[count..], true)] {
             if !part.is_empty() && self.applies(Step::Remove) {
-                let result = self.unset(part).await;
+                let result = self.unset(part, is_last).await;
                 self.judge(Step::Remove, samples, result)?;
             }
         }
@@ -74,7 +77,11 @@ impl Lifecycle<'_> {
         Ok(())
     }
 
-    async fn unset(&mut self, samples: &[Sample]) -> Checked {
+    fn is_unremoved(&self, path: &str) -> bool {
+        self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
+    }
+
+    async fn unset(&mut self, samples: &[Sample], is_last: bool) -> Checked {
         let (config, id, before) = (self.subject.config.clone(), self.id(), self.read().await);
         let state = self.fixture.terraform.state(&self.subject.address);
         let rows = samples
@@ -87,6 +94,9 @@ impl Lifecycle<'_> {
         }
         let warning = self.apply_in_place().await?;
         let after = self.read().await;
+        if is_last {
+            self.note_unremoved(samples, &after, &warning);
+        }
         let cells = samples
             .iter()
             .map(|one| self.removal(one, &after, warning.is_ok()));
@@ -116,6 +126,34 @@ impl Lifecycle<'_> {
                 .set_state(&self.subject.address, current);
         }
         Ok(())
+    }
+
+    /// A value that remains is at fault itself if no request has it, or if raw requests could not remove it alone either.
+    /// Its group then need not be split to find out.
+    fn note_unremoved(&mut self, samples: &[Sample], read: &Json, warning: &Checked) {
+        let traffic = self.context.server.traffic();
+        let is_expected = |one: &&Sample| {
+            let tracer = self.tracer(&one.path, &Json::Null);
+            self.is_unremoved(&one.path)
+                || traffic
+                    .iter()
+                    .all(|write| tracer.own_keys(&write.sent).is_none())
+        };
+        for sample in Vec::from_iter(samples.iter().filter(is_expected)) {
+            let own = warning.clone().or_else(|one| {
+                match body::is_within(&one.attribute, &sample.path) {
+                    true => Err(one),
+                    false => Ok(()),
+                }
+            });
+            if let Err(failure) = self.removal(sample, read, own.is_ok()) {
+                let _ = self.judge(
+                    Step::Remove,
+                    std::slice::from_ref(sample),
+                    with_advice(Err(failure), own),
+                );
+            }
+        }
     }
 
     /// Compares the argument in `read` with that of a new object.

@@ -9,10 +9,6 @@ use crate::plan::{DEEPEST, Reference, arguments, candidates, renamed, unsorted};
 use gen_model::model::{Kind, Sent};
 use serde_json::Value as Json;
 
-/// Without `--attributes`. Each reference needs an object of its own.
-const MOST_ARGUMENTS: usize = 80;
-const MOST_REFERENCES: usize = 6;
-
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Source {
     /// The overrides, or free text: the server has no reason to reject it.
@@ -105,10 +101,7 @@ impl Lifecycle<'_> {
     /// The arguments that may get a sample, free texts first.
     pub(super) fn sampled_paths(&self) -> Vec<String> {
         let test_plan = self.test_plan;
-        let [most, most_references] = match self.context.options.every_attribute {
-            true => [usize::MAX; 2],
-            false => [MOST_ARGUMENTS, MOST_REFERENCES],
-        };
+        let [most, most_references] = self.context.options.limits();
         let plain = candidates(test_plan).into_iter().filter(|path| {
             let probe = self.fixture.probe(&self.subject.marker, path);
             // Others rely on a singleton that exists.
@@ -176,7 +169,9 @@ impl Lifecycle<'_> {
             value,
             source: match self.statuses.get(path) {
                 _ if is_valid => Source::Valid,
-                Some(ArgumentStatus::Verified | ArgumentStatus::Suspect) => Source::Confirmed,
+                Some(
+                    ArgumentStatus::Verified | ArgumentStatus::Unremoved | ArgumentStatus::Suspect,
+                ) => Source::Confirmed,
                 _ => Source::Guess,
             },
             other: (!configured.is_null()).then(|| (configured.clone(), Source::Confirmed)),

@@ -1,6 +1,6 @@
 //! What a change of the mapping has done to the cells of a resource.
 
-use super::{Cell, Key, Outcome, Step, attribute_of};
+use super::{Cause, Cell, Key, Outcome, Step, attribute_of};
 use crate::body;
 
 impl Outcome {
@@ -35,8 +35,12 @@ impl Outcome {
     /// The cells that `other` has proven and this one has not, and the replacements that have become failed updates.
     pub fn losses<'o>(&self, other: &'o Self) -> impl Iterator<Item = &'o Key> {
         let is_loss = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
-            // An argument that keeps its value does less harm than one that fails.
-            (Cell::Proven, Some(Cell::Limited(_))) if key.0 == Step::Remove => {
+            // An attribute has a cell for the plan only if it is in that.
+            (Cell::Proven, _) if *key == (Step::Plan, String::new()) && self.plans_change() => {
+                !other.plans_change()
+            }
+            // A limit of the server does less harm than a failure of the same argument.
+            (Cell::Proven, Some(new)) if is_limit(key.0, new) => {
                 let is_repaired =
                     |step: &Step| other.has_failed(*step, &key.1) && self.is_proven(*step, &key.1);
                 !Step::CHECKS.iter().any(is_repaired)
@@ -48,6 +52,10 @@ impl Outcome {
         let all = other.cells.iter();
         all.filter(move |(key, old)| self.includes(key) && other.includes(key) && is_loss(key, old))
             .map(|(key, _)| key)
+    }
+
+    fn plans_change(&self) -> bool {
+        self.failures().any(|((step, _), _)| *step == Step::Plan)
     }
 
     /// These cells, with those that `later` has checked again.
@@ -117,5 +125,14 @@ mod tests {
     #[test]
     fn a_failure_that_is_no_longer_tried_is_not_repaired() {
         assert!(outcome(&[3, 3, 3]).gains(&outcome(&[1, 1, 1])).is_empty());
+    }
+}
+
+/// Whether the provider leaves a value of the server's own alone, which a removal or an import then shows.
+fn is_limit(step: Step, cell: &Cell) -> bool {
+    match cell {
+        Cell::Limited(_) | Cell::NotApplicable(_) => step == Step::Remove,
+        Cell::Failed(failure) => failure.cause == Cause::SharedCollection,
+        Cell::Proven | Cell::NotTried(_) => false,
     }
 }

@@ -111,6 +111,8 @@ impl From<Checked> for Cell {
 /// A step, and the path of an attribute or the name of a data source. An empty name stands for the whole object.
 pub type Key = (Step, String);
 
+pub const NO_ARGUMENT: &str = "the create takes it, and the provider has no argument for it";
+
 /// A cell that is absent was not reached.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {

@@ -44,11 +44,7 @@ impl Repair<'_, '_> {
     async fn check(&mut self, earlier: Option<Attempt>) -> bool {
         let Some(earlier) = earlier else { return false };
         let attempt = self
-            .attempt(
-                self.best.lines.clone(),
-                Scope::default(),
-                "with the new lines",
-            )
+            .attempt(self.best.lines.clone(), Scope::Whole, "with the new lines")
             .await;
         let Some(attempt) = attempt else {
             self.best = earlier;
@@ -127,7 +123,7 @@ impl Repair<'_, '_> {
             .into_iter()
             .chain(line.fix.attribute_path());
         let scope = if needs_all {
-            Scope::default()
+            Scope::Whole
         } else {
             Scope::of(own)
         };

@@ -135,7 +135,7 @@ impl Repair<'_, '_> {
     }
 
     async fn fall_back_to(&mut self, lines: Vec<Line>) {
-        match self.attempt(lines, Scope::default(), "").await {
+        match self.attempt(lines, Scope::Whole, "").await {
             Some(attempt) => self.best = attempt,
             None => {
                 self.best.lines.clear();

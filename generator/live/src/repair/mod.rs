@@ -72,6 +72,8 @@ struct Repair<'a, 'f> {
     table: Table,
     /// With the user's mapping. Under `--fix`, the search may come first, so that no provider loses objects.
     baseline: Option<Attempt>,
+    /// Before the lines of the latest experiment.
+    known: Option<Attempt>,
     best: Attempt,
     /// Lines that were proposed, and are not among the best.
     spare: Vec<Line>,
@@ -101,6 +103,7 @@ pub async fn run(
         type_name,
         table: Table::default(),
         baseline: None,
+        known: None,
         best,
         spare: Vec::new(),
         tried: Vec::new(),
@@ -129,7 +132,7 @@ impl Repair<'_, '_> {
         let has_structure = is_first && self.search().await?;
         self.measure().await?;
         if !has_structure {
-            self.best.outcome = self.prove(&self.best.analysis, Scope::default()).await?;
+            self.best.outcome = self.prove(&self.best.analysis, Scope::Whole).await?;
             self.baseline = Some(self.best.clone());
             if !self.may_improve() {
                 return Ok(());
@@ -284,13 +287,22 @@ impl Repair<'_, '_> {
         if !self.best.outcome.cells.is_empty() {
             return Ok(());
         }
-        self.best.outcome = self.prove(&self.best.analysis, Scope::default()).await?;
+        self.best.outcome = self.prove(&self.best.analysis, Scope::Whole).await?;
         if self.best.outcome.is_finished {
             self.learn_routes().await;
         }
-        let known = Some(earlier)
-            .filter(|one| !one.outcome.cells.is_empty())
-            .or(self.baseline.clone());
+        self.known = match self.baseline.clone() {
+            _ if !earlier.outcome.cells.is_empty() => Some(earlier),
+            // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
+            None if self.best.outcome.has_failures()
+                && earlier.lines.len() < self.best.lines.len() =>
+            {
+                self.attempt(earlier.lines, Scope::Whole, "with the lines of the search")
+                    .await
+            }
+            baseline => baseline,
+        };
+        let known = self.known.clone();
         if let Some(known) = &known {
             self.drop_harmful(known).await;
             self.drop_if_useless(known).await;
@@ -330,9 +342,16 @@ impl Repair<'_, '_> {
             .then(|| analysis.into())
     }
 
-    async fn prove(&self, analysis: &Analysis, scope: Scope<'_>) -> Result<Outcome, String> {
+    async fn prove(&self, analysis: &Analysis, scope: Scope) -> Result<Outcome, String> {
         let test_plans = self.context.test_plans(analysis, self.type_name)?;
-        let run = lifecycle::run(self.context, analysis, &test_plans, &self.table, scope);
+        let run = lifecycle::run(
+            self.context,
+            analysis,
+            &test_plans,
+            &self.table,
+            &self.best.outcome,
+            scope,
+        );
         let outcome = Box::pin(run).await?;
         self.timeouts
             .update(|count| count + usize::from(outcome.has_timed_out()));
@@ -340,9 +359,12 @@ impl Repair<'_, '_> {
     }
 
     /// A lifecycle with these lines; `None` if there can be none. `purpose` is for the progress.
-    async fn attempt(&self, lines: Vec<Line>, scope: Scope<'_>, purpose: &str) -> Option<Attempt> {
-        if let Some(baseline) = self.baseline.as_ref().filter(|_| lines.is_empty()) {
-            return Some(baseline.clone());
+    async fn attempt(&self, lines: Vec<Line>, scope: Scope, purpose: &str) -> Option<Attempt> {
+        if let Some(known) = self.known_with(&lines) {
+            return Some(Attempt {
+                lines,
+                ..known.clone()
+            });
         }
         let analysis = self
             .draft(&lines)
@@ -356,6 +378,12 @@ impl Repair<'_, '_> {
             analysis,
             outcome,
         })
+    }
+
+    /// A whole lifecycle that has had these lines.
+    fn known_with(&self, lines: &[Line]) -> Option<&Attempt> {
+        let mut all = self.baseline.iter().chain(&self.known);
+        all.find(|one| fixes(&one.lines) == fixes(lines))
     }
 
     /// The line as the report prints it.

@@ -34,13 +34,17 @@ impl Repair<'_, '_> {
     /// Drops the new lines that lose a cell which `known` has proven.
     pub(super) async fn drop_harmful(&mut self, known: &Attempt) -> Option<()> {
         for _ in 0..MOST_HARMFUL {
-            let key = self.best.outcome.loss(&known.outcome)?.clone();
+            let key = self.best.outcome.loss(&known.outcome)?;
+            let is_lost = |other: &Outcome| other.losses(&known.outcome).any(|one| one == key);
             let new = self.beyond(known);
-            let is_restored = |without: &Outcome| without.is_proven(key.0, &key.1);
-            let (fix, _) = self.find_cause(&new, &key, is_restored).await?;
-            let fix = [fix];
-            let without = self.without(&fix, Scope::default()).await?;
-            self.drop_lines(&fix, without);
+            let causes = self.bisect(&new, new.clone(), key, is_lost).await;
+            let harmful = Vec::from_iter(causes.iter().map(|(fix, _)| fix.clone()));
+            harmful.first()?;
+            let without = self.without(&harmful, Scope::Whole).await?;
+            let earlier = std::mem::replace(&mut self.best, without);
+            for (fix, result) in causes {
+                self.discard(earlier.lines.iter().find(|one| one.fix == fix)?, result);
+            }
         }
         Some(())
     }
@@ -52,7 +56,7 @@ impl Repair<'_, '_> {
         if !new.is_empty()
             && self.best.outcome.is_finished
             && self.best.outcome.gains(&known.outcome).is_empty()
-            && let Some(without) = self.without(&new, Scope::default()).await
+            && let Some(without) = self.without(&new, Scope::Whole).await
         {
             self.drop_lines(&new, without);
         }
@@ -97,21 +101,42 @@ impl Repair<'_, '_> {
         while let Some(group) = groups.pop() {
             let scope = Scope::of(group.iter().filter_map(Fix::attribute_path));
             let without = self.without(&group, scope).await.map(|one| one.outcome);
-            let mut unclear = Vec::new();
+            let (mut unclear, mut harmful) = (Vec::new(), Vec::new());
             for fix in &group {
                 let is_alone = group.len() == 1;
                 match without.as_ref().map(|one| self.effect(fix, one, is_alone)) {
                     Some(Effect::Repairs(proof)) => self.set_proof(fix, proof),
-                    // It may hide what the others repair, so they are tried again.
-                    Some(Effect::Harms) if self.decide(fix).await => doubtful.clear(),
-                    Some(Effect::Harms) => {}
+                    Some(Effect::Harms) => harmful.push(fix.clone()),
                     Some(Effect::Unclear) | None if !is_alone => unclear.push(fix.clone()),
                     _ => doubtful.push(fix.clone()),
                 }
             }
+            // They may have hidden what the others repair.
+            if self.drop_unless_needed(&harmful).await {
+                doubtful.clear();
+            }
             let size = group.len().div_ceil(2);
             groups.extend(unclear.chunks(size).map(<[Fix]>::to_vec));
         }
+    }
+
+    /// Decides on lines that have lost a cell in a short lifecycle. Returns whether any is gone.
+    async fn drop_unless_needed(&mut self, fixes: &[Fix]) -> bool {
+        if fixes.len() > 1
+            && let Some(without) = self.without(fixes, Scope::Whole).await
+        {
+            let is_harmful =
+                |fix| matches!(self.effect(fix, &without.outcome, false), Effect::Harms);
+            if fixes.iter().all(is_harmful) {
+                self.drop_lines(fixes, without);
+                return true;
+            }
+        }
+        let mut is_gone = false;
+        for fix in fixes {
+            is_gone |= self.decide(fix).await;
+        }
+        is_gone
     }
 
     /// What a line does, by a lifecycle without it. Unless it `is_alone`, that lacked the lines of other arguments too.
@@ -131,6 +156,14 @@ impl Repair<'_, '_> {
         let mut losses = self.best.outcome.losses(without);
         match shown {
             _ if losses.any(|key| is_alone || is_own(&key)) => Effect::Harms,
+            _ if self
+                .best
+                .outcome
+                .losses(without)
+                .any(|key| attribute_of(key).is_none()) =>
+            {
+                Effect::Unclear
+            }
             Some(key) => Effect::Repairs(describe(without, key)),
             None if (gains.iter()).any(|key| is_own(key) || attribute_of(key).is_none()) => {
                 Effect::Unclear
@@ -142,40 +175,45 @@ impl Repair<'_, '_> {
     /// These lines repair nothing in their own arguments. One lifecycle shows for all whether they do elsewhere.
     async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) -> Option<()> {
         while doubtful.len() > 1 {
-            let scope = Scope::until_worse_than(&self.best.outcome);
-            let without = self.without(&doubtful, scope).await?;
+            let without = self.without(&doubtful, Scope::UntilWorse).await?;
             let Some(key) = self.best.outcome.gains(&without.outcome).first().copied() else {
                 self.drop_lines(&doubtful, without);
                 break;
             };
             let is_worse = |other: &Outcome| self.best.outcome.gains(other).contains(&key);
-            let (fix, without) = self.find_cause(&doubtful, key, is_worse).await?;
-            self.set_proof(&fix, describe(&without, key));
-            doubtful.retain(|one| *one != fix);
+            let causes = self.bisect(&doubtful, Vec::new(), key, is_worse).await;
+            causes.first()?;
+            for (fix, proof) in causes {
+                doubtful.retain(|one| *one != fix);
+                self.set_proof(&fix, proof);
+            }
         }
         Some(())
     }
 
-    /// The line without which a short lifecycle for the cell `is_changed`, and that lifecycle.
-    async fn find_cause(
+    /// Adds those of `fixes` that are `left_out`, and leaves out the others, by halves while a short lifecycle for the
+    /// cell is fine. Returns the lines that make it `is_worse`, each with what has happened.
+    async fn bisect(
         &self,
         fixes: &[Fix],
+        mut left_out: Vec<Fix>,
         key: &Key,
-        is_changed: impl Fn(&Outcome) -> bool,
-    ) -> Option<(Fix, Outcome)> {
-        let (path, mut fixes) = (attribute_of(key), fixes.to_vec());
-        fixes.sort_by_key(|fix| {
-            let is_own = path.is_some_and(|path| concerns(fix, path));
-            (!is_own, fix.attribute_path().is_some())
-        });
-        for fix in fixes {
-            let scope = Scope::of(path.into_iter().chain(fix.attribute_path()));
-            let without = self.without(slice::from_ref(&fix), scope).await;
-            if let Some(without) = without.filter(|one| is_changed(&one.outcome)) {
-                return Some((fix, without.outcome));
+        is_worse: impl Fn(&Outcome) -> bool,
+    ) -> Vec<(Fix, String)> {
+        let (mut groups, mut causes) = (halves(fixes), Vec::new());
+        while let Some(group) = groups.pop() {
+            let is_left_out = |fix: &&Fix| left_out.contains(fix) != group.contains(fix);
+            let next = Vec::from_iter(fixes.iter().filter(is_left_out).cloned());
+            let attempt = self.without(&next, Scope::of(attribute_of(key))).await;
+            match (attempt.map(|one| one.outcome), group) {
+                (Some(outcome), _) if !is_worse(&outcome) => left_out = next,
+                (outcome, [fix]) => {
+                    causes.extend(outcome.map(|one| (fix.clone(), describe(&one, key))))
+                }
+                _ => groups.extend(halves(group)),
             }
         }
-        None
+        causes
     }
 
     /// Whether raw requests need the line to read or delete an object.
@@ -202,15 +240,17 @@ impl Repair<'_, '_> {
             .collect()
     }
 
-    async fn without(&self, fixes: &[Fix], scope: Scope<'_>) -> Option<Attempt> {
+    async fn without(&self, fixes: &[Fix], scope: Scope) -> Option<Attempt> {
         let purpose = match fixes {
             [fix] => format!("without `{}`", self.spelled(fix)),
             _ => format!("without {} lines", fixes.len()),
         };
         let mut lines = self.others(fixes);
-        // The baseline may then serve.
-        if scope.paths.is_some() && lines.iter().all(|one| one.kind == Kind::Optimisation) {
-            lines.clear();
+        // The lifecycle before the derived lines may then serve.
+        let mut remedies = lines.clone();
+        remedies.retain(|one| one.kind != Kind::Optimisation);
+        if matches!(scope, Scope::Arguments(_)) && self.known_with(&remedies).is_some() {
+            lines = remedies;
         }
         self.attempt(lines, scope, &purpose).await
     }
@@ -218,11 +258,9 @@ impl Repair<'_, '_> {
     /// Decides by a whole lifecycle without the line, and returns whether it is gone.
     async fn decide(&mut self, fix: &Fix) -> bool {
         let (best, is_optimisation) = (&self.best.outcome, self.is_optimisation(fix));
-        // Only a complete lifecycle shows what the line loses, but a baseline has shown that for all lines.
-        let is_harmless = match &self.baseline {
-            Some(baseline) if fix.attribute_path().is_none() => {
-                best.loss(&baseline.outcome).is_none()
-            }
+        // Only a complete lifecycle shows what the line loses, but an earlier one may have shown that for all lines.
+        let is_harmless = match &self.known {
+            Some(known) if fix.attribute_path().is_none() => best.loss(&known.outcome).is_none(),
             _ => !best.has_failures(),
         };
         if is_harmless && is_optimisation {
@@ -230,8 +268,8 @@ impl Repair<'_, '_> {
             return false;
         }
         let scope = match is_harmless {
-            true => Scope::until_worse_than(best),
-            false => Scope::default(),
+            true => Scope::UntilWorse,
+            false => Scope::Whole,
         };
         let Some(without) = self.without(slice::from_ref(fix), scope).await else {
             // The other lines are invalid without it, or no further object may be created.
@@ -261,8 +299,6 @@ impl Repair<'_, '_> {
     }
 
     fn drop_lines(&mut self, fixes: &[Fix], mut without: Attempt) {
-        let lost = self.best.outcome.loss(&without.outcome);
-        let result = lost.map(|key| describe(&self.best.outcome, key));
         without.lines = self.others(fixes);
         let earlier = std::mem::replace(&mut self.best, without);
         for line in earlier
@@ -270,7 +306,9 @@ impl Repair<'_, '_> {
             .into_iter()
             .filter(|one| fixes.contains(&one.fix))
         {
-            match result.clone().filter(|_| fixes.len() == 1) {
+            let is_its = |key: &&Key| fixes.len() == 1 || concerns(&line.fix, &key.1);
+            let lost = earlier.outcome.losses(&self.best.outcome).find(is_its);
+            match lost.map(|key| describe(&earlier.outcome, key)) {
                 Some(result) => self.discard(&line, result),
                 // It may help once something else is repaired.
                 None => self.spare.push(line),
@@ -286,6 +324,11 @@ enum Effect {
     /// Another line that was left out with it may have had the effect.
     Unclear,
     None,
+}
+
+/// The second half first, as on a stack.
+fn halves(fixes: &[Fix]) -> Vec<&[Fix]> {
+    fixes.chunks(fixes.len().div_ceil(2).max(1)).rev().collect()
 }
 
 fn concerns(fix: &Fix, path: &str) -> bool {

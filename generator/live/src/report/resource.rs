@@ -4,9 +4,10 @@ use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
 use crate::body;
 use crate::context::Context;
 use crate::fix::Fixer;
-use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
+use crate::outcome::{Cause, Cell, Failure, Key, NO_ARGUMENT, Outcome, Step, attribute_of};
 use crate::repair::Tested;
 use crate::server::{Exchange, MASK};
+use crate::table::blame::named_arguments;
 use gen_lower::report::one_line;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -57,12 +58,12 @@ impl Writer<'_> {
                 None => drop(report.waived.insert(key.0, self.clean(reason))),
             }
         }
-        let reason = "the create takes it, and the provider has no argument for it";
+
         report.unverified.extend(
             outcome
                 .lacking
                 .iter()
-                .map(|name| (name.clone(), reason.to_owned())),
+                .map(|name| (name.clone(), NO_ARGUMENT.to_owned())),
         );
         report.skipped = self
             .shortfall(outcome, &report)
@@ -233,37 +234,22 @@ impl Writer<'_> {
         }
     }
 
-    /// Names the argument that the server's message mentions.
+    /// Names the argument that the server's error does, or the name if the create was not even sent.
     fn override_for(&self, step: Step, failure: &Failure) -> String {
-        let error = failure
-            .rejection()
-            .map_or_else(|| failure.message.as_str().into(), |one| one.body.clone());
-        let mut words = body::words(&error);
-        // The keys of the error body name no argument, and neither does "required".
-        words.retain(|word| word != "required" || error.get("required").is_some());
-        for key in body::members(&error)
-            .iter()
-            .filter(|one| !one.value.is_array())
-            .map(body::Member::key)
-        {
-            if let Some(index) = words.iter().position(|word| *word == key) {
-                words.swap_remove(index);
-            }
-        }
-
-        let attributes = self
-            .fixer
-            .analysis
-            .model
-            .resources
-            .get(self.type_name)
-            .into_iter()
-            .flat_map(|one| &*one.attributes);
-        let mut mentioned: Vec<_> = attributes
-            .filter(|(_, one)| words.contains(&body::normalised(&one.wire)))
-            .map(|(name, _)| name.as_str())
-            .collect();
-        mentioned.sort_by_key(|name| failure.config.get(name).is_none());
+        let planner = self.context.options.planner(&self.fixer.analysis);
+        let mentioned = planner.test_plan(self.type_name).and_then(|test_plan| {
+            let error = match (failure.rejection(), failure.cause) {
+                (Some(rejection), _) => rejection.body.clone(),
+                (None, Cause::ProviderError) if test_plan.name.is_some() => return test_plan.name,
+                (None, _) => failure.message.as_str().into(),
+            };
+            let named = named_arguments(&test_plan, &error)
+                .into_iter()
+                .map(|(name, _)| name);
+            named
+                .min_by_key(|name| failure.config.get(name).is_none())
+                .cloned()
+        });
         let own = Some(body::root(&failure.attribute)).filter(|name| !name.is_empty());
         let key = if step == Step::Create {
             "create"
@@ -273,7 +259,7 @@ impl Writer<'_> {
         format!(
             "resources: {{{}: {{{key}: {{{}: VALUE}}}}}}",
             self.type_name,
-            own.or(mentioned.first().copied()).unwrap_or("ARGUMENT")
+            own.or(mentioned.as_deref()).unwrap_or("ARGUMENT")
         )
     }
 

@@ -375,8 +375,7 @@ impl Progress {
                 self.bar.enable_steady_tick(Duration::from_millis(100));
             }
             self.bar.set_message(harmless(text));
-        } else if self.format == Format::Text && (is_new || self.printed.get().elapsed() >= SILENCE)
-        {
+        } else if is_new && self.format == Format::Text || self.printed.get().elapsed() >= SILENCE {
             let text = if is_new { type_name } else { text };
             report::err(&harmless(&format!("testing {text}\n")));
             self.printed.set(Instant::now());

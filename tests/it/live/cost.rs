@@ -1,0 +1,91 @@
+//! Trials are spared where that changes no verdict.
+
+use super::shop::{Call, Response, Shop};
+use super::updates::{entry, shop};
+use serde_json::{Value as Json, json};
+use std::time::{Duration, Instant};
+
+/// The properties `flag0` and so on, which a new object has as true, and which only a boolean changes.
+fn with_flags(count: usize, mut first: impl FnMut(&mut Call) + Send + 'static) -> Shop {
+    let names = Vec::from_iter((0..count).map(|at| format!("flag{at}")));
+    let properties = Vec::from_iter(
+        names
+            .iter()
+            .map(|name| format!("{name}: {{type: boolean}}")),
+    );
+    let shop = shop(&properties.join(", "), false, move |call| -> Response {
+        first(call);
+        for name in names
+            .iter()
+            .filter(|_| call.method != "GET" && call.method != "DELETE")
+        {
+            match (call.method, &call.body[name]) {
+                ("POST", Json::Null) => call.body[name] = true.into(),
+                (_, Json::Null) => drop(call.body.as_object_mut().unwrap().remove(name)),
+                _ => {}
+            }
+        }
+        call.usual()
+    });
+    shop.project.write("mapping.yaml", "version: 4\n");
+    shop
+}
+
+#[test]
+fn twelve_lines_take_no_more_objects_than_two_and_each_has_its_own_evidence() {
+    let creates = [2, 12].map(|count| {
+        let shop = with_flags(count, |_| {});
+        shop.project.json("van --fix", 0);
+        let mapping = shop.project.read("mapping.yaml").unwrap();
+        for at in 0..count {
+            let line = format!("default: true  # live: a new object has true; without it, the remove check of `flag{at}` failed");
+            assert!(mapping.contains(&line), "{line} is not in {mapping}");
+        }
+        shop.writes().iter().filter(|line| line.starts_with("POST")).count()
+    });
+    assert!(creates[1] <= creates[0], "{creates:?}");
+}
+
+#[test]
+fn a_harmful_line_does_not_take_the_others_along() {
+    // A create that has this value is given another name.
+    let shop = with_flags(4, |call| {
+        if call.method == "POST" && call.body["flag2"] == true {
+            call.body["name"] = format!("x{}", call.body["name"]).replace('"', "-").into();
+        }
+    });
+    let report = shop.project.json("van --fix", 0);
+    let attributes = &entry(&shop, "van")["attributes"];
+    assert_eq!(attributes["flag2"]["default"], "server", "{report}");
+    for name in ["flag0", "flag1", "flag3"] {
+        assert_eq!(attributes[name]["default"], true, "{report}");
+    }
+}
+
+#[test]
+fn a_server_whose_reads_lag_keeps_the_whole_wait() {
+    let mut stale: Option<(Instant, Json)> = None;
+    let shop = shop("motto: {type: string}", false, move |call| {
+        if call.method == "PATCH" {
+            let before = call.objects.get(call.path).cloned().unwrap_or_default();
+            stale = Some((Instant::now() + Duration::from_millis(250), before));
+            call.body.as_object_mut().unwrap().remove("motto");
+            call.usual();
+            return (204, Json::Null);
+        }
+        match stale.take_if(|(end, _)| call.method != "GET" || *end < Instant::now()) {
+            None if call.is_item() && stale.is_some() => (200, stale.clone().unwrap().1),
+            _ => call.usual(),
+        }
+    });
+    let overrides = json!({"resources": {"shop_van": {"update": {"motto": "new", "admin": null}}}});
+    shop.project.write("overrides.yaml", &overrides.to_string());
+    let van =
+        shop.project.json("van --overrides overrides.yaml", 1)["resources"]["shop_van"].take();
+    assert_eq!(van["arguments"]["description"]["update"], "proven", "{van}");
+    assert_eq!(van["arguments"]["name"]["update"], "proven", "{van}");
+    assert!(
+        van["arguments"]["motto"]["update"]["failed"].is_string(),
+        "{van}"
+    );
+}
