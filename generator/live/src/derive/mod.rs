@@ -36,12 +36,21 @@ use tfsdk_rest::observe::Reading;
 
 type Rule = fn(&Facts) -> Vec<Need>;
 
+/// What the search finds too. Where it has, these give only alternatives, for a cell that still fails.
+const STRUCTURE: [&[Rule]; 2] = [
+    &[address::envelopes, address::wraps, address::documented_wrap],
+    &[
+        address::id,
+        absence::gone,
+        absence::soft_delete,
+        absence::flag,
+    ],
+];
+
 /// Each group decides what the next one sees.
 const STAGES: [&[Rule]; 5] = [
     &[
-        address::envelopes,
-        address::wraps,
-        address::documented_wrap,
+        |facts| unless_searched(facts, STRUCTURE[0]),
         update::dialect,
         update::operations,
         update::put,
@@ -52,10 +61,7 @@ const STAGES: [&[Rule]; 5] = [
         address::list,
         waits::waits,
         waits::lag,
-        address::id,
-        absence::gone,
-        absence::soft_delete,
-        absence::flag,
+        |facts| unless_searched(facts, STRUCTURE[1]),
         location::stamps,
     ],
     &[location::locations, spelling::wire_forms],
@@ -71,6 +77,11 @@ const STAGES: [&[Rule]; 5] = [
 
 /// Stages are repeated, because an entry for one attribute may end a convention that has served the others.
 const ORDER: [usize; 12] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3, 4];
+
+fn unless_searched(facts: &Facts, rules: &[Rule]) -> Vec<Need> {
+    let rules = rules.iter().filter(|_| !facts.table.is_searched);
+    rules.flat_map(|rule| rule(facts)).collect()
+}
 
 /// Mapping entries of one resource that belong together.
 #[derive(Clone, Debug, PartialEq)]
@@ -136,7 +147,9 @@ impl Fix {
             .entries
             .iter()
             .filter_map(|(keys, _)| keys.first().zip(keys.last()));
-        keys.any(|(first, last)| all.contains(&first.as_str()) || last == "gone")
+        keys.any(|(first, last)| {
+            all.contains(&first.as_str()) || ["gone", "unwrap"].contains(&last.as_str())
+        })
     }
 
     /// The attribute that it is about; `None` for the whole object.
@@ -217,16 +230,17 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         stage.meet(&needs, &mut derived);
         tried[at].extend(needs);
     }
-    let all = tried.into_iter().flatten().flat_map(|need| need.0);
-    derived.alternatives = all.filter(|fix| !derived.fixes.contains(fix)).collect();
-    if let Some(test_plan) = table
-        .has_children
-        .then(|| drafts.test_plan(&derived.analysis))
-        .flatten()
-    {
+    let mut needs = Vec::from_iter(tried.into_iter().flatten());
+    if let Some(test_plan) = drafts.test_plan(&derived.analysis) {
         let facts = Facts::new(table, &derived.analysis, &test_plan);
-        derived.refused.extend(update::put_for_patch(&facts));
+        let structure = STRUCTURE.concat().into_iter().filter(|_| table.is_searched);
+        needs.extend(structure.flat_map(|rule| rule(&facts)));
+        derived
+            .refused
+            .extend(update::put_for_patch(&facts).filter(|_| table.has_children));
     }
+    let all = needs.into_iter().flat_map(|need| need.0);
+    derived.alternatives = all.filter(|fix| !derived.fixes.contains(fix)).collect();
     derived
 }
 

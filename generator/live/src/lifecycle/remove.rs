@@ -62,11 +62,16 @@ impl Lifecycle<'_> {
     pub(super) async fn remove(&mut self, samples: &[Sample], is_staged: bool) -> Checked {
         let mut removed = samples.to_vec();
         removed.retain(|one| self.why_not_removed(&one.path).is_none());
-        removed.sort_by_key(|one| self.is_unremoved(&one.path));
+        // The provider's second way of removing a value is the likeliest to erase others, unless that fails too.
+        let has_failed = self
+            .outcome
+            .failures()
+            .any(|((step, _), _)| *step == Step::Remove);
+        removed.sort_by_key(|one| self.is_unremoved(&one.path) == has_failed);
         let Some(first) = removed.first() else {
             return Ok(());
         };
-        let count = usize::from(is_staged && !self.is_unremoved(&first.path));
+        let count = usize::from(is_staged && !(has_failed && self.is_unremoved(&first.path)));
         for (part, is_last) in [(&removed[..count], false), (&removed[count..], true)] {
             if !part.is_empty() && self.applies(Step::Remove) {
                 let result = self.unset(part, is_last).await;

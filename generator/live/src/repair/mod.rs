@@ -184,6 +184,7 @@ impl Repair<'_, '_> {
                 return Ok(false);
             }
         };
+        self.table.is_searched = true;
         let has_added = self.add(fixes);
         self.learn_routes().await;
         Ok(has_added)
@@ -218,6 +219,7 @@ impl Repair<'_, '_> {
     async fn measure(&mut self) -> Result<(), String> {
         let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
+        let is_searched = self.table.is_searched;
         self.table = Box::pin(experiment::run(
             self.context,
             &analysis,
@@ -225,6 +227,7 @@ impl Repair<'_, '_> {
             may_fix,
         ))
         .await?;
+        self.table.is_searched = is_searched;
         self.context.note(self.type_name, || {
             Observed::Experiment(self.table.clone().into())
         });

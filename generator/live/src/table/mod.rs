@@ -15,6 +15,9 @@ use std::collections::BTreeMap;
 pub struct Table {
     /// Part of every value that is unique to the run.
     pub token: String,
+    /// Whether the model has the structure that a search has found.
+    #[serde(skip)]
+    pub is_searched: bool,
     /// Optional arguments without which the server rejected the create, whatever else it had.
     pub demanded: Vec<String>,
     /// An id that the create succeeded only without.
