@@ -52,6 +52,25 @@ pub fn diagnostics(sink: &Sink, sources: &Sources, input: &InputArguments) {
     }
 }
 
+/// Prints the warnings about lines of the mapping, unless all diagnostics have been printed.
+pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) {
+    let mut own = Sink::default();
+    for one in sink
+        .diagnostics()
+        .iter()
+        .filter(|_| !input.verbose && !input.strict)
+    {
+        let is_about_line = matches!(
+            one.code,
+            Code::MappingKey | Code::MappingValue | Code::MappingUnmatched | Code::RuleUnmatched
+        );
+        if is_about_line && one.severity == Severity::Warning {
+            own.push(one.clone());
+        }
+    }
+    diagnostics(&own, sources, input);
+}
+
 /// Says from where documents were fetched.
 pub fn hosts(sources: &Sources, input: &InputArguments) {
     for (host, documents) in sources.hosts() {

@@ -83,6 +83,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     let complete = report::is_complete(&sink, &analysis.model);
     let nowhere = arguments.live.replay.as_ref().map(|_| live::NO_SERVER);
     if let Some(url) = arguments.live.url.as_deref().or(nowhere) {
+        report::mapping_warnings(&sink, &analysis.api.sources, input);
         return live::run(arguments, url, analysis, complete)
             .unwrap_or_else(|problem| report::problem(&problem, input.format));
     }

@@ -13,6 +13,7 @@ mod search;
 pub(crate) mod shop;
 mod trials;
 mod updates;
+mod variants;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};

@@ -3,8 +3,10 @@
 use super::Lifecycle;
 use super::update::REPLACES;
 use crate::body;
-use crate::derive::ArgumentStatus;
+use crate::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
+use crate::plan::rivals;
+use gen_model::model::Attribute;
 use gen_model::model::Body;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -82,15 +84,22 @@ impl Lifecycle<'_> {
             .extend((!names.is_empty()).then_some(note));
     }
 
-    /// A mapping may say that responses lack an argument. Otherwise the server may have dropped the value.
+    /// The server may have dropped the value, unless it is a secret or the mapping says that responses lack it.
     fn unseen_cell(&self, path: &str) -> Cell {
-        let is_secret = self
-            .test_plan
-            .attribute(path)
-            .is_some_and(|one| one.sensitive);
-        match self.is_read(path) && !is_secret {
-            true => Cell::Limited(Failure::new(Cause::NotRead, UNSEEN).of(path)),
-            false => Cell::not_applicable(UNSEEN),
+        let mut ends = path
+            .match_indices('.')
+            .map(|(end, _)| end)
+            .chain([path.len()]);
+        let is_expected = |one: &Attribute| {
+            one.sensitive || one.write_only || !one.is_readable() && is_stated(one, &["read"])
+        };
+        match ends.any(|end| {
+            self.test_plan
+                .attribute(&path[..end])
+                .is_some_and(is_expected)
+        }) {
+            true => Cell::not_applicable(UNSEEN),
+            false => Cell::Limited(Failure::new(Cause::NotRead, UNSEEN).of(path)),
         }
     }
 
@@ -107,11 +116,24 @@ impl Lifecycle<'_> {
             Step::Create if self.test_plan.is_singleton() => {
                 Some(Cell::not_applicable("the object always exists"))
             }
-            Step::Remove => self.why_not_removed(path),
+            Step::Remove => {
+                let around = || self.why_not_removed(body::root(path)).filter(Cell::is_open);
+                self.why_not_removed(path).or_else(around)
+            }
             Step::Drift if self.outcome.unreturned.contains(path) => Some(self.unseen_cell(path)),
             Step::Create => None,
             _ => waiver,
         }
+    }
+
+    /// Why the argument cannot be added to the first configuration, if that has another variant.
+    pub(super) fn conflict(&self, path: &str) -> Option<String> {
+        let root = body::root(path);
+        let mut rivals = rivals(&self.test_plan.resource.attributes, root).into_iter();
+        let rival = rivals.find(|name| !self.base[name].is_null())?;
+        Some(format!(
+            "it conflicts with `{rival}`; to test it in another run, give `{root}` a value under `create` in the overrides"
+        ))
     }
 
     fn why_untried(&self, path: &str) -> String {
@@ -136,7 +158,7 @@ impl Lifecycle<'_> {
             .and_then(|one| one.new_value(configured, stored.as_ref(), &self.subject.marker));
         let reason = match self.statuses.get(path) {
             _ if ["create", "update"].iter().any(is_skipped) => "the overrides skip it",
-            _ if let Some(reason) = earlier => return reason,
+            _ if let Some(reason) = self.conflict(path).or(earlier) => return reason,
             _ if let Some(reason) = test_plan.untried.get(path) => reason,
             _ if self.fixture.withholds(path) => {
                 "an object that was sent its value could not be deleted"

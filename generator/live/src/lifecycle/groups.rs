@@ -235,6 +235,9 @@ impl Lifecycle<'_> {
                     "the configuration is invalid without it",
                 ));
             }
+            (Cause::InvalidConfiguration, ..) if let Some(reason) = self.conflict(&sample.path) => {
+                return Some(Cell::NotTried(reason));
+            }
             (Cause::InvalidConfiguration, ..) => !self.test_plan.is_overridden(&sample.path),
             // No new object has shown that it can be without.
             (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {

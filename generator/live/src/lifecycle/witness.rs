@@ -117,9 +117,13 @@ impl Lifecycle<'_> {
                 keys.truncate(keys.len().saturating_sub(usize::from(value.is_array())));
                 keys
             });
+        // The sample may be what the server chooses by itself.
+        let named = self.tracer(path, value).in_object(&Json::Null, after);
         places.find(|keys| {
             let [old, new] = [before, after].map(|read| tree::get(read, keys));
-            new.is_array() == value.is_array() && covers(new, value) && old != new
+            new.is_array() == value.is_array()
+                && covers(new, value)
+                && (old != new || named.keys() == Some(keys))
         })
     }
 

@@ -11,7 +11,7 @@ pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, ren
 pub use probes::{DEEPEST, Probe, candidates, is_harmless, unsorted};
 pub use references::Reference;
 pub use suspects::Changes;
-pub use values::{Adjustments, Sampler, choices, fits, is_setting};
+pub use values::{Adjustments, Sampler, choices, fits, is_setting, rivals};
 
 use crate::body::{as_pointer, is_opaque};
 use gen_model::model::{
@@ -267,6 +267,16 @@ impl TestPlan {
         ["create", "update"]
             .iter()
             .any(|step| self.overrides[step].get(root).is_some())
+    }
+
+    /// Whether its objects are of several kinds, of which the test creates one.
+    pub fn has_variants(&self) -> bool {
+        let attributes = &self.resource.attributes;
+        attributes.iter().any(|(name, one)| {
+            let is_choice =
+                one.presence == Presence::Required && choices(one).is_some_and(|all| all.len() > 1);
+            is_choice || !rivals(attributes, name).is_empty()
+        })
     }
 
     /// Whether its URL has no id of its own.

@@ -64,6 +64,33 @@ pub fn choices(attribute: &Attribute) -> Option<&[String]> {
     })
 }
 
+/// The attributes that cannot be set together with `name`. Only one attribute of such a group has the check.
+pub fn rivals(attributes: &AttributeMap, name: &str) -> Vec<String> {
+    let mut all = Vec::new();
+    for (owner, attribute) in attributes {
+        for check in &attribute.validators {
+            match check {
+                Validator::ConflictsWith(others) | Validator::ExactlyOneOf(others)
+                    if owner == name =>
+                {
+                    all.extend(others)
+                }
+                Validator::ConflictsWith(others) if others.iter().any(|one| one == name) => {
+                    all.push(owner)
+                }
+                Validator::ExactlyOneOf(others) if others.iter().any(|one| one == name) => {
+                    all.extend(others.iter().chain([owner]))
+                }
+                _ => {}
+            }
+        }
+    }
+    all.into_iter()
+        .filter(|one| *one != name)
+        .cloned()
+        .collect()
+}
+
 pub fn fits(attribute: &Attribute, text: &str) -> bool {
     let value = Literal::String(text.to_owned());
     let accepts = |check: &Validator| {

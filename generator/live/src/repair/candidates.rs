@@ -1,6 +1,6 @@
 //! Tries the candidate lines for each cell that is not proven, one at a time.
 
-use super::conclusion::describe;
+use super::conclusion::{describe, describe_loss};
 use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
 use crate::body;
@@ -99,6 +99,7 @@ impl Repair<'_, '_> {
                     .chain(self.tried.iter().map(|one| &one.fix))
                     .any(is_same)
                     && !self.best.lines.iter().any(|one| is_same(&one.fix))
+                    && !self.may_bar_variants(fix)
                     && (is_failed || self.fixer.borrow().is_open(self.type_name, fix))
             })?;
             Some((key.clone(), line))
@@ -142,7 +143,11 @@ impl Repair<'_, '_> {
                 Some(true)
             }
             (lost, _) => {
-                self.discard(line, describe(&attempt.outcome, lost.unwrap_or(key)));
+                let result = describe(&attempt.outcome, lost.unwrap_or(key));
+                self.discard(
+                    line,
+                    describe_loss(result, &attempt.outcome, &self.best.outcome),
+                );
                 Some(false)
             }
         }

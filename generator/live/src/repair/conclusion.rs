@@ -58,6 +58,15 @@ pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
     }
 }
 
+/// Why a line is not kept although `with` it some cells may be better than `without`, so that a person can weigh that.
+pub(super) fn describe_loss(loss: String, with: &Outcome, without: &Outcome) -> String {
+    match with.gains(without).len() {
+        0 => loss,
+        1 => format!("1 check was better, but {loss}"),
+        count => format!("{count} checks were better, but {loss}"),
+    }
+}
+
 impl Repair<'_, '_> {
     pub(super) async fn conclude(mut self) -> Tested {
         self.check_routes().await;
@@ -86,6 +95,7 @@ impl Repair<'_, '_> {
         let mut outcome = self.best.outcome.clone();
         let remedies = self.remedies(&best, &mut outcome);
         self.doubt_replacements(&mut outcome);
+        self.doubt_missing_delete(&mut outcome);
         let analysis = &self.best.analysis;
         if let Some(test_plan) = self
             .context

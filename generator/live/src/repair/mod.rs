@@ -266,7 +266,8 @@ impl Repair<'_, '_> {
             self.best = earlier;
             return Ok(());
         }
-        let derived = self.derive(&self.table);
+        let mut derived = self.derive(&self.table);
+        derived.fixes.retain(|fix| !self.may_bar_variants(fix));
         let advice = derived
             .refused
             .into_iter()
@@ -315,6 +316,18 @@ impl Repair<'_, '_> {
             self.keep_unless_worse(known);
         }
         Ok(())
+    }
+
+    /// Whether the line only makes an argument required, which variants that no trial has had may not need.
+    fn may_bar_variants(&self, fix: &Fix) -> bool {
+        let mut keys = fix.entries.iter().filter_map(|(keys, _)| keys.last());
+        let test_plan = || {
+            self.context
+                .options
+                .planner(&self.best.analysis)
+                .test_plan(self.type_name)
+        };
+        keys.all(|key| key == "required") && test_plan().is_some_and(|one| one.has_variants())
     }
 
     /// Goes back to `known` if one of its proven cells is lost. Returns whether further lines stay.

@@ -103,15 +103,7 @@ impl Proposals<'_> {
     }
 
     fn unused_deletes(&self) -> Vec<Fix> {
-        let entry = self
-            .analysis
-            .mapping
-            .resources
-            .get(self.analysis.short(&self.test_plan.type_name));
-        if self.test_plan.is_singleton()
-            || entry.is_some_and(|one| one.on_destroy.is_some())
-            || self.test_plan.can_delete()
-        {
+        if !lacks_delete(self.analysis, self.test_plan) {
             return Vec::new();
         }
         let fixes = |call: String| {
@@ -287,6 +279,17 @@ impl Proposals<'_> {
         };
         places.iter().take(3).map(fix).collect()
     }
+}
+
+/// Whether a destroy leaves the object, although the mapping does not say so.
+pub fn lacks_delete(analysis: &Analysis, test_plan: &TestPlan) -> bool {
+    let entry = analysis
+        .mapping
+        .resources
+        .get(analysis.short(&test_plan.type_name));
+    !test_plan.is_singleton()
+        && !test_plan.can_delete()
+        && entry.is_none_or(|one| one.on_destroy.is_none())
 }
 
 fn bodies() -> impl Iterator<Item = Fix> {

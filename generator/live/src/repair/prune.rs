@@ -2,7 +2,7 @@
 //!
 //! A lifecycle is costly, so the lines of unrelated arguments are left out together: each shows in its own cells.
 
-use super::conclusion::describe;
+use super::conclusion::{describe, describe_loss};
 use super::{Attempt, Kind, Line, Repair};
 use crate::body;
 use crate::derive::Fix;
@@ -42,7 +42,10 @@ impl Repair<'_, '_> {
             harmful.first()?;
             let without = self.without(&harmful, Scope::Whole).await?;
             let earlier = std::mem::replace(&mut self.best, without);
-            for (fix, result) in causes {
+            for (fix, mut result) in causes {
+                if harmful.len() == 1 {
+                    result = describe_loss(result, &earlier.outcome, &self.best.outcome);
+                }
                 self.discard(earlier.lines.iter().find(|one| one.fix == fix)?, result);
             }
         }
@@ -309,6 +312,10 @@ impl Repair<'_, '_> {
             let is_its = |key: &&Key| fixes.len() == 1 || concerns(&line.fix, &key.1);
             let lost = earlier.outcome.losses(&self.best.outcome).find(is_its);
             match lost.map(|key| describe(&earlier.outcome, key)) {
+                Some(result) if fixes.len() == 1 => self.discard(
+                    &line,
+                    describe_loss(result, &earlier.outcome, &self.best.outcome),
+                ),
                 Some(result) => self.discard(&line, result),
                 // It may help once something else is repaired.
                 None => self.spare.push(line),

@@ -1,6 +1,7 @@
 //! The operations near a resource that nothing uses.
 
 use super::Repair;
+use super::proposals::lacks_delete;
 use crate::body;
 use crate::derive::{Fix, is_stated};
 use crate::outcome::{Cell, Outcome, Step};
@@ -91,6 +92,24 @@ impl Repair<'_, '_> {
     fn has_tried_update(&self, call: &str) -> bool {
         let mut all = self.tried.iter().filter_map(|one| update_of(&one.fix));
         all.any(|own| own == call)
+    }
+
+    /// Nothing proves that the API cannot delete an object, so the mapping has to say that a destroy leaves it.
+    pub(super) fn doubt_missing_delete(&self, outcome: &mut Outcome) -> Option<()> {
+        let analysis = &self.best.analysis;
+        let plan = self
+            .context
+            .options
+            .planner(analysis)
+            .test_plan(self.type_name)?;
+        let cell = outcome.cells.get_mut(&(Step::Destroy, String::new()))?;
+        if lacks_delete(analysis, &plan) && matches!(cell, Cell::NotApplicable(_)) {
+            *cell = Cell::not_tried(
+                "a destroy leaves the object on the server; name the operation that deletes it under `delete`, \
+                 or confirm that there is none by setting `on_destroy` to `forget`",
+            );
+        }
+        Some(())
     }
 
     /// A replacement is not proven necessary while a write takes the argument, and no trial has shown what it does.

@@ -5,6 +5,7 @@ use crate::body;
 use crate::context::Context;
 use crate::fix::Fixer;
 use crate::outcome::{Cause, Cell, Failure, Key, NO_ARGUMENT, Outcome, Step, attribute_of};
+use crate::plan::arguments;
 use crate::repair::Tested;
 use crate::server::{Exchange, MASK};
 use crate::table::blame::named_arguments;
@@ -246,9 +247,15 @@ impl Writer<'_> {
             let named = named_arguments(&test_plan, &error)
                 .into_iter()
                 .map(|(name, _)| name);
-            named
-                .min_by_key(|name| failure.config.get(name).is_none())
-                .cloned()
+            let named = named.min_by_key(|name| failure.config.get(name).is_none());
+            let mut members = arguments(&test_plan.resource.attributes, 1)
+                .into_iter()
+                .filter(|(path, one)| {
+                    !body::get(&failure.config, path).is_null()
+                        && body::words(&body::texts(&error).into())
+                            .contains(&body::normalised(&one.request_property()))
+                });
+            named.cloned().or_else(|| Some(members.next()?.0))
         });
         let own = Some(body::root(&failure.attribute)).filter(|name| !name.is_empty());
         let key = if step == Step::Create {

@@ -236,7 +236,8 @@ fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
             () => format!("`{path}`"),
         };
         // An update alone stays open where a change replaces the object, whatever its value.
-        wants_value |= open.iter().any(|step| *step != Step::Update);
+        wants_value |=
+            open.iter().any(|step| *step != Step::Update) && !resource.unreturned.contains(path);
         by_reason.entry(reason).or_default().push(name);
     }
     let help = wants_value.then(|| {

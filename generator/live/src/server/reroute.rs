@@ -21,6 +21,11 @@ impl Object {
     /// Takes the routes of `resource`; `None` if they are the same, or its create is another.
     fn reroute(&mut self, resource: &Resource) -> Option<()> {
         let new = Self::new(&self.type_name, resource, &self.marker);
+        // A search has its own routes, but knows no sign of absence.
+        if self.is_searched && self.gone != new.gone {
+            self.gone = new.gone;
+            return Some(());
+        }
         let parents = new.create.matches(&self.creation.as_ref()?.request);
         let parents = parents.filter(|_| !self.has_routes_of(&new) && !self.is_searched)?;
         if (&new.read, &parents) != (&self.read, &self.parents) {

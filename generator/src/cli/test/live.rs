@@ -42,7 +42,7 @@ pub struct LiveArguments {
     #[arg(long, requires = "observed")]
     pub fix: bool,
 
-    /// Also write the requests and responses from which the entries follow, without secrets
+    /// With --fix: also write the requests and responses from which the entries follow, without secrets
     #[arg(long, value_name = "FILE", requires_all = ["live", "fix"])]
     log: Option<PathBuf>,
 

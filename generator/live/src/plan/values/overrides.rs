@@ -1,7 +1,7 @@
 //! Merging the values of the overrides file into a generated configuration.
 
 use super::require;
-use gen_model::model::{AttributeMap, Kind, Resource, Validator};
+use gen_model::model::{AttributeMap, Kind, Resource};
 use serde_json::{Map, Value as Json};
 use tfsdk_conventions::fold;
 
@@ -74,15 +74,8 @@ pub fn decides(given: &Json, path: &str) -> bool {
 /// Leaves the attributes that still need a sample beside `given`.
 pub fn leave_open(attributes: &mut AttributeMap, given: &Json) {
     for (name, value) in given.as_object().into_iter().flatten() {
-        let Some(attribute) = attributes.get(name).cloned() else {
-            continue;
-        };
-        let rivals = attribute.validators.iter().filter_map(|check| match check {
-            Validator::ConflictsWith(others) | Validator::ExactlyOneOf(others) => Some(others),
-            _ => None,
-        });
-        let rivals: Vec<_> = rivals.flatten().filter(|_| !value.is_null()).collect();
-        attributes.retain(|other, _| other == name || !rivals.contains(&other));
+        let rivals = super::rivals(attributes, name);
+        attributes.retain(|other, _| value.is_null() || !rivals.contains(other));
         match attributes.get_mut(name).map(|one| &mut one.kind) {
             Some(Kind::Object(members)) if value.is_object() => {
                 leave_open(members, value);
