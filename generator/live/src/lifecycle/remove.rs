@@ -8,7 +8,7 @@ use crate::body::{self, covers};
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::trace::select;
-use gen_model::model::{Fact, Kind, Presence};
+use gen_model::model::{Equality, Fact, Kind, Presence};
 use serde_json::Value as Json;
 
 pub(super) const KEEPS_NAME: &str = "an object keeps its name";
@@ -111,7 +111,14 @@ impl Lifecycle<'_> {
         self.expect_stable("after the removal").await?;
         let mut drifted = Vec::new();
         for (sample, cell) in samples.iter().zip(cells?) {
-            let has_drifted = matches!(cell, Cell::Proven) && self.is_visible(&sample.path);
+            // An empty document is a subset of anything.
+            let is_subset = self
+                .test_plan
+                .attribute(&sample.path)
+                .is_some_and(|one| one.equality == Equality::Subset);
+            let has_drifted = matches!(cell, Cell::Proven)
+                && self.is_visible(&sample.path)
+                && !(is_subset && sample.value == "{}");
             for row in rows.iter().filter(|row| body::is_within(row, &sample.path)) {
                 match self.is_visible(&sample.path) {
                     true => self.record(Step::Remove, row, cell.clone()),
