@@ -12,9 +12,10 @@ const MODES: [(&str, u32); 2] = [("", 60), ("--fix", 180)];
 const RUN: &str = r#". "$0" && exec "$1" test $RESOURCES --spec document --overrides overrides.yaml \
     --live "$LIVE_URL" --yes $FIX --format json >report.json"#;
 
-/// All four, or those in `SERVERS`, one at a time on `PORT` and the next two.
+/// All four, or those in `SERVERS`, one at a time on `PORT` and the next two. `GEN` names another build to measure.
 pub fn measure(root: &Path) -> Result<()> {
-    let generator = build::generator(root)?;
+    let generator =
+        std::env::var_os("GEN").map_or_else(|| build::generator(root), |path| Ok(path.into()))?;
     let setting = |name, default: &str| std::env::var(name).unwrap_or_else(|_| default.to_owned());
     let cache = std::env::temp_dir().join("provider-gen-servers");
     let cache = setting("TEST_SERVERS_CACHE", &cache.to_string_lossy());

@@ -218,19 +218,14 @@ impl Lifecycle<'_> {
     fn expect_none_erased(&self, changed: &[&str], [before, after]: [&Json; 2]) -> Checked {
         let is_changed = |path: &str| changed.iter().any(|own| body::is_within(path, own));
         for path in self
-            .rows()
+            .configured_rows("")
             .iter()
             .filter(|path| !is_changed(path) && !after.is_null())
         {
             let value = body::get(&self.subject.config, path);
             let [old, new] = [before, after].map(|read| self.stored(read, path));
             let is_reset = body::is_empty(&new) || new == self.stored(&self.initial, path);
-            if !value.is_null()
-                && !old.is_null()
-                && covers(&old, value)
-                && !covers(&new, value)
-                && is_reset
-            {
+            if !old.is_null() && covers(&old, value) && !covers(&new, value) && is_reset {
                 let message = format!(
                     "the update of `{}` erased `{path}` on the server",
                     changed[0]

@@ -83,6 +83,15 @@ impl Outcome {
     }
 }
 
+/// Whether the provider leaves a value of the server's own alone, which a removal or an import then shows.
+fn is_limit(step: Step, cell: &Cell) -> bool {
+    match cell {
+        Cell::Limited(_) | Cell::NotApplicable(_) => step == Step::Remove,
+        Cell::Failed(failure) => failure.cause == Cause::SharedCollection,
+        Cell::Proven | Cell::NotTried(_) => false,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::{Cause, Failure};
@@ -125,14 +134,5 @@ mod tests {
     #[test]
     fn a_failure_that_is_no_longer_tried_is_not_repaired() {
         assert!(outcome(&[3, 3, 3]).gains(&outcome(&[1, 1, 1])).is_empty());
-    }
-}
-
-/// Whether the provider leaves a value of the server's own alone, which a removal or an import then shows.
-fn is_limit(step: Step, cell: &Cell) -> bool {
-    match cell {
-        Cell::Limited(_) | Cell::NotApplicable(_) => step == Step::Remove,
-        Cell::Failed(failure) => failure.cause == Cause::SharedCollection,
-        Cell::Proven | Cell::NotTried(_) => false,
     }
 }

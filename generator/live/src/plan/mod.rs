@@ -21,6 +21,8 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
 
+const MOST_DECODED: usize = 8;
+
 /// How to test one resource.
 #[derive(Clone, Debug)]
 pub struct TestPlan {
@@ -42,6 +44,8 @@ pub struct TestPlan {
     nouns: BTreeMap<String, bool>,
     /// A declaration is never freed, so it is made only if it is needed.
     codec: std::cell::OnceCell<Codec>,
+    /// The latest objects with their attributes, because each argument asks for the same few.
+    decoded: std::cell::RefCell<Vec<(Json, Json)>>,
 }
 
 /// Makes the test plans of one model.
@@ -88,6 +92,7 @@ impl Planner<'_> {
             is_named: self.named.contains(type_name),
             nouns: references::nouns(self.model),
             codec: Default::default(),
+            decoded: Default::default(),
         })
     }
 
@@ -188,7 +193,15 @@ impl TestPlan {
 
     /// What the provider finds in an object without its envelope, by attribute name.
     pub fn decoded(&self, object: &Json) -> Json {
-        serde_json::from_str(&self.codec().read(&object.to_string()).values).unwrap_or_default()
+        let mut known = self.decoded.borrow_mut();
+        if let Some((_, values)) = known.iter().find(|(one, _)| one == object) {
+            return values.clone();
+        }
+        let values = self.codec().read(&object.to_string()).values;
+        let values: Json = serde_json::from_str(&values).unwrap_or_default();
+        known.truncate(MOST_DECODED - 1);
+        known.insert(0, (object.clone(), values.clone()));
+        values
     }
 
     /// The properties that lead to the attribute in responses.
