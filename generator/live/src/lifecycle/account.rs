@@ -6,8 +6,7 @@ use crate::body;
 use crate::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
 use crate::plan::rivals;
-use gen_model::model::Attribute;
-use gen_model::model::Body;
+use gen_model::model::{Attribute, Body};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 

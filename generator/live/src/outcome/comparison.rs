@@ -123,12 +123,23 @@ mod tests {
             old in prop::collection::vec(0..5_u8, 5),
             new in prop::collection::vec(0..5_u8, 5),
         ) {
-            let loses_proof = old.iter().zip(&new).any(|(old, new)| *old == 0 && *new != 0);
+            let pairs = || old.iter().copied().zip(new.iter().copied()).zip(Step::CHECKS);
+            let repairs = pairs().any(|(pair, _)| pair == (1, 0));
+            let is_traded = |new, step| repairs && step == Step::Remove && matches!(new, 2 | 4);
+            let loses_proof = pairs().any(|((old, new), step)| old == 0 && new != 0 && !is_traded(new, step));
             let (old, new) = (outcome(&old), outcome(&new));
             prop_assert!(old.gains(&old).is_empty() && old.loss(&old).is_none());
             prop_assert!(new.gains(&old).iter().all(|key| !old.gains(&new).contains(key)));
             prop_assert!(!loses_proof || new.loss(&old).is_some());
         }
+    }
+
+    #[test]
+    fn only_a_repair_of_the_argument_may_cost_its_removal_and_none_may_fail_it() {
+        let is_loss = |old, new| outcome(new).loss(&outcome(old)).is_some();
+        assert!(!is_loss(&[0, 1, 0, 0, 0], &[0, 0, 0, 0, 2]));
+        assert!(is_loss(&[0, 1, 0, 0, 0], &[0, 1, 0, 0, 2]));
+        assert!(is_loss(&[0, 1, 0, 0, 0], &[0, 0, 0, 0, 1]));
     }
 
     #[test]

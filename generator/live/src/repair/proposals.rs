@@ -25,6 +25,11 @@ impl Proposals<'_> {
     /// The likeliest first.
     pub fn of(&self, (step, path): &Key, cell: &Cell) -> Vec<Fix> {
         let failure = match (cell, step) {
+            (Cell::Limited(failure), _)
+                if failure.place.is_none() && self.outcome.unreturned.contains(path) =>
+            {
+                return Vec::new();
+            }
             (Cell::Failed(failure) | Cell::Limited(failure), _) => failure,
             (Cell::NotApplicable(_), Step::Update) => return self.unused_updates(path),
             (Cell::NotApplicable(_), Step::Destroy) => return self.unused_deletes(),
