@@ -76,17 +76,19 @@ pub fn hosts(sources: &Sources, input: &InputArguments) {
     for (host, documents) in sources.hosts() {
         let host = harmless(&host);
         let documents = count(documents, "document");
-        err(&match input.format {
-            Format::Text | Format::Markdown | Format::Html => {
-                format!("{documents} fetched from {host}\n")
-            }
-            Format::Json => {
-                let message = format!("{documents} fetched from {host}");
-                let said = serde_json::json!({ "severity": "note", "message": message });
-                visible_json(&said.to_string()) + "\n"
-            }
-        });
+        note(&format!("{documents} fetched from {host}"), input.format);
     }
+}
+
+/// One line on standard error, where `--format json` has only JSON.
+pub fn note(message: &str, format: Format) {
+    err(&match format {
+        Format::Text | Format::Markdown | Format::Html => format!("{message}\n"),
+        Format::Json => {
+            let said = serde_json::json!({ "severity": "note", "message": message });
+            visible_json(&said.to_string()) + "\n"
+        }
+    });
 }
 
 /// Whether a strict run would refuse.

@@ -107,3 +107,27 @@ fn the_real_terraform_finds_what_the_harness_finds() {
     assert_eq!((&real, &real["drift"]), (&own, &json!("passed")));
     shop.assert_untouched();
 }
+
+#[test]
+fn progress_is_json_where_the_report_is() {
+    let mut is_first = true;
+    let shop = Shop::start(move |call| {
+        if call.method == "POST" && std::mem::take(&mut is_first) {
+            std::thread::sleep(std::time::Duration::from_secs(11));
+        }
+        call.usual()
+    });
+    let output = shop
+        .project
+        .command("van --yes --format json")
+        .output()
+        .unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(errors.contains("testing shop_van"), "{errors}");
+    for line in errors.lines() {
+        assert!(
+            serde_json::from_str::<serde_json::Value>(line).is_ok(),
+            "{line}"
+        );
+    }
+}

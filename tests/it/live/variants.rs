@@ -115,3 +115,29 @@ fn a_line_without_effect_is_reported() {
         "{output:?}"
     );
 }
+
+#[test]
+fn a_missing_delete_is_open_until_the_printed_line_confirms_it() {
+    for (line, is_open) in [("", true), (", on_destroy: forget", false)] {
+        let shop = shop("", false, |call| call.usual());
+        let mut document: Json =
+            serde_json::from_str(&shop.project.read("openapi.yaml").unwrap()).unwrap();
+        document["paths"]["/vans/{id}"]
+            .as_object_mut()
+            .unwrap()
+            .remove("delete");
+        shop.project.write("openapi.yaml", &document.to_string());
+        let mapping = format!(
+            "version: 4\nresources: {{van: {{create: POST /vans, read: 'GET /vans/{{id}}'{line}}}}}\n"
+        );
+        shop.project.write("mapping.yaml", &mapping);
+        let printed = super::printed(&shop.project.command("van --yes").output().unwrap());
+        assert!(printed.contains("0 failed, 0 skipped"), "{printed}");
+        assert_eq!(
+            printed.contains("setting `on_destroy` to `forget`"),
+            is_open,
+            "{printed}"
+        );
+        assert!(is_open || !printed.contains("warning"), "{printed}");
+    }
+}

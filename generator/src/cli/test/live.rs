@@ -377,7 +377,7 @@ impl Progress {
             self.bar.set_message(harmless(text));
         } else if is_new && self.format == Format::Text || self.printed.get().elapsed() >= SILENCE {
             let text = if is_new { type_name } else { text };
-            report::err(&harmless(&format!("testing {text}\n")));
+            report::note(&harmless(&format!("testing {text}")), self.format);
             self.printed.set(Instant::now());
         }
     }
