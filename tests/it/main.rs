@@ -2,11 +2,13 @@
 
 mod acceptance;
 mod advice;
+mod api_quirks;
 mod authentication;
-mod awkward;
+mod case_lifecycles;
 mod cases;
 mod commands;
 mod compatibility;
+mod conventions;
 mod convergence;
 mod diagnostics;
 mod evolve;
@@ -18,7 +20,6 @@ mod language;
 mod layout;
 mod lifecycle;
 mod live;
-mod lives;
 mod mapping;
 mod mock;
 mod model;
@@ -32,5 +33,4 @@ mod random;
 mod real_documents;
 mod real_servers;
 mod takeover;
-mod tidy;
 mod vocabulary;

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
-    ("Form::Quantity", "see `awkward::conventions`"),
-    ("Operation::supplies", "see `awkward::several_requests`"),
+    ("Form::Quantity", "see `api_quirks::conventions`"),
+    ("Operation::supplies", "see `api_quirks::several_requests`"),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
-    ("Attribute::maybe_returned", "see `awkward::evidence`"),
+    ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     ("Extensions::unused_updates", "see `convergence::replacing`"),
     (

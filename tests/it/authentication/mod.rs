@@ -9,7 +9,7 @@ mod schemes;
 #[cfg(unix)]
 mod socket;
 
-use crate::awkward::widgets::{self, model};
+use crate::api_quirks::widgets::{self, model};
 use axum::body::to_bytes;
 use axum::extract::Request;
 use axum::http::HeaderMap;

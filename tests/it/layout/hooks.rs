@@ -1,7 +1,7 @@
 //! Validators and plan modifiers of nested attributes.
 
 use super::{MAPPING, WIDGET, api, converge, document, next};
-use crate::awkward::widgets::model;
+use crate::api_quirks::widgets::model;
 use generator::declared;
 use serde_json::json;
 use tfsdk_rest::RestProvider;

@@ -4,7 +4,7 @@ mod blocks;
 mod hooks;
 mod takeover;
 
-use crate::awkward::widgets::{body, model, parameters};
+use crate::api_quirks::widgets::{body, model, parameters};
 use generator::declared;
 use serde_json::{Value as Json, json};
 use tests::mock_api::{Behaviour, MockApi};
@@ -49,7 +49,7 @@ fn document() -> Json {
     response["id"] = "string".into();
     response["status"] = json!({"phase": "string"});
     let write = json!({"requestBody": body(&request), "responses": {"200": body(&response)}});
-    crate::awkward::widgets::api(json!({
+    crate::api_quirks::widgets::api(json!({
         "/racks/{rack}/widgets": {"parameters": parameters(&["rack"]), "post": write},
         "/racks/{rack}/widgets/{id}": {"parameters": parameters(&["rack", "id"]), "put": write,
             "get": {"responses": {"200": body(&response)}}, "delete": {"responses": {"204": {"description": ""}}}},

@@ -87,7 +87,7 @@ fn has_machine_path(line: &str, folder: &str) -> bool {
 
 fn path_faults(name: &str, text: &str) -> Vec<String> {
     // This file names them, and a protocol's messages carry a socket's path.
-    if name.ends_with("tidy/traces.rs") {
+    if name.ends_with("conventions/traces.rs") {
         return Vec::new();
     }
     let is_test = name.contains("tests/") || name.ends_with("tests.rs") || name.contains("fuzz");
