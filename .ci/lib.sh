@@ -4,6 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
+# Tests run in the folders of their crates.
+[[ -z ${CORPUS:-} ]] || CORPUS=$(realpath -e "$CORPUS")
 # Each crate is compiled once, so incremental state would only cost time.
 export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
 # Many tests wait for a retry or a poll.
@@ -32,3 +34,10 @@ step() {
 
 # Prints the filters in .ci/slow.
 slow_tests() { sed '/^#/d; /^$/d' .ci/slow; }
+
+# Prints the tests whose reason names the corpus. `--list` gives no reasons, so it selects the ignored tests without running them.
+corpus_tests() {
+  local names
+  mapfile -t names < <(cargo test --workspace --tests -- --list --ignored 2>/dev/null | sed -n 's/: test$//p')
+  cargo test --workspace --tests -- --exact "${names[@]}" 2>/dev/null | sed -n 's/^test \([^ ]*\) .* ignored, .*the corpus.*/\1/p' | grep .
+}

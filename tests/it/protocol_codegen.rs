@@ -1,7 +1,7 @@
 //! Runs the tests of `tools/protocol-codegen`, which a feature keeps out of ordinary builds.
 
 #[test]
-#[ignore = "needs the reference tables; slow: compiles a protobuf compiler"]
+#[ignore = "needs the corpus; slow: compiles a protobuf compiler"]
 fn the_committed_protocol_code_is_fresh_and_complete() {
     let output = tfsdk_testing::cargo::command()
         .args(["test", "-p", "protocol-codegen", "-F", "codegen"])

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by each NAME/start.sh CACHE PORT DATA, which installs a server into CACHE and starts it on 127.0.0.1:PORT.
-# Some use PORT+1 and PORT+2. The empty folder DATA receives the state, *.log, *.pid and env.sh (URLs and credentials).
+# Some also use the ports up to PORT+9. The empty folder DATA receives the state, *.log, *.pid and env.sh (URLs and credentials).
 set -euo pipefail
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
@@ -51,13 +51,14 @@ npm_packages() {
 }
 
 # A migrated SQLite database is cached, so that later starts skip the migrations.
-restore_database() { [[ -f $ROOT/migrated.db ]] && cp "$ROOT/migrated.db" "$DATA/server.db"; }
+DATABASE=$DATA/server.db
+restore_database() { [[ -f $ROOT/migrated.db ]] && cp "$ROOT/migrated.db" "$DATABASE"; }
 save_database() {
   [[ ! -f $ROOT/migrated.db ]] || return 0
   python3 -c 'import sqlite3, sys
 source, copy = map(sqlite3.connect, sys.argv[1:])
 source.backup(copy)
-copy.close()' "$DATA/server.db" "$ROOT/migrated.$$"
+copy.close()' "$DATABASE" "$ROOT/migrated.$$"
   mv "$ROOT/migrated.$$" "$ROOT/migrated.db"
 }
 
@@ -69,9 +70,9 @@ spawn() {
   echo "$PID" >"$DATA/$1.pid"
 }
 
-# wait_until COMMAND... fails if the process that was spawned last exits first.
+# wait_until COMMAND... fails if the process that was spawned last exits first, or after PATIENCE seconds.
 wait_until() {
-  local deadline=$((SECONDS + 300))
+  local deadline=$((SECONDS + ${PATIENCE:-300}))
   until "$@" >/dev/null 2>&1; do
     kill -0 "$PID" 2>/dev/null || fail "the server exited: $(tail -20 "$LOG")"
     ((SECONDS < deadline)) || fail "the server is not ready: $(tail -20 "$LOG")"
@@ -80,6 +81,25 @@ wait_until() {
 }
 
 wait_http() { wait_until curl -fsS --max-time 5 "$@"; }
+
+# start_postgres DATABASE starts a cluster on PORT+1, which trusts the user postgres, and sets POSTGRES_URL.
+start_postgres() {
+  local programs as_postgres=(setpriv --reuid postgres --regid postgres --init-groups)
+  cd "$DATA" || exit
+  find_initdb >/dev/null || { apt-get update -qq; apt-get install -y -qq --no-install-recommends postgresql >&2; }
+  programs=$(dirname "$(find_initdb)")
+  chmod 755 "$DATA"
+  install -d -o postgres "$DATA/postgres"
+  "${as_postgres[@]}" "$programs/initdb" -D "$DATA/postgres" -A trust -U postgres -E UTF8 --no-sync >&2
+  # stop.sh goes by the order of names, so `storage` outlives `server`.
+  spawn storage "${as_postgres[@]}" "$programs/postgres" -D "$DATA/postgres" -F -k '' -h 127.0.0.1 -p $((PORT + 1))
+  wait_until "$programs/createdb" -h 127.0.0.1 -p $((PORT + 1)) -U postgres "$1"
+  export POSTGRES_URL=postgres://postgres@127.0.0.1:$((PORT + 1))/$1
+}
+find_initdb() { compgen -G '/usr/lib/postgresql/*/bin/initdb' | sort -V | tail -1; }
+
+# Prints one property of the JSON object on standard input.
+property() { python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"; }
 
 # ready KEY=VALUE...
 ready() {

@@ -14,18 +14,16 @@ pub fn root() -> PathBuf {
     tests.parent().unwrap_or(tests).to_owned()
 }
 
-/// A third-party file or folder in `../shared`.
+/// A third-party file or folder below `CORPUS`.
 ///
 /// # Panics
 /// When it is missing.
 #[track_caller]
-pub fn shared(path: &str) -> PathBuf {
-    let found = root().join("../shared").join(path);
-    assert!(
-        found.exists(),
-        "this test needs ../shared/{path}; see CONTRIBUTING.md"
-    );
+pub fn corpus(path: &str) -> PathBuf {
+    let found = std::env::var_os("CORPUS").map(|folder| Path::new(&folder).join(path));
     found
+        .filter(|found| found.exists())
+        .unwrap_or_else(|| panic!("this test needs $CORPUS/{path}; see tests/corpus/README.md"))
 }
 
 /// Where this run of the tests puts its programs: two folders above the test's own.

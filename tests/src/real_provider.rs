@@ -22,7 +22,7 @@ pub struct RealProvider {
 /// # Panics
 /// When it is missing.
 pub fn document(name: &str, file: &str) -> PathBuf {
-    build::shared(&format!("servers/{name}/{file}"))
+    build::corpus(&format!("servers/{name}/{file}"))
 }
 
 impl RealProvider {

@@ -1,20 +1,19 @@
-//! The third-party documents in `../shared/specs`.
+//! The third-party documents that `tests/corpus/specs.tsv` lists.
 
 use std::path::{Path, PathBuf};
 
-/// Every document of the index. Panics without the corpus.
+/// A file below `specs` in the corpus. Panics if it is missing.
+pub fn document(file: &str) -> PathBuf {
+    let corpus = std::env::var_os("CORPUS").expect("CORPUS; see tests/corpus/README.md");
+    let document = Path::new(&corpus).join("specs").join(file);
+    assert!(document.exists(), "{} is missing", document.display());
+    document
+}
+
 pub fn documents() -> Vec<PathBuf> {
-    let specs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/specs");
-    let index = std::fs::read_to_string(specs.join("INDEX.tsv"))
-        .expect("this test needs the corpus in ../shared/specs");
-    let files = index
-        .lines()
-        .skip(1)
-        .filter_map(|line| line.split('\t').nth(2));
-    let documents: Vec<_> = files.map(|file| specs.join(file)).collect();
+    let rows = include_str!("../../../tests/corpus/specs.tsv").lines();
+    let files = rows.skip(1).filter_map(|row| row.split('\t').nth(2));
+    let documents = Vec::from_iter(files.map(document));
     assert!(!documents.is_empty(), "the corpus is empty");
-    for document in &documents {
-        assert!(document.exists(), "{} is missing", document.display());
-    }
     documents
 }

@@ -59,7 +59,7 @@ fn faults(path: &str, code: &str) -> Vec<String> {
     let own = module(path);
     let Some(own_layer) = layer(own) else {
         return vec![format!(
-            "{path}: give `{own}` a layer here and in ARCHITECTURE.md"
+            "{path}: give `{own}` a layer here and in the crate's lib.rs"
         )];
     };
     let to_root = "super::".repeat(path.trim_end_matches("/mod.rs").split('/').count());

@@ -5,16 +5,12 @@ use generator::infer::{key, line, with_version_of};
 use generator::model::{Confidence, Provider, Resource};
 use generator::source::Sources;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use tests::build::{corpus, root};
 
 type Row = BTreeMap<String, String>;
 
-fn shared(path: &str) -> PathBuf {
-    tests::build::shared(path)
-}
-
 fn rows(path: &str) -> Vec<Row> {
-    let text = std::fs::read_to_string(shared(path)).unwrap_or_default();
+    let text = std::fs::read_to_string(root().join("tests/corpus").join(path)).unwrap_or_default();
     let mut lines = text.lines().map(|line| line.split('\t').map(str::to_owned));
     let head: Vec<String> = lines.next().into_iter().flatten().collect();
     lines
@@ -29,7 +25,7 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
         "stackit" => vec!["stackit/iaas", "stackit/dns"],
         _ => vec![api],
     };
-    let (sources, index) = (Sources::default(), rows("specs/INDEX.tsv"));
+    let (sources, index) = (Sources::default(), rows("specs.tsv"));
     let files = index.iter().map(|row| &row["file"]);
     let files = files.filter(|file| {
         folders
@@ -38,7 +34,7 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
     });
     let documents = files.map(|file| {
         sources
-            .read(&shared("specs").join(file))
+            .read(&corpus("specs").join(file))
             .expect("a document")
     });
     let documents: Vec<usize> = documents.collect();
@@ -140,9 +136,9 @@ struct Measured {
 }
 
 fn measure(api: &str) -> Measured {
-    let mut table = rows(&format!("reference/truth/{api}.tsv"));
+    let mut table = rows(&format!("truth/{api}.tsv"));
     table.retain(|row| row["kind"] == "resource");
-    let unclaimed = rows(&format!("reference/truth/unclaimed/{api}.tsv"));
+    let unclaimed = rows(&format!("truth/unclaimed/{api}.tsv"));
     let inferred = provider(api, "").expect("a provider");
     let must = families(&table, &["crud"]);
     let should = families(&table, &["upsert", "composite", "singleton"]);
@@ -204,7 +200,7 @@ fn sends_something(provider: &Provider, row: &Row) -> bool {
 #[ignore = "a report without assertions: run scripts/truth"]
 fn table() {
     let wanted = std::env::var("APIS").unwrap_or_default();
-    let files = std::fs::read_dir(shared("reference/truth")).expect("../shared/reference/truth");
+    let files = std::fs::read_dir(root().join("tests/corpus/truth")).expect("the truth tables");
     let apis = files.filter_map(|file| {
         Some(
             file.ok()?

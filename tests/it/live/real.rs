@@ -218,17 +218,20 @@ fn the_tour_of_the_readme_passes_on_prefect() {
     assert!(!report["fixes"].to_string().contains("replace"), "{report}");
 }
 
-/// One `--fix` from authentication alone, and then the independent judge, which must find these objects clean.
-fn judge(name: &str, clean: &[&str]) {
-    let servers = tests::build::shared("servers");
-    let output = std::process::Command::new(servers.join("check"))
-        .arg("fixed")
-        .arg(servers.join(name))
+/// What `tests/servers/check` prints.
+fn check(arguments: &[&str]) -> String {
+    let output = std::process::Command::new(tests::build::root().join("tests/servers/check"))
+        .args(arguments)
         .env("GEN", tests::build::program("gen"))
         .env("PORT", tests::real_server::free_ports().to_string())
         .output()
         .expect("the judge runs");
-    let printed = super::printed(&output);
+    super::printed(&output)
+}
+
+/// One `--fix` from authentication alone, and then the independent judge, which must find these objects clean.
+fn judge(name: &str, clean: &[&str]) {
+    let printed = check(&["fixed", name]);
     assert!(printed.contains("the server is as before"), "{printed}");
     for object in clean {
         assert!(
@@ -251,15 +254,9 @@ fn kinto() {
 }
 
 #[test]
-#[ignore = "needs etcd, dstack, LemonLDAP and Terraform"]
+#[ignore = "needs etcd, dstack, LemonLDAP, Terraform and the corpus"]
 fn mappings_without_overlays_make_all_objects_clean() {
-    let output = std::process::Command::new(tests::build::root().join("scripts/mapped"))
-        .args(["dstack", "etcd", "lemonldap"])
-        .env("GEN", tests::build::program("gen"))
-        .env("PORT", tests::real_server::free_ports().to_string())
-        .output()
-        .expect("the judge runs");
-    let printed = super::printed(&output);
+    let printed = check(&["mapped", "dstack", "etcd", "lemonldap"]);
     assert!(
         printed.contains("15 of 15 clean, on 3 of 3 servers"),
         "{printed}"

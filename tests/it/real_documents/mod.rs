@@ -1,4 +1,4 @@
-//! The third-party documents in `../shared/specs`.
+//! The third-party documents of the corpus.
 //!
 //! `expected.tsv` has the result of each under mapping version 3, which is frozen. `UPDATE=1` rewrites it.
 
@@ -35,7 +35,7 @@ async fn each_gives_its_expected_provider_or_error() -> Result<(), Failure> {
     let (mut rows, mut found, mut compiled) = (Vec::new(), Found::default(), 0);
     for file in documents() {
         println!("{file}");
-        let path = build::shared(&format!("specs/{file}"));
+        let path = build::corpus(&format!("specs/{file}"));
         let (result, model) = lower(&path);
         rows.push(format!("{file}\t{result}"));
         let Some(model) = model else { continue };
@@ -65,7 +65,7 @@ async fn each_gives_its_expected_provider_or_error() -> Result<(), Failure> {
 fn a_second_run_changes_and_offers_nothing() {
     let (mut changed, mut compared) = (Vec::new(), 0);
     for file in documents() {
-        let path = build::shared(&format!("specs/{file}"));
+        let path = build::corpus(&format!("specs/{file}"));
         let Some((first, _)) = lower_with(&path, Lock::default()) else {
             continue;
         };
@@ -93,7 +93,7 @@ fn lower_with(path: &Path, lock: Lock) -> Option<(Provider, Sink)> {
 }
 
 fn documents() -> Vec<String> {
-    let index = std::fs::read_to_string(build::shared("specs/INDEX.tsv")).expect("the index");
+    let index = include_str!("../../corpus/specs.tsv");
     let files = index
         .lines()
         .skip(1)

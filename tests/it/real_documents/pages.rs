@@ -29,13 +29,13 @@ const TOLERATED: [(Defect, usize); 2] = [(Defect::Flattened, 7), (Defect::FalseS
 
 /// Some of `specs`, and all of `labelled`, unpacked into `folder`.
 fn documents(folder: &Path) -> Vec<PathBuf> {
-    let index = std::fs::read_to_string(build::shared("labelled/INDEX.tsv")).expect("the index");
+    let index = include_str!("../../corpus/labelled.tsv");
     let labelled = index
         .lines()
         .skip(1)
         .filter_map(|line| line.split('\t').next())
         .map(|name| {
-            let packed = build::shared(&format!("labelled/{name}.json.gz"));
+            let packed = build::corpus(&format!("labelled/{name}.json.gz"));
             let output = Command::new("gzip")
                 .arg("-dc")
                 .arg(packed)
@@ -47,7 +47,7 @@ fn documents(folder: &Path) -> Vec<PathBuf> {
         });
     SPECS
         .iter()
-        .map(|file| build::shared(&format!("specs/{file}")))
+        .map(|file| build::corpus(&format!("specs/{file}")))
         .chain(labelled)
         .collect()
 }

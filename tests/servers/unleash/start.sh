@@ -5,18 +5,7 @@
 
 install_once npm_packages
 token='*:*.tf-admin-0123456789abcdef0123456789abcdef'
-cd "$DATA" || exit
-
-find_initdb() { compgen -G '/usr/lib/postgresql/*/bin/initdb' | sort -V | tail -1; }
-find_initdb >/dev/null || { apt-get update -qq; apt-get install -y -qq --no-install-recommends postgresql >&2; }
-programs=$(dirname "$(find_initdb)")
-as_postgres=(setpriv --reuid postgres --regid postgres --init-groups)
-chmod 755 "$DATA"
-install -d -o postgres "$DATA/postgres"
-"${as_postgres[@]}" "$programs/initdb" -D "$DATA/postgres" -A trust -U postgres -E UTF8 --no-sync >&2
-# stop.sh goes by the order of names, so `storage` outlives `server`.
-spawn storage "${as_postgres[@]}" "$programs/postgres" -D "$DATA/postgres" -F -k '' -h 127.0.0.1 -p $((PORT + 1))
-wait_until "$programs/createdb" -h 127.0.0.1 -p $((PORT + 1)) -U postgres unleash
+start_postgres unleash
 
 cat > "$DATA/server.mjs" <<JS
 import * as unleash from "$ROOT/node_modules/unleash-server/dist/lib/server-impl.js";

@@ -1,16 +1,20 @@
 //! This build beside another one, whose programs are in the folder `BASELINE`. Runs of the two alternate.
 
 use crate::api::Api;
-use crate::lifecycle::STEPS;
-use crate::plan::{Ground, ours};
 use crate::process::{Cost, measure as run, medians};
-use anyhow::{Context, Result};
+use crate::workspace::{Workspace, zones};
+use anyhow::Result;
 use std::path::{Path, PathBuf};
 
 const DOCUMENTS: [&str; 4] = ["cloudflare", "github", "kubernetes-swagger2", "stripe"];
 const PROVIDER: &str = "terraform-provider-powerdns";
 const RUNS: usize = 5;
 const OBJECTS: usize = 200;
+const STEPS: [(&str, &[&str]); 3] = [
+    ("create", &["terraform", "apply", "-auto-approve"]),
+    ("refresh", &["terraform", "plan", "-detailed-exitcode"]),
+    ("destroy", &["terraform", "destroy", "-auto-approve"]),
+];
 
 pub fn folder() -> Option<PathBuf> {
     std::env::var_os("BASELINE").map(PathBuf::from)
@@ -18,7 +22,7 @@ pub fn folder() -> Option<PathBuf> {
 
 /// `gen provider` into a new folder, and again with the lock that it wrote.
 pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
-    let documents = crate::corpus::documents(root).context("../shared/specs is missing")?;
+    let documents = crate::corpus::documents()?;
     let programs = [baseline.join("gen"), crate::build::generator(root)?];
     // Nothing is deleted between runs: ext4 is slow to reuse inodes that were just freed.
     let scratch = tempfile::tempdir()?;
@@ -58,22 +62,22 @@ pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
 /// The provider's processor time and requests in each step.
 pub fn lifecycle(root: &Path, baseline: &Path) -> Result<()> {
     let providers = [
-        (Ground::of(baseline.join(PROVIDER))?, Api::start()?),
-        (Ground::new(root)?, Api::start()?),
+        (Workspace::of(baseline.join(PROVIDER))?, Api::start()?),
+        (Workspace::new(root)?, Api::start()?),
     ];
     println!("| Step of {OBJECTS} objects | Baseline | This build | Ratio |");
     println!("| --- | ---: | ---: | ---: |");
-    for step in STEPS {
-        let measure = |(ground, api): &(Ground, Api)| -> Result<(f64, usize)> {
-            let text = ours(&api.endpoint()).replace("= 1000", &format!("= {OBJECTS}"));
-            let (_, share) = ground.shared(1, "objects", &text, step.command)?;
+    for (step, command) in STEPS {
+        let measure = |(workspace, api): &(Workspace, Api)| -> Result<(f64, usize)> {
+            let text = zones(&api.endpoint()).replace("= 1000", &format!("= {OBJECTS}"));
+            let (_, share) = workspace.shared(1, "objects", &text, command)?;
             Ok((share.provider, api.calls().values().sum()))
         };
         let (old, new) = (measure(&providers[0])?, measure(&providers[1])?);
         let cell = |(cpu, requests): (f64, usize)| format!("{cpu:.3} s, {requests} requests");
         println!(
             "| {} | {} | {} | {:.2} |",
-            step.name,
+            step,
             cell(old),
             cell(new),
             new.0 / old.0

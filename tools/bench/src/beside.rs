@@ -34,7 +34,7 @@ resource "vault_policy" "it" {
 "##;
 
 pub fn measure(root: &Path) -> Result<()> {
-    if crate::plan::without_terraform("beside") {
+    if crate::workspace::without_terraform("beside") {
         return Ok(());
     }
     let (server, scratch) = (Server::start(root, "vault")?, tempfile::tempdir()?);

@@ -4,7 +4,7 @@ mod compile;
 mod groups;
 
 use crate::process::{Ran, once};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use groups::Groups;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::collections::BTreeMap;
@@ -16,10 +16,7 @@ const LONGEST: f64 = 2.0;
 /// Prints the results by API. The crates stay in the target folder: what has not changed since
 /// the last run, also one that was broken off, is not compiled again.
 pub fn measure(root: &Path) -> Result<()> {
-    let Some(listed) = documents(root) else {
-        println!("corpus: skipped, ../shared/specs is not there");
-        return Ok(());
-    };
+    let listed = documents()?;
     let generator = crate::build::generator(root)?;
     let crates = crate::build::target(root).join("corpus");
     std::fs::create_dir_all(&crates)?;
@@ -114,15 +111,21 @@ pub fn bar(steps: usize) -> Result<ProgressBar> {
     Ok(ProgressBar::new(steps as u64).with_style(style))
 }
 
-/// All real documents, each with the name of its API; `None` where they are not beside the checkout.
-pub fn documents(root: &Path) -> Option<Vec<(String, PathBuf)>> {
-    let specs = root.join("../shared/specs");
-    let index = std::fs::read_to_string(specs.join("INDEX.tsv")).ok()?;
-    let listed = index.lines().skip(1).filter_map(|line| {
-        let mut columns = line.split('\t').skip(1);
+/// The corpus's folder of documents.
+pub fn specs() -> Result<PathBuf> {
+    let corpus = std::env::var_os("CORPUS").context("set CORPUS; see tests/corpus/README.md")?;
+    Ok(Path::new(&corpus).join("specs"))
+}
+
+/// All real documents, each with the name of its API.
+pub fn documents() -> Result<Vec<(String, PathBuf)>> {
+    let specs = specs()?;
+    let rows = include_str!("../../../tests/corpus/specs.tsv").lines();
+    let listed = rows.skip(1).filter_map(|row| {
+        let mut columns = row.split('\t').skip(1);
         Some((columns.next()?.to_owned(), specs.join(columns.next()?)))
     });
-    Some(listed.collect())
+    Ok(listed.collect())
 }
 
 struct Row {

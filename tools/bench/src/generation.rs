@@ -11,10 +11,7 @@ const RUNS: usize = 3;
 
 /// Prints the table of `docs/measurements.md`.
 pub fn measure(root: &Path) -> Result<()> {
-    let Some(documents) = crate::corpus::documents(root) else {
-        println!("generation: skipped, ../shared/specs is not there");
-        return Ok(());
-    };
+    let documents = crate::corpus::documents()?;
     let generator = crate::build::generator(root)?;
     let generator = generator.to_string_lossy();
     let bench = std::env::current_exe()?;

@@ -19,6 +19,15 @@ struct Case {
     body: &'static str,
 }
 
+impl Case {
+    fn document(&self, root: &Path) -> Result<PathBuf> {
+        match self.document.strip_prefix("$CORPUS/specs/") {
+            Some(file) => Ok(crate::corpus::specs()?.join(file)),
+            None => Ok(root.join(self.document)),
+        }
+    }
+}
+
 const CASES: [Case; 2] = [
     Case {
         name: "prefect",
@@ -28,19 +37,19 @@ const CASES: [Case; 2] = [
     },
     Case {
         name: "kubernetes",
-        document: "../shared/specs/kubernetes-swagger2/swagger.json",
+        document: "$CORPUS/specs/kubernetes-swagger2/swagger.json",
         resource: "config_map",
         body: "namespace = \"default\"\nmetadata = { name = \"c${count.index}\" }\ndata = { a = \"1\" }",
     },
 ];
 
 pub fn measure(root: &Path) -> Result<()> {
-    if crate::plan::without_terraform("install") {
+    if crate::workspace::without_terraform("install") {
         return Ok(());
     }
     let generator = published(root)?;
     let scratch = tempfile::tempdir()?;
-    let github = root.join("../shared/specs/github/api.github.com.json");
+    let github = crate::corpus::specs()?.join("github/api.github.com.json");
     let [program, github] = [&generator, &github].map(|path| path.to_string_lossy());
     let install = |round: usize| {
         let (mirror, project) = ("mirror", scratch.path().join(round.to_string()));
@@ -96,7 +105,7 @@ fn compare(root: &Path, generator: &Path, case: &Case) -> Result<()> {
         let mut command = Command::new(generator);
         command.args(words).args(["--name", case.name, "--spec"]);
         command
-            .arg(root.join(case.document))
+            .arg(case.document(root)?)
             .current_dir(scratch.path());
         command
     };

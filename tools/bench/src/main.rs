@@ -1,48 +1,28 @@
-//! Measures what the project promises about speed, each figure next to its floor, in one run.
+//! The benchmarks that `docs/measurements.md` reports: `cargo run --release --package bench -- PART...`.
 //!
-//! `cargo run --release --package bench` from the root of the checkout. What it compares with is
-//! measured in the same run, so the ratios hold on any machine; a part whose inputs are missing
-//! says so on one line.
+//! Each part measures its own baseline in the same run. To compare two commits, set `BASELINE` to a folder with the other
+//! commit's programs for `generation` and `lifecycle`, or `BASELINE_SOURCES` to its checkout for `build`.
 
 mod api;
 mod baseline;
 mod beside;
 mod build;
 mod corpus;
-mod crate_of;
 mod generation;
 mod growth;
 mod install;
-mod large;
-mod lifecycle;
 mod live;
-mod plan;
 mod process;
 mod refresh;
-mod session;
 mod share;
-mod start;
 mod takeover;
-mod types;
+mod workspace;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const ALL: [&str; 12] = [
-    "generation",
-    "growth",
-    "start",
-    "plan",
-    "instances",
-    "refresh",
-    "lifecycle",
-    "set",
-    "text",
-    "round-trip",
-    "types",
-    "build",
-];
+const PARTS: &str = "generation, growth, refresh, lifecycle, build, corpus, faults, takeover, beside, install, live";
 
 fn main() -> Result<ExitCode> {
     match share::stand_in() {
@@ -56,53 +36,38 @@ fn bench() -> Result<()> {
     match arguments.first().map(String::as_str) {
         Some("measured") => process::run_measured(&arguments[1..]),
         Some("parse") => generation::parse(Path::new(&arguments[1])),
-        _ => {
+        Some(_) => {
             let root = root()?;
-            let parts: Vec<&str> = match arguments.is_empty() {
-                true => ALL.to_vec(),
-                false => arguments.iter().map(String::as_str).collect(),
-            };
-            for part in parts {
-                match part {
-                    "generation" if let Some(other) = baseline::folder() => {
-                        baseline::generation(&root, &other)?
-                    }
-                    "lifecycle" if let Some(other) = baseline::folder() => {
-                        baseline::lifecycle(&root, &other)?
-                    }
-                    "build" if let Some(other) = std::env::var_os("BASELINE_SOURCES") => {
-                        baseline::build(&root, Path::new(&other))?
-                    }
-                    "generation" => generation::measure(&root)?,
-                    "growth" => growth::measure(&root)?,
-                    "start" => start::measure(&root)?,
-                    "plan" => plan::measure(&root)?,
-                    "instances" => plan::measure_instances(&root)?,
-                    "refresh" => refresh::measure(&root)?,
-                    "lifecycle" => lifecycle::measure(&root)?,
-                    "set" => large::measure_set()?,
-                    "text" => large::measure_text()?,
-                    "round-trip" => plan::measure_round_trip(&root)?,
-                    "types" => types::measure(&root)?,
-                    "build" => build::measure(&root)?,
-                    "corpus" => corpus::measure(&root)?,
-                    "faults" => faults()?,
-                    "takeover" => takeover::measure(&root)?,
-                    "beside" => beside::measure(&root)?,
-                    "install" => install::measure(&root)?,
-                    "live" => live::measure(&root)?,
-                    other => anyhow::bail!(
-                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, beside, install, live",
-                        ALL.join(", ")
-                    ),
-                }
-            }
-            Ok(())
+            arguments.iter().try_for_each(|part| run(part, &root))
         }
+        None => anyhow::bail!("name a part: {PARTS}"),
     }
 }
 
-/// What becomes of faults, cell by cell.
+fn run(part: &str, root: &Path) -> Result<()> {
+    match part {
+        "generation" => match baseline::folder() {
+            Some(other) => baseline::generation(root, &other),
+            None => generation::measure(root),
+        },
+        "lifecycle" => baseline::lifecycle(root, &baseline::folder().context("set BASELINE")?),
+        "build" => {
+            let other = std::env::var_os("BASELINE_SOURCES").context("set BASELINE_SOURCES")?;
+            baseline::build(root, Path::new(&other))
+        }
+        "growth" => growth::measure(root),
+        "refresh" => refresh::measure(root),
+        "corpus" => corpus::measure(root),
+        "faults" => faults(),
+        "takeover" => takeover::measure(root),
+        "beside" => beside::measure(root),
+        "install" => install::measure(root),
+        "live" => live::measure(root),
+        other => anyhow::bail!("`{other}` is not a part: choose from {PARTS}"),
+    }
+}
+
+/// Prints the fault matrix.
 fn faults() -> Result<()> {
     // Most cells wait for time to pass: all of them take minutes.
     let bar = corpus::bar(0)?;

@@ -3,8 +3,8 @@
 //! The single reads are those of the provider in the folder `BASELINE`, or else those of the same provider.
 
 use crate::api::Api;
-use crate::plan::{Ground, ours};
 use crate::takeover::server::output;
+use crate::workspace::{Workspace, zones};
 use anyhow::{Result, ensure};
 use serde_json::Value as Json;
 use std::path::{Path, PathBuf};
@@ -23,7 +23,7 @@ resources:
 ";
 
 pub fn measure(root: &Path) -> Result<()> {
-    if crate::plan::without_terraform("refresh") {
+    if crate::workspace::without_terraform("refresh") {
         return Ok(());
     }
     let scratch = tempfile::tempdir()?;
@@ -54,12 +54,12 @@ fn install(root: &Path, folder: &Path) -> Result<PathBuf> {
 
 /// The requests and the seconds of a plan, which fails if it has changes.
 fn plan(provider: PathBuf, argument: &str) -> Result<(usize, f64)> {
-    let (ground, api) = (Ground::of(provider)?, Api::start()?);
-    let text = ours(&api.endpoint()).replace("endpoint =", &format!("{argument}\nendpoint ="));
-    ground.run_times(1, "zones", &text, &["terraform", "apply", "-auto-approve"])?;
+    let (workspace, api) = (Workspace::of(provider)?, Api::start()?);
+    let text = zones(&api.endpoint()).replace("endpoint =", &format!("{argument}\nendpoint ="));
+    workspace.run_times(1, "zones", &text, &["terraform", "apply", "-auto-approve"])?;
     api.calls();
     api.limit_rate(RATE);
     let plan = ["terraform", "plan", "-detailed-exitcode"];
-    let cost = ground.run_times(1, "zones", &text, &plan)?;
+    let cost = workspace.run_times(1, "zones", &text, &plan)?;
     Ok((api.calls().values().sum(), cost.wall))
 }

@@ -39,7 +39,7 @@ const CASES: [Case; 2] = [
 ];
 
 pub fn measure(root: &Path) -> Result<()> {
-    if crate::plan::without_terraform("takeover") {
+    if crate::workspace::without_terraform("takeover") {
         return Ok(());
     }
     CASES.iter().try_for_each(|case| compare(root, case))

@@ -43,11 +43,11 @@ fn committed_code_is_fresh() {
 
 /// The facts about the protocol are kept outside the project.
 #[test]
-#[ignore = "needs the reference tables"]
+#[ignore = "needs the corpus"]
 fn proto_files_have_the_whole_protocol() {
-    let table = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../../../shared/reference/protocol/tfplugin6.tsv");
-    let table = fs::read_to_string(table).expect("the protocol table in ../shared/reference");
+    let corpus = std::env::var_os("CORPUS").expect("CORPUS; see tests/corpus/README.md");
+    let table = Path::new(&corpus).join("reference/protocol/tfplugin6.tsv");
+    let table = fs::read_to_string(table).expect("the protocol table");
     let descriptors = protox::compile(["tfplugin6.proto"], [wire_crate().join("proto")]).unwrap();
     let mut found = BTreeSet::new();
     for file in descriptors

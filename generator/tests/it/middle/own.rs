@@ -135,8 +135,8 @@ fn prefect() {
 #[test]
 #[ignore = "needs the corpus"]
 fn prefect_in_its_own_words() {
-    let path = project().join("../shared/specs/prefect/schema.json");
-    let text = std::fs::read_to_string(path).expect("the corpus in ../shared/specs");
+    let path = crate::corpus::document("prefect/schema.json");
+    let text = std::fs::read_to_string(path).expect("a document");
     let provider = model(&text);
     for name in [
         "variable",

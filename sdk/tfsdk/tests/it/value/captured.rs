@@ -1,16 +1,12 @@
 //! Values as a real Terraform sends them: read, and written again to the same bytes.
 
 use super::hexadecimal::{bytes, text_of};
-use std::path::Path;
 use tfsdk::Type;
 use tfsdk::value::msgpack;
 
 #[test]
-#[ignore = "needs the reference tables"]
 fn captured_values_come_back_byte_for_byte() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../../../shared/reference/protocol/codec-vectors.tsv");
-    let text = std::fs::read_to_string(file).expect("the captured values in ../shared/reference");
+    let text = include_str!("captured.tsv");
     let mut count = 0;
     for line in text.lines().skip(2) {
         let columns: Vec<_> = line.split('\t').collect();

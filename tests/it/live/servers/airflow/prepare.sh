@@ -1,4 +1,4 @@
 # shellcheck shell=bash
-cp "$SHARED/servers/airflow/openapi.json" document
+copy_document servers/airflow/openapi.json
 export RESOURCES="pool variable connection"
 export AIRFLOW_USERNAME=$USERNAME AIRFLOW_PASSWORD=$PASSWORD

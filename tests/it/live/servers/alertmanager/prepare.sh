@@ -1,3 +1,3 @@
 # shellcheck shell=bash
-cp "$SHARED/servers/alertmanager/openapi.yaml" document
+copy_document servers/alertmanager/openapi.yaml
 export RESOURCES=silence

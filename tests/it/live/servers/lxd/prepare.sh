@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-cp "$SHARED/servers/lxd/openapi.yaml" document
+copy_document servers/lxd/openapi.yaml
 export RESOURCES="project profile certificate n1_0 network network_acl network_zone network_zone_record storage_pool
   storage_pool_volume_by_volume volume_snapshot volume_backup instance instance_metadata instance_snapshot instance_backup image image_alias"
 

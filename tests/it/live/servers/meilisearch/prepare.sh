@@ -1,4 +1,4 @@
 # shellcheck shell=bash
-cp "$SHARED/specs/meilisearch/open-api.json" document
+copy_document specs/meilisearch/open-api.json
 export RESOURCES="index key index_settings synonyms typo_tolerance"
 export MEILISEARCH_TOKEN=$TOKEN
