@@ -4,10 +4,7 @@ use crate::client::Limits;
 use crate::declaration::{Endpoint, Provider, Resource, bearer};
 use crate::resource::RestResourceType;
 use crate::{Client, RestProvider};
-use axum::body::{Body, to_bytes};
-use axum::extract::Request;
-use axum::http::StatusCode;
-use axum::response::Response;
+use fake_api::FakeApi;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfsdk::provider::{ConfigureRequest, Provider as _};
@@ -15,103 +12,30 @@ use tfsdk::resource::{CreateRequest, CreateResponse, ReadRequest, ReadResponse, 
 use tfsdk::resource::{DeleteRequest, DeleteResponse, UpdateRequest, UpdateResponse};
 use tfsdk::{Context, Diagnostics, PrivateState, Value};
 
-/// A request as it arrived.
-#[derive(Clone, Debug)]
-pub(crate) struct Call {
-    /// `POST /drinks?x=1`
-    pub line: String,
-    pub headers: axum::http::HeaderMap,
-    pub body: String,
-    /// How many requests with the same line came before.
-    pub before: usize,
-}
-
-/// What the API answers.
-#[derive(Clone, Debug)]
-pub(crate) struct Answer {
-    pub status: u16,
-    pub headers: Vec<(&'static str, String)>,
-    pub body: Vec<u8>,
-    pub delay: Duration,
-}
+pub(crate) use fake_api::{Request as Call, Response as Answer};
 
 pub(crate) fn answer(status: u16, body: impl Into<Vec<u8>>) -> Answer {
-    Answer {
-        status,
-        headers: Vec::new(),
-        body: body.into(),
-        delay: Duration::ZERO,
-    }
+    Answer::raw(status, body)
 }
 
-impl Answer {
-    pub(crate) fn header(mut self, name: &'static str, value: impl Into<String>) -> Self {
-        self.headers.push((name, value.into()));
-        self
-    }
-
-    pub(crate) fn after(mut self, milliseconds: u64) -> Self {
-        self.delay = Duration::from_millis(milliseconds);
-        self
-    }
-}
-
-#[derive(Clone, Debug)]
 pub(crate) struct Mock {
     pub address: String,
-    calls: Arc<Mutex<Vec<Call>>>,
+    api: FakeApi,
 }
 
 impl Mock {
-    pub(crate) async fn start(answers: impl Fn(&Call) -> Answer + Send + Sync + 'static) -> Self {
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let address = format!("http://{}", listener.local_addr().unwrap());
-        let calls = Arc::<Mutex<Vec<Call>>>::default();
-        let seen = calls.clone();
-        let answers = Arc::new(answers);
-        let router = axum::Router::new().fallback(move |request: Request| {
-            let (seen, answers) = (seen.clone(), answers.clone());
-            async move {
-                let line = format!("{} {}", request.method(), request.uri());
-                let headers = request.headers().clone();
-                let body = to_bytes(request.into_body(), usize::MAX).await.unwrap();
-                let body = String::from_utf8_lossy(&body).into_owned();
-                let answer = {
-                    let mut seen = seen.lock().unwrap();
-                    let before = seen.iter().filter(|call| call.line == line).count();
-                    let call = Call {
-                        line,
-                        headers,
-                        body,
-                        before,
-                    };
-                    seen.push(call.clone());
-                    answers(&call)
-                };
-                tokio::time::sleep(answer.delay).await;
-                let mut response = Response::new(Body::from(answer.body));
-                *response.status_mut() = StatusCode::from_u16(answer.status).unwrap();
-                for (name, value) in answer.headers {
-                    response.headers_mut().insert(name, value.parse().unwrap());
-                }
-                response
-            }
-        });
-        tokio::spawn(async move { axum::serve(listener, router).await });
-        Self { address, calls }
+    pub(crate) async fn start(respond: impl Fn(&Call) -> Answer + Send + 'static) -> Self {
+        let api = FakeApi::with_log(move |request, _| respond(request));
+        let address = api.url.clone();
+        Self { address, api }
     }
 
     pub(crate) fn calls(&self) -> Vec<Call> {
-        self.calls.lock().unwrap().clone()
+        self.api.requests()
     }
 
-    /// `POST /drinks {"name":"Tea"}`
     pub(crate) fn lines(&self) -> Vec<String> {
-        let calls = self.calls();
-        let lines = calls
-            .iter()
-            .map(|call| format!("{} {}", call.line, call.body));
-        lines.map(|line| line.trim().to_owned()).collect()
+        self.calls().iter().map(Call::summary).collect()
     }
 }
 

@@ -1,16 +1,14 @@
 //! A long list is never in memory as a whole. One test alone, since it measures its process.
 #![cfg(target_os = "linux")]
 
-#[path = "it/serving.rs"]
-mod serving;
+#[path = "it/attach.rs"]
+mod attach;
 
-use axum::http::Uri;
+use fake_api::{FakeApi, Request, Response};
 use serde_json::json;
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     DataSource, Endpoint, Provider, get, integer, offset, search, string,
 };
-use tfsdk_testing::Core;
 
 static PROVIDER: Provider = Provider::new(
     "kiosk",
@@ -36,13 +34,13 @@ static DRINK: DataSource = DataSource::one(
     &["name"],
 ));
 
-async fn answer(uri: Uri) -> String {
+fn body(request: &Request) -> String {
     let drink = |id: u32| format!(r#"{{"id": {id}, "name": "drink {id}"}}"#);
-    let last = |text: &str| -> u32 { text.rsplit(['/', '=']).next().unwrap().parse().unwrap() };
-    let Some(from) = uri.query().map(last) else {
-        return drink(last(uri.path()));
+    let last = |text: &str| -> u32 { text.rsplit('/').next().unwrap().parse().unwrap() };
+    let Some(from) = request.query("from").as_deref().map(last) else {
+        return drink(last(request.path()));
     };
-    let page: Vec<_> = (from..last(uri.path())).take(500).map(drink).collect();
+    let page: Vec<_> = (from..last(request.path())).take(500).map(drink).collect();
     format!("[{}]", page.join(","))
 }
 
@@ -55,10 +53,8 @@ fn peak() -> u64 {
 
 #[tokio::test]
 async fn a_lookup_among_a_hundred_thousand_needs_no_more_than_among_two_thousand() {
-    let address = serving::serve(axum::Router::new().fallback(answer));
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
+    let api = FakeApi::with_log(|request, _| Response::raw(200, body(request)));
+    let mut core = attach::attach(&PROVIDER, &api.url).await;
     let mut peaks = Vec::new();
     for length in [2_000, 100_000] {
         let config = json!({"length": length, "name": format!("drink {}", length - 1)});

@@ -3,17 +3,13 @@
 
 mod declaration;
 
-use crate::waiting::server::{Call, Reply, Server, reply};
-use serde_json::{Value, json};
-use tfsdk_rest::RestProvider;
+use crate::attach::attach;
+use fake_api::{FakeApi, Log, Request, Response};
+use serde_json::json;
 use tfsdk_testing::{Core, Failure};
 
-async fn core(server: &Server) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&declaration::PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    let config = json!({"endpoint": server.address});
-    core.configure(config).await.unwrap();
-    core
+async fn core(server: &FakeApi) -> Core {
+    attach(&declaration::PROVIDER, &server.url).await
 }
 
 fn errors(failure: Failure) -> String {
@@ -27,22 +23,22 @@ fn errors(failure: Failure) -> String {
     }
 }
 
-fn stirring(call: &Call, last: &str) -> Reply {
+fn stirring(call: &Request, last: &str) -> Response {
     match call.line.as_str() {
         "POST /drinks/a%2F7/stir" => {
             let began = json!({"message": "with a spoon", "check": 3});
-            reply(202, began).header("Location", "/jobs/1")
+            Response::new(202, began).header("Location", "/jobs/1")
         }
-        "GET /jobs/1" if call.before < 2 => reply(200, json!({"state": "STIRRING"})),
-        "GET /jobs/1" => reply(200, json!({"state": last, "why": "too fast"})),
-        "GET /drinks/a%2F7/checks/3" => reply(200, Value::Null),
-        _ => reply(404, Value::Null),
+        "GET /jobs/1" if call.before < 2 => Response::new(200, json!({"state": "STIRRING"})),
+        "GET /jobs/1" => Response::new(200, json!({"state": last, "why": "too fast"})),
+        "GET /drinks/a%2F7/checks/3" => Response::empty(200),
+        _ => Response::empty(404),
     }
 }
 
 #[tokio::test]
 async fn an_action_tells_how_far_it_is() {
-    let server = Server::start(|call| stirring(call, "STIRRED"));
+    let server = FakeApi::with_log(|call, _| stirring(call, "STIRRED"));
     let mut core = core(&server).await;
     let config = json!({"drink_id": "a/7", "times": 3});
     let said = core.invoke("kiosk_drink_stir", config).await.unwrap();
@@ -60,7 +56,7 @@ async fn an_action_tells_how_far_it_is() {
 
 #[tokio::test]
 async fn what_fails_later_is_an_error_with_the_reason() {
-    let server = Server::start(|call| stirring(call, "SPILLED"));
+    let server = FakeApi::with_log(|call, _| stirring(call, "SPILLED"));
     let mut core = core(&server).await;
     let config = json!({"drink_id": "a/7"});
     let failure = core.invoke("kiosk_drink_stir", config).await.unwrap_err();
@@ -72,8 +68,8 @@ async fn what_fails_later_is_an_error_with_the_reason() {
 
 #[tokio::test]
 async fn a_time_limit_of_the_configuration_holds() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "GET /jobs/1" => reply(200, json!({"state": "STIRRING"})),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "GET /jobs/1" => Response::new(200, json!({"state": "STIRRING"})),
         _ => stirring(call, "STIRRED"),
     });
     let mut core = core(&server).await;
@@ -85,10 +81,10 @@ async fn a_time_limit_of_the_configuration_holds() {
 
 #[tokio::test]
 async fn refusals_say_what_the_server_said() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /clean?quietly=true" => reply(422, json!({"message": "k3y has no mop"})),
-        "POST /clean" => reply(200, json!({"message": "done, k3y", "dust": {"grams": 12}})),
-        _ => reply(404, Value::Null),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "POST /clean?quietly=true" => Response::new(422, json!({"message": "k3y has no mop"})),
+        "POST /clean" => Response::new(200, json!({"message": "done, k3y", "dust": {"grams": 12}})),
+        _ => Response::empty(404),
     });
     let mut core = core(&server).await;
     let loud = json!({"key": "k3y"});
@@ -109,21 +105,21 @@ async fn refusals_say_what_the_server_said() {
     assert!(text.contains("Check the action's arguments"), "{text}");
 }
 
-fn sessions(call: &Call) -> Reply {
+fn sessions(call: &Request, _: &Log) -> Response {
     match call.line.as_str() {
-        "POST /sessions" => reply(
+        "POST /sessions" => Response::new(
             201,
             json!({"id": format!("s{}", call.before), "key": "k3y", "left": 1200}),
         ),
-        "POST /sessions/s0/renew" => reply(200, json!({"left": 3600})),
-        line if line.starts_with("DELETE") => reply(204, Value::Null),
-        _ => reply(404, Value::Null),
+        "POST /sessions/s0/renew" => Response::new(200, json!({"left": 3600})),
+        line if line.starts_with("DELETE") => Response::empty(204),
+        _ => Response::empty(404),
     }
 }
 
 #[tokio::test]
 async fn a_session_lasts_as_long_as_the_run() {
-    let server = Server::start(sessions);
+    let server = FakeApi::with_log(sessions);
     let mut core = core(&server).await;
     let config = json!({"user": "ann"});
     let mut opened = core.open("kiosk_session", config).await.unwrap();

@@ -1,10 +1,8 @@
 //! Answers that say otherwise than was planned, under Terraform's rules and in process.
 
-use crate::serving;
-use axum::Router;
-use axum::http::{Method, StatusCode, Uri};
+use crate::attach::attach;
+use fake_api::{FakeApi, Response};
 use serde_json::json;
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     Attribute, Binding, DataSource, Endpoint, Provider, Resource, delete, get, integer, post,
     string,
@@ -34,28 +32,18 @@ static PROVIDER: Provider = Provider::new(
     get("/drinks"),
 )]);
 
-/// An API that makes ids its own.
-async fn answer(method: Method, uri: Uri) -> (StatusCode, String) {
-    let stand = r#"{"code": "ABC"}"#.to_owned();
-    match (method.as_str(), uri.path()) {
-        ("POST", "/stands") => (StatusCode::CREATED, stand),
-        ("GET" | "DELETE", "/stands/ABC") => (StatusCode::OK, stand),
-        ("GET", "/drinks") => {
-            let drinks = (0..40_000).map(|id| format!(r#"{{"id": {id}, "name": "n{id}"}}"#));
-            let drinks: Vec<_> = drinks.collect();
-            (StatusCode::OK, format!("[{}]", drinks.join(",")))
-        }
-        _ => (StatusCode::NOT_FOUND, String::new()),
-    }
-}
-
+/// The API changes the case of ids.
 async fn core() -> Core {
-    let router = Router::new().fallback(answer);
-    let address = serving::serve(router);
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
-    core
+    let api = FakeApi::with_log(|request, _| match (request.method(), request.path()) {
+        ("POST", "/stands") => Response::new(201, json!({"code": "ABC"})),
+        ("GET" | "DELETE", "/stands/ABC") => Response::new(200, json!({"code": "ABC"})),
+        ("GET", "/drinks") => {
+            let drinks = (0..40_000).map(|id| json!({"id": id, "name": format!("n{id}")}));
+            Response::new(200, drinks.collect())
+        }
+        _ => Response::empty(404),
+    });
+    attach(&PROVIDER, &api.url).await
 }
 
 #[tokio::test]

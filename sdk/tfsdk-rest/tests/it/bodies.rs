@@ -3,9 +3,10 @@
 
 mod server;
 
+use crate::attach::attach;
+use fake_api::Request;
 use serde_json::{Value, json};
-use server::{Coding, Received, Server, form, part};
-use tfsdk_rest::RestProvider;
+use server::Coding;
 use tfsdk_rest::declaration::{
     Attribute, Binding, Body, Endpoint, Provider, Resource, STRING, bytes_of, delete, file, get,
     integer, list, number, object, post, put, string, text_of,
@@ -107,14 +108,6 @@ static PROVIDER: Provider = Provider::new(
     &Resource::new("kiosk_sum", SUM, &BY_JSON),
 ]);
 
-async fn core(server: &Server) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    let config = json!({"endpoint": server.address()});
-    core.configure(config).await.unwrap();
-    core
-}
-
 /// Makes it, finds it as planned, changes it, and takes it away.
 async fn live(core: &mut Core, address: &str, first: Value, second: Value) {
     for config in [first, second] {
@@ -127,11 +120,11 @@ async fn live(core: &mut Core, address: &str, first: Value, second: Value) {
 
 #[tokio::test]
 async fn nested_forms_arrive_with_brackets() {
-    let server = Server::start(Coding::None, |received| {
-        assert_eq!(received.media_type, FORM);
+    let server = server::start(Coding::None, |request| {
+        assert_eq!(request.header("content-type"), FORM);
         let mut order = json!({"id": "1"});
         let mut tags = Vec::new();
-        for (name, value) in form(&received.body) {
+        for (name, value) in request.form() {
             match name.as_str() {
                 "name" => order["name"] = json!(value),
                 "address[city]" => order["address"]["city"] = json!(value),
@@ -143,7 +136,7 @@ async fn nested_forms_arrive_with_brackets() {
         order["tags"] = json!(tags);
         order.to_string().into_bytes()
     });
-    let mut core = core(&server).await;
+    let mut core = attach(&PROVIDER, &server.url).await;
     let first = json!({
         "name": "Tea & cake = 50 % [off]",
         "address": {"city": "Zürich", "zip": "8001"},
@@ -155,31 +148,33 @@ async fn nested_forms_arrive_with_brackets() {
 
 #[tokio::test]
 async fn files_arrive_as_parts_of_a_form() {
-    let server = Server::start(Coding::None, |received| {
+    let server = server::start(Coding::None, |request| {
         let mut picture = json!({"id": "1"});
-        if let Some(boundary) = received
-            .media_type
-            .strip_prefix("multipart/form-data; boundary=")
-        {
-            let (head, image) = part(&received.body, boundary, "image");
+        if let Some(parts) = request.parts() {
+            assert!(
+                request
+                    .header("content-type")
+                    .starts_with("multipart/form-data; boundary=")
+            );
+            let part = |name: &str| parts.iter().find(|part| part.name == name).unwrap();
+            let head = &part("image").headers;
             assert!(
                 head.contains("filename=") && head.contains("image/png"),
                 "{head}"
             );
-            assert_eq!(image, b"\x89PNG\r\n--\x00\xff");
-            let (_, title) = part(&received.body, boundary, "title");
-            picture["title"] = json!(String::from_utf8(title).unwrap());
-            let (head, address) = part(&received.body, boundary, "address");
+            assert_eq!(part("image").content, b"\x89PNG\r\n--\x00\xff");
+            picture["title"] = json!(str::from_utf8(&part("title").content).unwrap());
+            let head = &part("address").headers;
             assert!(head.contains("application/json"), "{head}");
-            picture["address"] = serde_json::from_slice(&address).unwrap();
+            picture["address"] = serde_json::from_slice(&part("address").content).unwrap();
         } else {
-            let body: Value = serde_json::from_slice(&received.body).unwrap();
+            let body: Value = serde_json::from_slice(&request.bytes).unwrap();
             picture["title"] = body["title"].clone();
             picture["address"] = body["address"].clone();
         }
         picture.to_string().into_bytes()
     });
-    let mut core = core(&server).await;
+    let mut core = attach(&PROVIDER, &server.url).await;
     let picture = |title: &str| json!({"title": title, "image": "iVBORw0KLS0A/w==", "address": {"city": "Bern"}});
     let (first, second) = (picture("A \"tea\"\r\nset"), picture("Coffee"));
     live(&mut core, "kiosk_picture.tea", first, second).await;
@@ -194,11 +189,11 @@ async fn files_arrive_as_parts_of_a_form() {
 #[tokio::test]
 async fn a_text_is_its_own_body_both_ways() {
     for coding in [Coding::None, Coding::Gzip, Coding::Deflate] {
-        let server = Server::start(coding, |received| {
-            assert_eq!(received.media_type, "text/plain");
-            received.body.clone()
+        let server = server::start(coding, |request| {
+            assert_eq!(request.header("content-type"), "text/plain");
+            request.bytes.clone()
         });
-        let mut core = core(&server).await;
+        let mut core = attach(&PROVIDER, &server.url).await;
         let note = |content: &str| json!({"name": "tea", "content": content});
         let (first, second) = (note("a: {b}\n# ü\n"), note("\"7\""));
         live(&mut core, "kiosk_note.tea", first, second).await;
@@ -208,14 +203,14 @@ async fn a_text_is_its_own_body_both_ways() {
 #[tokio::test]
 async fn bytes_are_their_own_body_both_ways() {
     for coding in [Coding::None, Coding::Gzip] {
-        let server = Server::start(coding, |received| {
+        let server = server::start(coding, |request| {
             assert!(matches!(
-                &received.body[..],
+                &request.bytes[..],
                 b"\xff\x00" | b"\xef\xbb\xbf\x80"
             ));
-            received.body.clone()
+            request.bytes.clone()
         });
-        let mut core = core(&server).await;
+        let mut core = attach(&PROVIDER, &server.url).await;
         let blob = |content: &str| json!({"name": "tea", "content": content});
         live(&mut core, "kiosk_blob.tea", blob("/wA="), blob("77u/gA==")).await;
     }
@@ -224,9 +219,8 @@ async fn bytes_are_their_own_body_both_ways() {
 const LONG: &str = "0.1000000000000000055511151231257827021181583404541015625001";
 
 /// Adds the id and, unless the body has it, `long`, without a look at the numbers.
-fn summed(received: &Received) -> Vec<u8> {
-    let body = String::from_utf8(received.body.clone()).unwrap();
-    let members = body.strip_prefix('{').unwrap();
+fn summed(request: &Request) -> Vec<u8> {
+    let members = request.body.strip_prefix('{').unwrap();
     let long = match members.contains("\"long\"") {
         true => String::new(),
         false => format!("\"long\":{LONG},"),
@@ -237,8 +231,8 @@ fn summed(received: &Received) -> Vec<u8> {
 #[tokio::test]
 async fn numbers_keep_all_digits_both_ways() {
     for coding in [Coding::None, Coding::Gzip, Coding::Deflate] {
-        let server = Server::start(coding, summed);
-        let mut core = core(&server).await;
+        let server = server::start(coding, summed);
+        let mut core = attach(&PROVIDER, &server.url).await;
         let sum =
             |note: &str| json!({"large": "9223372036854775807", "huge": "1e400", "note": note});
         core.apply("kiosk_sum.tea", sum("a")).await.unwrap();
@@ -253,7 +247,7 @@ async fn numbers_keep_all_digits_both_ways() {
             "{state}"
         );
         core.apply("kiosk_sum.tea", sum("b")).await.unwrap();
-        let bodies = server.bodies();
+        let bodies = server.take_writes();
         let [made, changed] = &bodies[..] else {
             panic!("{bodies:?}")
         };
@@ -273,15 +267,15 @@ async fn numbers_keep_all_digits_both_ways() {
 
 #[tokio::test]
 async fn half_of_a_compressed_answer_loses_nothing() {
-    let server = Server::start(Coding::Gzip, summed);
-    let mut core = core(&server).await;
+    let server = server::start(Coding::Gzip, summed);
+    let mut core = attach(&PROVIDER, &server.url).await;
     let sum = json!({"large": 7, "huge": "1e400"});
     core.apply("kiosk_sum.tea", sum.clone()).await.unwrap();
-    server.cut_off();
+    server.state().is_truncated = true;
     let failure = core.refresh("kiosk_sum.tea").await.unwrap_err().to_string();
     assert!(failure.contains("was truncated"), "{failure}");
     assert!(!core.state("kiosk_sum.tea").unwrap().tainted);
-    server.heal();
+    server.state().is_truncated = false;
     core.plan("kiosk_sum.tea", sum)
         .await
         .unwrap()

@@ -1,18 +1,12 @@
 //! Changes that send back the version which they are meant for, in their body.
 
-use crate::serving;
-use axum::Router;
-use axum::body::{Body, to_bytes};
-use axum::extract::Request;
-use axum::response::Response;
+use crate::attach::attach;
+use fake_api::{FakeApi, Request, Response};
 use serde_json::{Value, json};
-use std::sync::{Arc, Mutex};
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     self, Attribute, Binding, Endpoint, IfMatch, Provider, Resource, delete, get, integer, patch,
     post, put, string,
 };
-use tfsdk_testing::Core;
 
 static DRINK: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
@@ -58,8 +52,9 @@ struct Drink {
 }
 
 impl Drink {
-    fn answer(&mut self, method: &str, body: &Value) -> (u16, Value) {
-        match method {
+    fn respond(&mut self, request: &Request) -> Response {
+        let body = request.json();
+        match request.method() {
             "POST" => (self.name, self.revision) = (body["name"].clone(), 1),
             "PUT" | "PATCH" => {
                 let (name, revision) = match body.as_array().map(Vec::as_slice) {
@@ -74,44 +69,23 @@ impl Drink {
                     Some(other) => panic!("{other:?}"),
                 };
                 if *revision != json!(self.revision) {
-                    return (409, json!({"message": "another revision"}));
+                    return Response::new(409, json!({"message": "another revision"}));
                 }
                 self.name = name.clone();
                 self.revision += 1;
             }
-            "DELETE" => self.name = Value::Null,
+            "DELETE" => {
+                self.name = Value::Null;
+                return Response::empty(204);
+            }
             _ => {}
         }
+        let drink = json!({"id": "7", "name": self.name, "revision": self.revision});
         match self.name.is_null() {
-            true => (404, Value::Null),
-            false => (
-                200,
-                json!({"id": "7", "name": self.name, "revision": self.revision}),
-            ),
+            true => Response::empty(404),
+            false => Response::new(200, drink),
         }
     }
-}
-
-async fn start() -> (Arc<Mutex<Drink>>, Core) {
-    let drink = Arc::<Mutex<Drink>>::default();
-    let served = drink.clone();
-    let router = Router::new().fallback(move |request: Request| {
-        let drink = served.clone();
-        async move {
-            let method = request.method().as_str().to_owned();
-            let body = to_bytes(request.into_body(), 1 << 16).await.unwrap();
-            let body = serde_json::from_slice(&body).unwrap_or_default();
-            let (status, json) = drink.lock().unwrap().answer(&method, &body);
-            let status = if method == "DELETE" { 204 } else { status };
-            let response = Response::builder().status(status);
-            response.body(Body::from(json.to_string())).unwrap()
-        }
-    });
-    let address = serving::serve(router);
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
-    (drink, core)
 }
 
 fn named(name: &str) -> Value {
@@ -121,16 +95,14 @@ fn named(name: &str) -> Value {
 #[tokio::test]
 async fn who_was_first_is_not_overwritten() {
     for address in ["kiosk_drink.tea", "kiosk_cup.tea", "kiosk_keg.tea"] {
-        let (drink, mut core) = start().await;
+        let api = FakeApi::start(Drink::default(), Drink::respond);
+        let mut core = attach(&PROVIDER, &api.url).await;
         core.apply(address, named("Tea")).await.unwrap();
         core.apply(address, named("Green tea")).await.unwrap();
         assert_eq!(core.state(address).unwrap().get("/revision"), json!(2));
         let plan = core.plan(address, named("Chai")).await.unwrap();
-        {
-            let mut drink = drink.lock().unwrap();
-            drink.name = json!("Coffee");
-            drink.revision = 9;
-        }
+        api.state().name = json!("Coffee");
+        api.state().revision = 9;
         let failure = core.apply_plan(&plan, named("Chai")).await.unwrap_err();
         let text = failure.to_string();
         assert!(
@@ -139,7 +111,7 @@ async fn who_was_first_is_not_overwritten() {
                 && text.contains("(`revision`)"),
             "{address}: {text}"
         );
-        assert_eq!(drink.lock().unwrap().name, json!("Coffee"), "{address}");
+        assert_eq!(api.state().name, json!("Coffee"), "{address}");
         assert_eq!(
             core.state(address).unwrap().get("/name"),
             json!("Green tea")

@@ -1,16 +1,12 @@
 //! Objects that are elements of a parent document: others survive, whoever writes at the same time.
 
-use crate::serving;
-use axum::http::{HeaderMap, Method, StatusCode, Uri};
-use axum::response::{IntoResponse, Response};
+use crate::attach::attach;
+use fake_api::{FakeApi, Request, Response};
 use serde_json::{Value as Json, json};
-use std::sync::{Arc, Mutex};
-use std::time::Duration;
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Provider, Resource, element, get, integer, put, string,
 };
-use tfsdk_testing::{Action, Core};
+use tfsdk_testing::Action;
 
 static PROVIDER: Provider = Provider::new(
     "kiosk",
@@ -45,7 +41,7 @@ static BINDING: Binding = Binding::new()
     .import_id("{stand}/{name}");
 
 #[derive(Debug, Default)]
-struct Store {
+struct Stand {
     stand: Json,
     version: u64,
     writes: u64,
@@ -53,61 +49,35 @@ struct Store {
     races: u64,
 }
 
-type Shared = Arc<Mutex<Store>>;
-
-/// A stand with a version. Answers take a moment, so that two who do not take turns meet.
-async fn start(stand: Json) -> (Shared, String) {
-    let store = Arc::new(Mutex::new(Store {
-        stand,
-        ..Store::default()
-    }));
-    let kept = store.clone();
-    let answer = move |method: Method, uri: Uri, headers: HeaderMap, body: String| {
-        let kept = kept.clone();
-        async move {
-            tokio::time::sleep(Duration::from_millis(20)).await;
-            answer(&mut kept.lock().unwrap(), &method, &uri, &headers, &body)
-        }
+/// Responses are delayed, so that writers without a lock overlap.
+fn start() -> FakeApi<Stand> {
+    let state = Stand {
+        stand: stand(),
+        ..Stand::default()
     };
-    let router = axum::Router::new().fallback(answer);
-    let address = serving::serve(router);
-    (store, address)
+    FakeApi::start(state, |state, request| respond(state, request).after(20))
 }
 
-fn answer(
-    store: &mut Store,
-    method: &Method,
-    uri: &Uri,
-    headers: &HeaderMap,
-    body: &str,
-) -> Response {
-    if uri.path() != "/stands/north" {
-        return StatusCode::NOT_FOUND.into_response();
+fn respond(state: &mut Stand, request: &Request) -> Response {
+    if request.path() != "/stands/north" {
+        return Response::empty(404);
     }
-    if method == "PUT" {
-        store.writes += 1;
-        if store.races > 0 {
-            store.races -= 1;
-            store.version += 1;
-            let rules = store.stand["rules"].as_array_mut().unwrap();
-            rules.push(json!({"name": format!("raced {}", store.version)}));
+    if request.method() == "PUT" {
+        state.writes += 1;
+        if state.races > 0 {
+            state.races -= 1;
+            state.version += 1;
+            let rules = state.stand["rules"].as_array_mut().unwrap();
+            rules.push(json!({"name": format!("raced {}", state.version)}));
         }
-        let version = format!("\"{}\"", store.version);
-        if headers.get("if-match").map(|tag| tag.as_bytes()) != Some(version.as_bytes()) {
-            return StatusCode::PRECONDITION_FAILED.into_response();
+        if request.header("if-match") != format!("\"{}\"", state.version) {
+            return Response::empty(412);
         }
-        store.stand = serde_json::from_str(body).unwrap();
-        store.version += 1;
+        state.stand = request.json();
+        state.version += 1;
     }
-    let tag = [("etag", format!("\"{}\"", store.version))];
-    (tag, axum::Json(json!({"stand": store.stand}))).into_response()
-}
-
-async fn core(address: &str) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
-    core
+    let etag = format!("\"{}\"", state.version);
+    Response::new(200, json!({"stand": state.stand})).header("etag", etag)
 }
 
 fn stand() -> Json {
@@ -123,14 +93,14 @@ fn rule(name: &str, limit: u64) -> Json {
 
 #[tokio::test]
 async fn an_element_lives_beside_others() {
-    let (store, address) = start(stand()).await;
-    let mut core = core(&address).await;
+    let api = start();
+    let mut core = attach(&PROVIDER, &api.url).await;
     let tea = "kiosk_rule.tea";
     core.apply(tea, rule("tea", 3)).await.unwrap();
     core.refresh(tea).await.unwrap();
     core.plan(tea, rule("tea", 3)).await.unwrap().expect_empty();
     // What somebody has added to it survives a change.
-    store.lock().unwrap().stand["rules"][1]["note"] = json!("seen");
+    api.state().stand["rules"][1]["note"] = json!("seen");
     core.apply(tea, rule("tea", 4)).await.unwrap();
     let expected = json!({
         "title": "North",
@@ -139,7 +109,7 @@ async fn an_element_lives_beside_others() {
             {"name": "tea", "limit": 4, "note": "seen"},
         ],
     });
-    assert_eq!(store.lock().unwrap().stand, expected);
+    assert_eq!(api.state().stand, expected);
 
     let state = core.state(tea).unwrap().json();
     core.set_state(tea, None);
@@ -148,34 +118,34 @@ async fn an_element_lives_beside_others() {
     core.plan(tea, rule("tea", 4)).await.unwrap().expect_empty();
 
     // Taken out by hand, it is made again.
-    store.lock().unwrap().stand["rules"] = json!([{"name": "old"}]);
+    api.state().stand["rules"] = json!([{"name": "old"}]);
     core.refresh(tea).await.unwrap();
     let plan = core.plan(tea, rule("tea", 4)).await.unwrap();
     plan.expect(Action::Create);
     core.apply_plan(&plan, rule("tea", 4)).await.unwrap();
     core.destroy(tea).await.unwrap();
     let left = json!({"title": "North", "rules": [{"name": "old"}]});
-    assert_eq!(store.lock().unwrap().stand, left);
+    assert_eq!(api.state().stand, left);
 }
 
 #[tokio::test]
 async fn elements_written_at_once_do_not_lose_each_other() {
-    let (store, address) = start(stand()).await;
+    let api = start();
     let names = ["a", "b", "c", "d"];
     let mut tasks = tokio::task::JoinSet::new();
     for name in names {
-        let address = address.clone();
+        let url = api.url.clone();
         tasks.spawn(async move {
-            let mut core = core(&address).await;
+            let mut core = attach(&PROVIDER, &url).await;
             let resource = format!("kiosk_rule.{name}");
             core.apply(&resource, rule(name, 1)).await.unwrap();
             core
         });
     }
     let cores = tasks.join_all().await;
-    assert_eq!(store.lock().unwrap().writes, 4, "they took turns");
-    let found = |store: &Shared| {
-        let store = store.lock().unwrap();
+    assert_eq!(api.state().writes, 4, "they took turns");
+    let found = || {
+        let store = api.state();
         let rules = store.stand["rules"].as_array().unwrap().iter();
         let mut found: Vec<String> = rules
             .map(|rule| rule["name"].as_str().unwrap().to_owned())
@@ -183,7 +153,7 @@ async fn elements_written_at_once_do_not_lose_each_other() {
         found.sort();
         found
     };
-    assert_eq!(found(&store), ["a", "b", "c", "d", "old"]);
+    assert_eq!(found(), ["a", "b", "c", "d", "old"]);
     let mut tasks = tokio::task::JoinSet::new();
     for mut core in cores {
         tasks.spawn(async move {
@@ -194,16 +164,16 @@ async fn elements_written_at_once_do_not_lose_each_other() {
         });
     }
     tasks.join_all().await;
-    assert_eq!(found(&store), ["old"]);
+    assert_eq!(found(), ["old"]);
 }
 
 #[tokio::test]
 async fn a_race_with_somebody_else_is_run_once_more() {
-    let (store, address) = start(stand()).await;
-    let mut core = core(&address).await;
-    store.lock().unwrap().races = 1;
+    let api = start();
+    let mut core = attach(&PROVIDER, &api.url).await;
+    api.state().races = 1;
     core.apply("kiosk_rule.tea", rule("tea", 1)).await.unwrap();
-    let rules = store.lock().unwrap().stand["rules"].clone();
+    let rules = api.state().stand["rules"].clone();
     let names: Vec<_> = rules
         .as_array()
         .unwrap()
@@ -212,7 +182,7 @@ async fn a_race_with_somebody_else_is_run_once_more() {
         .collect();
     assert_eq!(names, ["old", "raced 1", "tea"]);
 
-    store.lock().unwrap().races = 2;
+    api.state().races = 2;
     let failure = core.apply("kiosk_rule.mate", rule("mate", 1)).await;
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("412"), "{message}");
@@ -225,8 +195,8 @@ async fn a_race_with_somebody_else_is_run_once_more() {
 
 #[tokio::test]
 async fn what_is_there_already_and_what_has_no_parent_is_told() {
-    let (store, address) = start(stand()).await;
-    let mut core = core(&address).await;
+    let api = start();
+    let mut core = attach(&PROVIDER, &api.url).await;
     let failure = core.apply("kiosk_rule.old", rule("old", 2)).await;
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("`name` = \"old\" already"), "{message}");
@@ -236,5 +206,5 @@ async fn what_is_there_already_and_what_has_no_parent_is_told() {
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("GET /stands/south"), "{message}");
     assert!(message.contains("Nothing was changed"), "{message}");
-    assert_eq!(store.lock().unwrap().stand, stand());
+    assert_eq!(api.state().stand, stand());
 }

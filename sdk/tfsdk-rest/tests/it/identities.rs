@@ -4,18 +4,14 @@
 mod declaration;
 pub mod store;
 
+use crate::attach::attach;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use store::Server;
-use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Deferral, Deferrals, unknown};
 
-async fn start() -> (Server, Core) {
-    let server = Server::start();
-    let service = tfsdk::serve::service(RestProvider::new(&declaration::PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": server.address}))
-        .await
-        .unwrap();
+async fn start() -> (FakeApi, Core) {
+    let server = store::server();
+    let core = attach(&declaration::PROVIDER, &server.url).await;
     (server, core)
 }
 
@@ -57,13 +53,13 @@ async fn associations_are_made_noticed_and_taken_away() {
         )
         .await;
         // Taken away elsewhere, it is made again.
-        server.store().objects.remove(path);
+        server.state().remove(path);
         core.refresh(&address).await.unwrap();
         let plan = core.plan(&address, config.clone()).await.unwrap();
         plan.expect(Action::Create);
         core.apply_plan(&plan, config.clone()).await.unwrap();
         core.destroy(&address).await.unwrap();
-        assert!(!server.store().objects.contains_key(path), "{path}");
+        assert!(!server.state().contains_key(path), "{path}");
     }
 }
 
@@ -85,7 +81,7 @@ async fn an_association_that_nothing_reads_is_believed() {
     plan.expect(Action::Replace);
     core.apply_plan(&plan, other).await.unwrap();
     assert_eq!(
-        server.calls(),
+        server.take_lines(),
         [
             "PUT /teams/north/watchers/ann",
             "DELETE /teams/north/watchers/ann",
@@ -93,7 +89,7 @@ async fn an_association_that_nothing_reads_is_believed() {
         ]
     );
     core.destroy(address).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
@@ -102,8 +98,7 @@ async fn what_exists_is_adopted_or_refused() {
     let config = json!({"code": "A", "percent": 10});
     let there = json!({"code": "A", "percent": 5});
     server
-        .store()
-        .objects
+        .state()
         .insert("/coupons/A".to_owned(), there.clone());
     let refused = core.apply("kiosk_refused.a", config.clone()).await;
     let message = refused.unwrap_err().to_string();
@@ -112,7 +107,7 @@ async fn what_exists_is_adopted_or_refused() {
         "{message}"
     );
     assert!(core.state("kiosk_refused.a").is_none());
-    assert_eq!(server.store().objects["/coupons/A"], there);
+    assert_eq!(server.state()["/coupons/A"], there);
 
     let address = "kiosk_adopted.a";
     lives(
@@ -123,12 +118,12 @@ async fn what_exists_is_adopted_or_refused() {
         json!({"code": "A"}),
     )
     .await;
-    assert_eq!(server.store().objects["/coupons/A"], config);
+    assert_eq!(server.state()["/coupons/A"], config);
     core.destroy(address).await.unwrap();
     let address = "kiosk_refused.a";
     lives(&mut core, address, config, "A", json!({"code": "A"})).await;
     core.destroy(address).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
@@ -137,7 +132,7 @@ async fn what_an_operation_has_made_is_found_in_the_list() {
     let address = "kiosk_order.a";
     let config = json!({"name": "Tea"});
     lives(&mut core, address, config, "1", json!({"id": "1"})).await;
-    let calls = server.calls();
+    let calls = server.take_lines();
     let made = calls.iter().take_while(|call| *call != "GET /orders/1");
     let made: Vec<_> = made.collect();
     assert_eq!(
@@ -151,7 +146,7 @@ async fn what_an_operation_has_made_is_found_in_the_list() {
     );
     core.apply(address, json!({"name": "Mate"})).await.unwrap();
     core.destroy(address).await.unwrap();
-    assert!(!server.store().objects.contains_key("/orders/1"));
+    assert!(!server.state().contains_key("/orders/1"));
 }
 
 #[tokio::test]
@@ -171,16 +166,16 @@ async fn a_name_that_stands_for_an_id_stays_as_it_was_written() {
     let state = core.state(address).unwrap().json();
     assert_eq!(state["zone_id_or_name"], "tea.example");
     assert_eq!(state["zone"], "17", "the API says it otherwise");
-    server.calls();
+    server.take_lines();
     let renamed = json!({"zone_id_or_name": "tea.example", "name": "mail"});
     core.apply(address, renamed).await.unwrap();
-    let calls = server.calls();
+    let calls = server.take_lines();
     assert!(
         calls.contains(&"PATCH /zones/tea.example/records/1".to_owned()),
         "{calls:?}"
     );
     core.destroy(address).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
@@ -197,7 +192,7 @@ async fn an_id_deep_inside_identifies_the_object() {
     core.apply_plan(&plan, other).await.unwrap();
     assert_eq!(core.identity(address), Some(json!({"name": "lily"})));
     core.destroy(address).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
@@ -214,7 +209,7 @@ async fn the_one_object_of_a_parent_is_identified_by_the_parent() {
     )
     .await;
     core.destroy(address).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
@@ -223,14 +218,14 @@ async fn an_api_that_is_not_known_yet_is_waited_for() {
     let address = "kiosk_order.a";
     let config = json!({"name": "Tea"});
     core.apply(address, config.clone()).await.unwrap();
-    server.calls();
+    server.take_lines();
     core.set_deferrals(Deferrals::Allowed);
     core.configure(json!({"endpoint": unknown()}))
         .await
         .unwrap();
     let plan = core.plan("kiosk_order.b", config.clone()).await.unwrap();
     assert_eq!(plan.deferral, Some(Deferral::ProviderConfigUnknown));
-    assert!(server.calls().is_empty());
+    assert!(server.take_lines().is_empty());
 
     // Without that, what is new is planned, and what has to be read says what it waits for.
     core.set_deferrals(Deferrals::Refused);
@@ -242,5 +237,5 @@ async fn an_api_that_is_not_known_yet_is_waited_for() {
     let failure = core.refresh(address).await.unwrap_err().to_string();
     assert!(failure.contains("`endpoint`"), "{failure}");
     assert!(failure.contains("after apply"), "{failure}");
-    assert!(server.calls().is_empty());
+    assert!(server.take_lines().is_empty());
 }

@@ -1,17 +1,16 @@
 //! The life of declared resources under Terraform's rules, in process and without a terraform.
 
-use crate::kiosk::api::Api;
+use crate::attach::attach_with;
+use crate::kiosk::api::{self, paths};
 use crate::kiosk::declaration;
+use fake_api::{FakeApi, Response};
 use serde_json::{Value, json};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, unknown};
 
-async fn core(api: &Api) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&declaration::PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    let config = json!({"endpoint": api.address, "token": "t0ken"});
-    core.configure(config).await.unwrap();
-    core
+async fn core(api: &FakeApi) -> Core {
+    let block = json!({"endpoint": api.url, "token": "t0ken"});
+    attach_with(RestProvider::new(&declaration::PROVIDER), block).await
 }
 
 fn stand() -> Value {
@@ -43,7 +42,7 @@ const PATH: &str = "/stands/stand%201%2Fx";
 
 #[tokio::test]
 async fn every_kind_of_attribute_lives() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     core.apply(STAND, stand()).await.unwrap();
     let state = core.state(STAND).unwrap().clone();
@@ -64,7 +63,7 @@ async fn every_kind_of_attribute_lives() {
     core.refresh(STAND).await.unwrap();
     assert_eq!(core.state(STAND).unwrap().json(), state.json());
     core.plan(STAND, stand()).await.unwrap().expect_empty();
-    api.changes();
+    api.take_writes();
 
     let other_spelling = with(
         stand(),
@@ -93,7 +92,7 @@ async fn every_kind_of_attribute_lives() {
         .expect(Action::Update);
     core.apply(STAND, changed.clone()).await.unwrap();
     assert_eq!(
-        api.changes(),
+        api.take_writes(),
         [format!(
             "PATCH {PATH} {}",
             r#"{"stand":{"metadata":{"team":"blue","labels":{"a":"1","b":"2"}},"rules":[{"name":"a"},{"name":"m"},{"name":"z","limit":0.5}],"owners":[{"email":"f","phone":"1"}],"shelves":null}}"#
@@ -102,16 +101,16 @@ async fn every_kind_of_attribute_lives() {
     core.refresh(STAND).await.unwrap();
     core.plan(STAND, changed).await.unwrap().expect_empty();
     core.destroy(STAND).await.unwrap();
-    assert_eq!(api.paths(), Vec::<String>::new());
+    assert_eq!(paths(&api), Vec::<String>::new());
 }
 
 #[tokio::test]
 async fn drift_is_seen_and_undone() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     core.apply(STAND, stand()).await.unwrap();
-    api.changes();
-    api.meddle(PATH, |stand| {
+    api.take_writes();
+    api.edit(PATH, |stand| {
         stand["displayName"] = json!("South");
         stand["hours"] = json!([17, 8]);
         stand["address"]["street"] = json!("Side St");
@@ -124,7 +123,7 @@ async fn drift_is_seen_and_undone() {
         .expect(Action::Update);
     core.apply(STAND, stand()).await.unwrap();
     assert_eq!(
-        api.changes(),
+        api.take_writes(),
         [format!(
             "PATCH {PATH} {}",
             r#"{"stand":{"displayName":"North","hours":[9,17],"address":{"street":"Main St"}}}"#
@@ -132,7 +131,7 @@ async fn drift_is_seen_and_undone() {
     );
     core.refresh(STAND).await.unwrap();
     core.plan(STAND, stand()).await.unwrap().expect_empty();
-    api.lose(PATH);
+    api.state().remove(PATH).unwrap();
     core.refresh(STAND).await.unwrap();
     core.plan(STAND, stand())
         .await
@@ -142,13 +141,19 @@ async fn drift_is_seen_and_undone() {
 
 #[tokio::test]
 async fn an_object_that_cannot_be_read_back_is_tainted() {
-    let api = Api::start();
+    let mut fails = true;
+    let api = FakeApi::start(api::store(), move |store, request| {
+        let is_drink_read = request.method() == "GET" && request.path().contains("/drinks/");
+        match is_drink_read && std::mem::take(&mut fails) {
+            true => Response::raw(500, "not today"),
+            false => api::respond(store, request),
+        }
+    });
     let mut core = core(&api).await;
     core.apply(STAND, stand()).await.unwrap();
     let parent = core.state(STAND).unwrap().get("/id");
     let drink = json!({"stand": parent, "name": "Tea", "price": 1.5, "size": "big"});
     let address = "kiosk_drink.tea";
-    api.fail_reads(1);
     let failure = core.apply(address, drink.clone()).await.unwrap_err();
     assert!(
         failure
@@ -168,7 +173,7 @@ async fn an_object_that_cannot_be_read_back_is_tainted() {
         .unwrap()
         .expect(Action::Replace);
     core.apply(address, drink.clone()).await.unwrap();
-    assert_eq!(api.paths().len(), 2);
+    assert_eq!(paths(&api).len(), 2);
     core.plan(address, drink.clone())
         .await
         .unwrap()
@@ -178,10 +183,10 @@ async fn an_object_that_cannot_be_read_back_is_tainted() {
         .await
         .unwrap()
         .expect(Action::Replace);
-    api.changes();
+    api.take_writes();
     let free = with(drink, json!({"price": null}));
     core.apply(address, free.clone()).await.unwrap();
-    let changes = api.changes();
+    let changes = api.take_writes();
     assert!(changes[0].ends_with(r#" {"name":"Tea"}"#), "{changes:?}");
     core.refresh(address).await.unwrap();
     core.plan(address, free).await.unwrap().expect_empty();
@@ -189,12 +194,12 @@ async fn an_object_that_cannot_be_read_back_is_tainted() {
 
 #[tokio::test]
 async fn a_failed_update_is_planned_again() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     core.apply(STAND, stand()).await.unwrap();
     let changed = with(stand(), json!({"team": "blue"}));
     let plan = core.plan(STAND, changed.clone()).await.unwrap();
-    api.lose(PATH);
+    api.state().remove(PATH).unwrap();
     let failure = core.apply_plan(&plan, changed.clone()).await.unwrap_err();
     assert!(
         failure.to_string().contains("no longer exists"),
@@ -205,7 +210,7 @@ async fn a_failed_update_is_planned_again() {
 
 #[tokio::test]
 async fn what_is_unknown_may_be_anything() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     let config = with(
         stand(),
@@ -221,12 +226,12 @@ async fn what_is_unknown_may_be_anything() {
         .await
         .unwrap()
         .expect(Action::Create);
-    assert_eq!(api.changes(), Vec::<String>::new());
+    assert_eq!(api.take_writes(), Vec::<String>::new());
 }
 
 #[tokio::test]
 async fn a_single_object_is_put_and_forgotten() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     let address = "kiosk_settings.all";
     core.apply(address, json!({"theme": "dark"})).await.unwrap();
@@ -239,35 +244,35 @@ async fn a_single_object_is_put_and_forgotten() {
         .unwrap()
         .expect_empty();
     assert_eq!(
-        api.changes(),
+        api.take_writes(),
         [
             r#"PUT /settings {"theme":"dark"}"#,
             r#"PUT /settings {"theme":"light","layout":"wide"}"#
         ]
     );
     core.destroy(address).await.unwrap();
-    assert_eq!(api.paths(), ["/settings"]);
+    assert_eq!(paths(&api), ["/settings"]);
     core.import(address, "whatever").await.unwrap();
     assert_eq!(core.state(address).unwrap().get("/theme"), json!("light"));
 }
 
 #[tokio::test]
 async fn imports_and_look_ups_find_what_is_there() {
-    let api = Api::start();
+    let api = api::start();
     let mut core = core(&api).await;
     core.apply(STAND, stand()).await.unwrap();
     core.import("kiosk_stand.again", "stand 1/x").await.unwrap();
     let imported = core.state("kiosk_stand.again").unwrap();
     assert_eq!(imported.get("/name"), json!("North"));
     assert_eq!(imported.get("/secret"), Value::Null);
-    api.changes();
+    api.take_writes();
     core.apply(
         "kiosk_stand.again",
         with(stand(), json!({"secret": null, "kind": "FIXED"})),
     )
     .await
     .unwrap();
-    assert_eq!(api.changes(), Vec::<String>::new());
+    assert_eq!(api.take_writes(), Vec::<String>::new());
     let failure = core.import("kiosk_drink.tea", "lonely").await.unwrap_err();
     assert!(failure.to_string().contains("<stand>/<id>"), "{failure}");
 

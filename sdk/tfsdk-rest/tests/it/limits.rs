@@ -2,8 +2,8 @@
 
 mod server;
 
+use crate::attach::attach_with;
 use serde_json::{Value, json};
-use server::{Server, core};
 use std::time::{Duration, Instant};
 use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
@@ -51,19 +51,19 @@ fn at(stand: &str) -> Value {
 }
 
 /// Provider blocks of one process.
-async fn blocks<const N: usize>(declaration: &'static Provider, server: &Server) -> [Core; N] {
+async fn blocks<const N: usize>(declaration: &'static Provider, url: &str) -> [Core; N] {
     let provider = RestProvider::new(declaration);
     let mut cores = Vec::new();
     for _ in 0..N {
-        cores.push(core(provider.clone(), server).await);
+        cores.push(attach_with(provider.clone(), json!({"endpoint": url})).await);
     }
     cores.try_into().ok().unwrap()
 }
 
 #[tokio::test]
 async fn all_blocks_together_make_no_more_calls_at_once_than_allowed() {
-    let server = Server::start();
-    let [mut a, mut b, mut c, mut d] = blocks(&AT_ONCE, &server).await;
+    let server = server::start();
+    let [mut a, mut b, mut c, mut d] = blocks(&AT_ONCE, &server.url).await;
     let (a, b, c, d) = tokio::join!(
         a.apply(TEA, at("a")),
         b.apply(TEA, at("b")),
@@ -73,20 +73,20 @@ async fn all_blocks_together_make_no_more_calls_at_once_than_allowed() {
     for applied in [a, b, c, d] {
         applied.unwrap();
     }
-    assert_eq!(server.most_at_once(""), 2);
+    assert_eq!(server.state().most_at_once[""], 2);
 }
 
 #[tokio::test]
 async fn all_blocks_together_keep_the_pace() {
-    let server = Server::start();
-    let [mut a, mut b] = blocks(&PACED, &server).await;
+    let server = server::start();
+    let [mut a, mut b] = blocks(&PACED, &server.url).await;
     let life = async |core: &mut Core| {
         core.apply(TEA, at("a")).await.unwrap();
         core.refresh(TEA).await.unwrap();
         core.destroy(TEA).await.unwrap();
     };
     tokio::join!(life(&mut a), life(&mut b));
-    let arrived = server.arrived();
+    let arrived = server.state().arrived.clone();
     assert!(arrived.len() >= 6, "{arrived:?}");
     for (first, sixth) in arrived.iter().zip(&arrived[5..]) {
         let between = sixth.duration_since(*first);
@@ -97,8 +97,8 @@ async fn all_blocks_together_keep_the_pace() {
 
 #[tokio::test]
 async fn what_has_one_key_is_worked_on_by_one_at_a_time() {
-    let server = Server::start();
-    let [mut a, mut b, mut c] = blocks(&ALONE, &server).await;
+    let server = server::start();
+    let [mut a, mut b, mut c] = blocks(&ALONE, &server.url).await;
     let life = async |core: &mut Core, [first, second]: [&str; 2]| {
         core.apply(TEA, at(first)).await.unwrap();
         core.apply(TEA, at(second)).await.unwrap();
@@ -109,16 +109,16 @@ async fn what_has_one_key_is_worked_on_by_one_at_a_time() {
         life(&mut b, ["north", "east"]),
         life(&mut c, ["south", "west"])
     );
-    assert_eq!(server.most_at_once("north"), 1);
-    assert_eq!(server.most_at_once("east"), 1);
-    assert!(server.most_at_once("") >= 2, "others need not wait");
+    assert_eq!(server.state().most_at_once["north"], 1);
+    assert_eq!(server.state().most_at_once["east"], 1);
+    assert!(server.state().most_at_once[""] >= 2, "others need not wait");
 }
 
 #[tokio::test]
 async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
-    let server = Server::start();
-    let [mut a, mut b] = blocks(&HASTY, &server).await;
-    server.slow_down(Duration::from_secs(4));
+    let server = server::start();
+    let [mut a, mut b] = blocks(&HASTY, &server.url).await;
+    server.state().delay_ms = 4_000;
     let begin = Instant::now();
     let (_, failed) = tokio::join!(a.apply(TEA, at("a")), async {
         tokio::time::sleep(Duration::from_millis(300)).await;
@@ -134,7 +134,7 @@ async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
         "{failure}"
     );
     assert!(b.state(TEA).is_none());
-    server.slow_down(Duration::ZERO);
+    server.state().delay_ms = 0;
     b.apply(TEA, at("b")).await.unwrap();
     b.destroy(TEA).await.unwrap();
 }
@@ -145,9 +145,9 @@ async fn a_server_that_wants_more_time_than_there_is_is_not_waited_for() {
         (&PATIENT, "the provider waits 300 s at most"),
         (&HASTY, "remain until the operation times out"),
     ] {
-        let server = Server::start();
-        let [mut core] = blocks(declaration, &server).await;
-        server.turn_away(1, "3600");
+        let server = server::start();
+        let [mut core] = blocks(declaration, &server.url).await;
+        server.state().throttled = (1, "3600");
         let begin = Instant::now();
         let failure = core.apply(TEA, at("a")).await.unwrap_err().to_string();
         assert!(begin.elapsed() < Duration::from_secs(2));
@@ -165,12 +165,12 @@ async fn a_server_that_wants_more_time_than_there_is_is_not_waited_for() {
 
 #[tokio::test]
 async fn a_short_wait_is_kept() {
-    let server = Server::start();
-    let [mut core] = blocks(&PATIENT, &server).await;
-    server.turn_away(2, "1");
+    let server = server::start();
+    let [mut core] = blocks(&PATIENT, &server.url).await;
+    server.state().throttled = (2, "1");
     let begin = Instant::now();
     core.apply(TEA, at("a")).await.unwrap();
     assert!(begin.elapsed() >= Duration::from_secs(2));
-    assert_eq!(server.arrived().len(), 3);
+    assert_eq!(server.state().arrived.len(), 3);
     core.destroy(TEA).await.unwrap();
 }

@@ -1,14 +1,9 @@
 //! Lists of several pages under Terraform's rules: data sources, lookups by name, and listing what
 //! exists.
 
-use crate::serving;
-use axum::extract::{Query, State};
-use axum::http::{HeaderMap, StatusCode, Uri};
-use axum::response::{IntoResponse, Response};
+use crate::attach::attach;
+use fake_api::{FakeApi, Request, Response, Store};
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     Attribute, Binding, DataSource, Endpoint, Operation, Paging, Provider, Resource, after_last,
     attribute, cursor, delete, get, integer, link_header, next_url, offset, page_number, patch,
@@ -91,90 +86,47 @@ static UNKNOWN: DataSource = many(
     get("/stands/{stand}/drinks").unwraps("/items"),
 );
 
-#[derive(Debug, Default)]
-struct Store {
-    drinks: BTreeMap<i64, Json>,
-    calls: Vec<String>,
-    /// The lists that fail from now on, by what is in their address.
-    broken: Option<&'static str>,
+const DRINKS: &str = "/stands/n/drinks";
+
+async fn start(count: u64) -> (FakeApi, Core) {
+    start_failing(count, |_| false).await
 }
 
-type Shared = Arc<Mutex<Store>>;
-
-async fn start(count: i64) -> (Shared, Core) {
-    let store = Shared::default();
+async fn start_failing(
+    count: u64,
+    fails: impl Fn(&str) -> bool + Send + 'static,
+) -> (FakeApi, Core) {
+    let mut store = Store::shallow().on_write(|_, drink| drink["recipe"] = json!("r"));
+    store.format_id = Json::from;
     for id in 1..=count {
-        let drink = json!({"id": id, "name": format!("drink {id}"), "kind": "hot", "recipe": "r"});
-        store.lock().unwrap().drinks.insert(id, drink);
+        store.handle(
+            "POST",
+            DRINKS,
+            &json!({"name": format!("drink {id}"), "kind": "hot"}),
+        );
     }
-    let router = axum::Router::new()
-        .fallback(answer)
-        .with_state(store.clone());
-    let address = serving::serve(router);
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
-    (store, core)
-}
-
-async fn answer(
-    State(store): State<Shared>,
-    method: axum::http::Method,
-    uri: Uri,
-    Query(query): Query<BTreeMap<String, String>>,
-    body: String,
-) -> Response {
-    let mut store = store.lock().unwrap();
-    store.calls.push(format!("{method} {uri}"));
-    let body: Json = serde_json::from_str(&body).unwrap_or_default();
-    let path = uri.path();
-    if let Some(id) = path.strip_prefix("/stands/n/drinks/") {
-        let id: i64 = id.parse().unwrap();
-        let Some(drink) = store.drinks.get_mut(&id) else {
-            return StatusCode::NOT_FOUND.into_response();
-        };
-        for (name, value) in body.as_object().into_iter().flatten() {
-            drink[name] = value.clone();
+    let api = FakeApi::start(store, move |store, request| {
+        match (request.method(), request.path()) {
+            ("GET", DRINKS) if fails(&request.line) => {
+                Response::new(400, json!({"message": "out of order"}))
+            }
+            ("GET", DRINKS) => page(store.list(DRINKS), request),
+            _ => store.respond(request),
         }
-        let drink = drink.clone();
-        if method == "DELETE" {
-            store.drinks.remove(&id);
-        }
-        return axum::Json(drink).into_response();
-    }
-    if path != "/stands/n/drinks" {
-        return StatusCode::NOT_FOUND.into_response();
-    }
-    if method == "POST" {
-        let id = store.drinks.keys().max().unwrap_or(&0) + 1;
-        let mut drink = body;
-        drink["id"] = json!(id);
-        drink["recipe"] = json!("r");
-        store.drinks.insert(id, drink.clone());
-        return axum::Json(drink).into_response();
-    }
-    if store
-        .broken
-        .is_some_and(|broken| uri.to_string().contains(broken))
-    {
-        return (StatusCode::BAD_REQUEST, r#"{"message": "out of order"}"#).into_response();
-    }
-    page(&store, &query)
+    });
+    let core = attach(&PROVIDER, &api.url).await;
+    (api, core)
 }
 
 /// A page in all styles at once, of three drinks unless more are asked for.
-fn page(store: &Store, query: &BTreeMap<String, String>) -> Response {
-    let number = |name: &str| query.get(name).and_then(|text| text.parse::<usize>().ok());
+fn page(mut kinds: Vec<Json>, request: &Request) -> Response {
+    let number = |name: &str| request.query(name)?.parse::<usize>().ok();
     let size = number("limit").unwrap_or(3);
-    let kinds: Vec<&Json> = store
-        .drinks
-        .values()
-        .filter(|drink| {
-            query
-                .get("kind")
-                .is_none_or(|kind| drink["kind"] == json!(kind))
-        })
-        .collect();
+    kinds.retain(|drink| {
+        request
+            .query("kind")
+            .is_none_or(|kind| drink["kind"] == kind)
+    });
     let start = match (number("after"), number("offset"), number("page")) {
         (Some(after), ..) => kinds
             .iter()
@@ -195,16 +147,12 @@ fn page(store: &Store, query: &BTreeMap<String, String>) -> Response {
     let last = items.last().map_or(json!(null), |last| last["id"].clone());
     let address = format!("/stands/n/drinks?offset={}", start + items.len());
     let mut body = json!({"items": items, "more": more, "total": kinds.len()});
-    let mut headers = HeaderMap::new();
-    if more {
-        body["next"] = json!(last.to_string());
-        body["url"] = json!(address);
-        headers.insert(
-            "link",
-            format!("<{address}>; rel=\"next\"").parse().unwrap(),
-        );
+    if !more {
+        return Response::new(200, body);
     }
-    (headers, axum::Json(body)).into_response()
+    body["next"] = json!(last.to_string());
+    body["url"] = json!(address);
+    Response::new(200, body).header("link", format!("<{address}>; rel=\"next\""))
 }
 
 #[tokio::test]
@@ -239,8 +187,7 @@ async fn data_sources_read_all_pages() {
 
 #[tokio::test]
 async fn half_a_list_is_none() {
-    let (store, mut core) = start(7).await;
-    store.lock().unwrap().broken = Some("after=6");
+    let (_, mut core) = start_failing(7, |line| line.contains("after=6")).await;
     let read = core
         .read_data_source("kiosk_cursors", json!({"stand": "n"}))
         .await;
@@ -250,7 +197,6 @@ async fn half_a_list_is_none() {
         failure.contains("page 3 of the list (objects read: 6)"),
         "{failure}"
     );
-    store.lock().unwrap().broken = None;
     let read = core
         .read_data_source("kiosk_cursors", json!({"stand": "x"}))
         .await;
@@ -259,11 +205,11 @@ async fn half_a_list_is_none() {
 
 #[tokio::test]
 async fn one_is_found_by_its_name_on_any_page() {
-    let (store, mut core) = start(7).await;
+    let (api, mut core) = start(7).await;
     let config = json!({"stand": "n", "name": "drink 6"});
     let found = core.read_data_source("kiosk_drink", config).await.unwrap();
     assert_eq!((&found["id"], &found["recipe"]), (&json!(6), &json!("r")));
-    store.lock().unwrap().drinks.get_mut(&1).unwrap()["name"] = json!("drink 6");
+    api.edit("/1", |drink| drink["name"] = json!("drink 6"));
     let config = json!({"stand": "n", "name": "drink 6"});
     let failure = core
         .read_data_source("kiosk_drink", config)
@@ -277,8 +223,8 @@ async fn one_is_found_by_its_name_on_any_page() {
 
 #[tokio::test]
 async fn what_exists_is_listed_and_imported() {
-    let (store, mut core) = start(7).await;
-    store.lock().unwrap().drinks.get_mut(&4).unwrap()["kind"] = json!("cold");
+    let (api, mut core) = start(7).await;
+    api.edit("/4", |drink| drink["kind"] = json!("cold"));
     let config = json!({"stand": "n", "kind": "hot"});
     let listed = core
         .list("kiosk_drink", config.clone(), Objects::Omitted, 100)
@@ -294,10 +240,9 @@ async fn what_exists_is_listed_and_imported() {
     let identity = &listed[3].identity;
     assert_eq!(identity.member("stand"), &Value::text("n"));
     assert_eq!(identity.member("id"), &Value::number("5"));
-    assert_eq!(store.lock().unwrap().calls.len(), 2, "no object was read");
+    assert_eq!(api.take_lines().len(), 2, "no object was read");
 
     // What is wanted decides how many pages are read.
-    store.lock().unwrap().calls.clear();
     let listed = core
         .list("kiosk_drink", config.clone(), Objects::Included, 2)
         .await
@@ -316,7 +261,7 @@ async fn what_exists_is_listed_and_imported() {
         );
     }
     assert_eq!(
-        store.lock().unwrap().calls,
+        api.take_lines(),
         [
             "GET /stands/n/drinks?kind=hot&limit=3",
             "GET /stands/n/drinks/1",
@@ -332,7 +277,7 @@ async fn what_exists_is_listed_and_imported() {
     let drink = json!({"stand": "n", "id": 5, "name": "drink 5", "kind": "hot", "recipe": "r"});
     assert_eq!(state, drink);
 
-    store.lock().unwrap().broken = Some("after=3");
+    let (_, mut core) = start_failing(7, |line| line.contains("after=3")).await;
     let failure = core
         .list("kiosk_drink", config, Objects::Omitted, 100)
         .await

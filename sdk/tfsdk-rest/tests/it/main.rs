@@ -2,6 +2,7 @@
 
 mod acting;
 mod answers;
+mod attach;
 mod bodies;
 mod body_versions;
 mod elements;
@@ -12,7 +13,6 @@ mod limits;
 mod lists;
 mod parameters;
 mod replacing;
-mod serving;
 mod terraform;
 mod values;
 mod versions;

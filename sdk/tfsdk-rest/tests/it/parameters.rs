@@ -1,7 +1,9 @@
 //! Parts of paths that the provider block gives for all: planned, replaced when they change, left out of
 //! imports, lists, data sources, actions and ephemeral resources.
 
-use crate::identities::store::Server;
+use crate::attach::attach_with;
+use crate::identities::store::server;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
@@ -80,12 +82,9 @@ static PASS: Ephemeral = Ephemeral::new(
 
 const ADDRESS: &str = "kiosk_drink.tea";
 
-async fn core(server: &Server, stand: Json) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    let block = json!({"endpoint": server.address, "stand": stand});
-    core.configure(block).await.unwrap();
-    core
+async fn core(server: &FakeApi, stand: Json) -> Core {
+    let block = json!({"endpoint": server.url, "stand": stand});
+    attach_with(RestProvider::new(&PROVIDER), block).await
 }
 
 fn stand(core: &Core) -> Json {
@@ -94,7 +93,7 @@ fn stand(core: &Core) -> Json {
 
 #[tokio::test]
 async fn a_resource_lives_in_the_stand_of_the_provider() {
-    let server = Server::start();
+    let server = server();
     let mut core_north = core(&server, json!("north")).await;
     let config = json!({"name": "Tea"});
     let plan = core_north.plan(ADDRESS, config.clone()).await.unwrap();
@@ -134,12 +133,12 @@ async fn a_resource_lives_in_the_stand_of_the_provider() {
     core_south.apply_plan(&plan, own).await.unwrap();
     assert_eq!(stand(&core_south), "west");
     core_south.destroy(ADDRESS).await.unwrap();
-    assert!(server.store().objects.is_empty());
+    assert!(server.state().is_empty());
 }
 
 #[tokio::test]
 async fn where_nobody_names_the_stand_an_error_says_who_may() {
-    let server = Server::start();
+    let server = server();
     let mut core = core(&server, Json::Null).await;
     let failure = core
         .plan(ADDRESS, json!({"name": "Tea"}))
@@ -164,18 +163,18 @@ async fn where_nobody_names_the_stand_an_error_says_who_may() {
         .expect_empty();
     assert!(
         server
-            .calls()
+            .take_lines()
             .contains(&"POST /stands/north/drinks".to_owned())
     );
 }
 
 #[tokio::test]
 async fn a_stand_that_is_not_known_yet_is_planned_as_such() {
-    let server = Server::start();
+    let server = server();
     let mut core = core(&server, unknown()).await;
     let plan = core.plan(ADDRESS, json!({"name": "Tea"})).await.unwrap();
     plan.expect(Planned::Create);
-    assert!(server.calls().is_empty());
+    assert!(server.take_lines().is_empty());
     let failure = core.read_data_source("kiosk_drinks", json!({})).await;
     let text = failure.unwrap_err().to_string();
     assert!(text.contains("known only after apply"), "{text}");
@@ -188,7 +187,7 @@ async fn a_stand_that_is_not_known_yet_is_planned_as_such() {
 
 #[tokio::test]
 async fn ids_and_identities_may_leave_it_out() {
-    let server = Server::start();
+    let server = server();
     let mut core = core(&server, json!("north")).await;
     core.apply(ADDRESS, json!({"name": "Tea"})).await.unwrap();
     let made = core.state(ADDRESS).unwrap().json();
@@ -211,7 +210,7 @@ async fn ids_and_identities_may_leave_it_out() {
 
 #[tokio::test]
 async fn whatever_else_has_it_may_leave_it_out() {
-    let server = Server::start();
+    let server = server();
     let mut core = core(&server, json!("north")).await;
     core.apply(ADDRESS, json!({"name": "Tea"})).await.unwrap();
     let id = core.state(ADDRESS).unwrap().json()["id"].clone();
@@ -231,14 +230,14 @@ async fn whatever_else_has_it_may_leave_it_out() {
         .await
         .unwrap();
     assert_eq!(listed.len(), 1);
-    server.calls();
+    server.take_lines();
     core.invoke("kiosk_stir", json!({})).await.unwrap();
     core.invoke("kiosk_stir", json!({"stand": "west"}))
         .await
         .unwrap();
     let wanted = ["POST /stands/north/stir", "POST /stands/west/stir"];
-    assert_eq!(server.calls(), wanted);
+    assert_eq!(server.take_lines(), wanted);
     let pass = core.open("kiosk_pass", json!({})).await.unwrap();
-    assert_eq!(server.calls(), ["POST /stands/north/passes"]);
+    assert_eq!(server.take_lines(), ["POST /stands/north/passes"]);
     core.close(pass).await.unwrap();
 }

@@ -1,16 +1,9 @@
 //! An API whose `PUT` replaces objects: what is not sent gets the server's own choice again.
 
-use crate::serving;
-use axum::Router;
-use axum::body::{Body, Bytes};
-use axum::extract::State;
-use axum::http::{Method, StatusCode, Uri};
-use axum::response::Response;
+use crate::attach::attach;
+use fake_api::{FakeApi, Store};
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     Attribute, Binding, Body as Sends, Endpoint, Equality, Kind, Provider, Resource, STRING,
     boolean, delete, get, integer, list, map, object, object_of, patch, post, put, set, string,
@@ -83,118 +76,41 @@ static BY_WHOLE: Binding = Binding::new()
     .delete(delete("/whole/{id}"))
     .import_id("{id}");
 
-#[derive(Debug, Default)]
-struct Store {
-    objects: BTreeMap<String, Value>,
-    changes: Vec<String>,
-    last: i64,
+fn start() -> FakeApi {
+    let mut revision = 0;
+    let store = Store::shallow().on_write(move |_, object| {
+        revision += 1;
+        object["revision"] = json!(revision);
+        fill_defaults(object);
+    });
+    FakeApi::start(store, |store, request| match request.method() {
+        "PATCH" if request.path().starts_with("/whole") => {
+            store.handle("PUT", request.path(), &request.json()).into()
+        }
+        _ => store.respond(request),
+    })
 }
 
-#[derive(Debug)]
-struct Api {
-    address: String,
-    store: Arc<Mutex<Store>>,
-}
-
-impl Api {
-    fn start() -> Self {
-        let store = Arc::<Mutex<Store>>::default();
-        let router = Router::new().fallback(answer).with_state(store.clone());
-        Self {
-            address: serving::serve(router),
-            store,
+fn fill_defaults(given: &mut Value) {
+    let choose = |object: &mut Value, name: &str, choice: Value| {
+        if object[name].is_null() {
+            object[name] = choice;
         }
-    }
-
-    async fn core(&self) -> Core {
-        let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-        let mut core = Core::attach(service).await.unwrap();
-        let config = json!({"endpoint": self.address});
-        core.configure(config).await.unwrap();
-        core
-    }
-
-    fn only(&self) -> Value {
-        let store = self.store.lock().unwrap();
-        let mut objects = store.objects.values();
-        objects.next().expect("an object").clone()
-    }
-
-    fn changes(&self) -> Vec<String> {
-        std::mem::take(&mut self.store.lock().unwrap().changes)
-    }
-}
-
-async fn answer(
-    State(store): State<Arc<Mutex<Store>>>,
-    method: Method,
-    uri: Uri,
-    body: Bytes,
-) -> Response {
-    let mut store = store.lock().unwrap();
-    let path = uri.path().to_owned();
-    let given = serde_json::from_slice(&body).unwrap_or(Value::Null);
-    if method != Method::GET {
-        let text = String::from_utf8_lossy(&body);
-        store.changes.push(format!("{method} {text}"));
-    }
-    let (status, answer) = match method.as_str() {
-        "POST" => {
-            store.last += 1;
-            let id = format!("n{}", store.last);
-            (201, store.keep(format!("{path}/{id}"), given))
-        }
-        "PUT" => (200, store.keep(path, given)),
-        "PATCH" if path.starts_with("/whole") => (200, store.keep(path, given)),
-        "PATCH" => {
-            let mut object = store.objects[&path].clone();
-            for (name, value) in given.as_object().unwrap() {
-                object[name] = value.clone();
-            }
-            (200, store.keep(path, object))
-        }
-        "DELETE" => {
-            store.objects.remove(&path);
-            (204, Value::Null)
-        }
-        _ => match store.objects.get(&path) {
-            Some(object) => (200, object.clone()),
-            None => (404, Value::Null),
-        },
     };
-    let mut response = Response::new(Body::from(answer.to_string()));
-    *response.status_mut() = StatusCode::from_u16(status).unwrap();
-    response
-}
-
-impl Store {
-    /// Keeps what was given and chooses the rest.
-    fn keep(&mut self, path: String, mut given: Value) -> Value {
-        self.last += 1;
-        let choose = |object: &mut Value, name: &str, choice: Value| {
-            if object[name].is_null() {
-                object[name] = choice;
-            }
-        };
-        given["id"] = json!(path.rsplit('/').next());
-        given["revision"] = json!(self.last);
-        choose(&mut given, "paused", json!(false));
-        choose(&mut given, "labels", json!(["chosen"]));
-        if given["limits"].is_object() {
-            choose(&mut given["limits"], "low", json!(0));
+    choose(given, "paused", json!(false));
+    choose(given, "labels", json!(["chosen"]));
+    if given["limits"].is_object() {
+        choose(&mut given["limits"], "low", json!(0));
+    }
+    for name in ["mounts", "keyed", "parts"] {
+        for mount in given[name].as_array_mut().into_iter().flatten() {
+            choose(mount, "read_only", json!(false));
+            mount["number"] = number(mount["path"].as_str().unwrap());
         }
-        for name in ["mounts", "keyed", "parts"] {
-            for mount in given[name].as_array_mut().into_iter().flatten() {
-                choose(mount, "read_only", json!(false));
-                mount["number"] = number(mount["path"].as_str().unwrap());
-            }
-        }
-        for (name, door) in given["doors"].as_object_mut().into_iter().flatten() {
-            choose(door, "read_only", json!(false));
-            door["number"] = number(name);
-        }
-        self.objects.insert(path, given.clone());
-        given
+    }
+    for (name, door) in given["doors"].as_object_mut().into_iter().flatten() {
+        choose(door, "read_only", json!(false));
+        door["number"] = number(name);
     }
 }
 
@@ -221,9 +137,9 @@ fn plain(value: &Value) -> Value {
 }
 
 /// The state and what the server has, sets in one order.
-fn both(core: &Core, api: &Api, address: &str) -> [Value; 2] {
+fn both(core: &Core, api: &FakeApi, address: &str) -> [Value; 2] {
     let state = core.state(address).expect("a state").json();
-    [state, api.only()].map(|mut value| {
+    [state, api.first()].map(|mut value| {
         if let Some(parts) = value["parts"].as_array_mut() {
             parts.sort_by_key(|part| plain(part).to_string());
         }
@@ -234,8 +150,8 @@ fn both(core: &Core, api: &Api, address: &str) -> [Value; 2] {
 #[tokio::test]
 async fn what_is_removed_and_kept_survives_another_change() -> Result<(), Failure> {
     for kind in ["kiosk_put", "kiosk_whole", "kiosk_patch"] {
-        let api = Api::start();
-        let mut core = api.core().await;
+        let api = start();
+        let mut core = attach(&PROVIDER, &api.url).await;
         let address = &format!("{kind}.a");
         let full = json!({"tier": "small", "labels": ["x"], "paused": true});
         core.apply(address, full).await?;
@@ -245,7 +161,7 @@ async fn what_is_removed_and_kept_survives_another_change() -> Result<(), Failur
         core.apply(address, large.clone())
             .await?
             .expect(Action::Update);
-        let object = api.only();
+        let object = api.first();
         assert_eq!(object["labels"], json!(["x"]), "{kind}");
         assert_eq!(object["paused"], json!(true), "{kind}");
         core.refresh(address).await?;
@@ -258,8 +174,8 @@ async fn what_is_removed_and_kept_survives_another_change() -> Result<(), Failur
         core.set_state(address, None);
         core.import(address, &id).await?;
         core.apply(address, json!({"tier": "huge"})).await?;
-        assert_eq!(api.only()["labels"], json!(["x"]), "{kind}");
-        assert_eq!(api.only()["paused"], json!(true), "{kind}");
+        assert_eq!(api.first()["labels"], json!(["x"]), "{kind}");
+        assert_eq!(api.first()["paused"], json!(true), "{kind}");
         core.shut_down().await?;
     }
     Ok(())
@@ -267,8 +183,8 @@ async fn what_is_removed_and_kept_survives_another_change() -> Result<(), Failur
 
 #[tokio::test]
 async fn elements_keep_their_own_and_take_nothing_from_others() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core().await;
+    let api = start();
+    let mut core = attach(&PROVIDER, &api.url).await;
     let address = "kiosk_patch.a";
     let mount = |path: &str, volume: &str| json!({"path": path, "volume": volume});
     let strict = json!({"path": "/z", "volume": "v9", "read_only": true});
@@ -281,14 +197,14 @@ async fn elements_keep_their_own_and_take_nothing_from_others() -> Result<(), Fa
     plan.expect_empty();
     let more = config(json!([mount("/a", "v1"), mount("/z", "v9")]));
     core.apply(address, more).await?;
-    assert_eq!(api.only()["mounts"][0]["read_only"], json!(false));
-    assert_eq!(api.only()["mounts"][1]["read_only"], json!(true));
+    assert_eq!(api.first()["mounts"][0]["read_only"], json!(false));
+    assert_eq!(api.first()["mounts"][1]["read_only"], json!(true));
     // Another element is not the one that was at its place.
     core.apply(address, config(json!([mount("/z", "v9")])))
         .await?;
     core.apply(address, config(json!([mount("/y", "v10")])))
         .await?;
-    assert_eq!(api.only()["mounts"][0]["read_only"], json!(false));
+    assert_eq!(api.first()["mounts"][0]["read_only"], json!(false));
     let [state, object] = both(&core, &api, address);
     assert_eq!(state, object);
     core.shut_down().await
@@ -296,8 +212,8 @@ async fn elements_keep_their_own_and_take_nothing_from_others() -> Result<(), Fa
 
 #[tokio::test]
 async fn keyed_elements_are_found_by_key() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core().await;
+    let api = start();
+    let mut core = attach(&PROVIDER, &api.url).await;
     let address = "kiosk_put.a";
     let mount = |path: &str, volume: &str| json!({"path": path, "volume": volume});
     let strict = json!({"path": "/z", "volume": "v9", "read_only": true});
@@ -307,15 +223,15 @@ async fn keyed_elements_are_found_by_key() -> Result<(), Failure> {
     // Its volume and its place change, not what it is.
     let moved = config(json!([mount("/a", "v1"), mount("/z", "v10")]));
     core.apply(address, moved.clone()).await?;
-    assert_eq!(api.only()["keyed"][1]["read_only"], json!(true));
+    assert_eq!(api.first()["keyed"][1]["read_only"], json!(true));
     core.plan(address, moved).await?.expect_empty();
-    api.changes();
+    api.take_writes();
     // Another order alone is a change of the state, and nothing that the API is told.
     let turned = config(json!([mount("/z", "v10"), mount("/a", "v1")]));
     core.apply(address, turned.clone())
         .await?
         .expect(Action::Update);
-    assert_eq!(api.changes(), Vec::<String>::new());
+    assert_eq!(api.take_writes(), Vec::<String>::new());
     core.refresh(address).await?;
     core.plan(address, turned).await?.expect_empty();
     core.shut_down().await
@@ -380,8 +296,8 @@ proptest! {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
             for kind in ["kiosk_put", "kiosk_whole", "kiosk_patch"] {
-                let api = Api::start();
-                let mut core = api.core().await;
+                let api = start();
+                let mut core = attach(&PROVIDER, &api.url).await;
                 let address = &format!("{kind}.a");
                 for config in &configs {
                     core.apply(address, config.clone()).await.unwrap();

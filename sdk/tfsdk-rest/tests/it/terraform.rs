@@ -1,7 +1,7 @@
 //! A declared provider under the real `terraform`, where there is one.
 
-use crate::kiosk::api::Api;
-use crate::waiting::server;
+use crate::kiosk::api::{self, paths};
+use fake_api::{FakeApi, Response};
 use serde_json::json;
 use std::path::PathBuf;
 use tfsdk_testing::terraform::Workspace;
@@ -62,14 +62,14 @@ output "found" {{ value = length(data.kiosk_stands.fixed.stands) }}
 #[test]
 #[ignore = "needs Terraform"]
 fn a_whole_life() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &api.address);
+    workspace.env("KIOSK_ENDPOINT", &api.url);
     workspace.env("KIOSK_TOKEN", "t0ken");
     workspace.write("main.tf", &configuration("", "price = 1.10"));
     workspace.apply().success();
     assert_eq!(
-        api.paths(),
+        paths(&api),
         [
             "/settings",
             "/stands/stand%201%2Fx",
@@ -77,14 +77,14 @@ fn a_whole_life() {
         ]
     );
     workspace.expect_empty_plan();
-    api.changes();
+    api.take_writes();
 
     workspace.write(
         "main.tf",
         &configuration("open = false\n mode = \"manual\"", "price = 2"),
     );
     workspace.apply().success();
-    let mut changes = api.changes();
+    let mut changes = api.take_writes();
     changes.sort();
     assert_eq!(
         changes,
@@ -95,12 +95,14 @@ fn a_whole_life() {
     );
     workspace.expect_empty_plan();
 
-    api.meddle("/stands/stand%201%2Fx", |stand| {
+    api.edit("/stands/stand%201%2Fx", |stand| {
         stand["displayName"] = json!("South")
     });
-    api.lose("/stands/stand%201%2Fx/drinks/9007199254740997");
+    api.state()
+        .remove("/stands/stand%201%2Fx/drinks/9007199254740997")
+        .unwrap();
     workspace.apply().success();
-    assert_eq!(api.changes().len(), 2);
+    assert_eq!(api.take_writes().len(), 2);
     workspace.expect_empty_plan();
 
     workspace.write(
@@ -109,21 +111,21 @@ fn a_whole_life() {
     );
     workspace.apply().success();
     assert_eq!(
-        api.changes(),
+        api.take_writes(),
         [r#"PATCH /stands/stand%201%2Fx {"stand":{"tags":[]}}"#]
     );
     workspace.expect_empty_plan();
 
     workspace.destroy().success();
-    assert_eq!(api.paths(), ["/settings"]);
+    assert_eq!(paths(&api), ["/settings"]);
 }
 
 #[test]
 #[ignore = "needs Terraform"]
 fn what_is_removed_survives_a_put() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &api.address);
+    workspace.env("KIOSK_ENDPOINT", &api.url);
     let write = |workspace: &mut Workspace, body: &str| {
         let resource = format!("{HEAD}\nresource \"kiosk_settings\" \"x\" {{\n{body}\n}}\n");
         workspace.write("main.tf", &resource);
@@ -135,7 +137,7 @@ fn what_is_removed_survives_a_put() {
     write(&mut workspace, "theme = \"light\"");
     workspace.apply().success();
     assert_eq!(
-        api.changes(),
+        api.take_writes(),
         [
             r#"PUT /settings {"theme":"dark","layout":"tall"}"#,
             r#"PUT /settings {"theme":"light","layout":"tall"}"#,
@@ -147,9 +149,9 @@ fn what_is_removed_survives_a_put() {
 #[test]
 #[ignore = "needs Terraform"]
 fn another_element_takes_nothing_from_the_one_at_its_place() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &api.address);
+    workspace.env("KIOSK_ENDPOINT", &api.url);
     workspace.env("KIOSK_TOKEN", "t0ken");
     let rules = |workspace: &mut Workspace, attribute: &str, elements: &str| {
         let body = format!("name = \"North\"\n {attribute} = [{elements}]");
@@ -180,9 +182,9 @@ fn another_element_takes_nothing_from_the_one_at_its_place() {
 #[test]
 #[ignore = "needs Terraform"]
 fn refusals_reach_the_practitioner_without_secrets() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &api.address);
+    workspace.env("KIOSK_ENDPOINT", &api.url);
     let stand = |body: &str| format!("{HEAD}\nresource \"kiosk_stand\" \"x\" {{\n{body}\n}}\n");
     workspace.write(
         "main.tf",
@@ -210,9 +212,9 @@ fn refusals_reach_the_practitioner_without_secrets() {
 #[test]
 #[ignore = "needs Terraform"]
 fn existing_objects_are_imported() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &api.address);
+    workspace.env("KIOSK_ENDPOINT", &api.url);
     let plain = configuration("", "size = \"big\"").replace("\"North\"", "\"Plain\"");
     workspace.write("main.tf", &plain);
     workspace.apply().success();
@@ -222,10 +224,10 @@ fn existing_objects_are_imported() {
         workspace.import(address, "").failure("");
         workspace.import(address, id).success();
     }
-    api.changes();
+    api.take_writes();
     // Sets what answers never tell; an unknown size is no reason to make another drink.
     workspace.apply().success();
-    let changes = api.changes();
+    let changes = api.take_writes();
     assert!(
         changes.iter().all(|change| !change.starts_with("DELETE")),
         "{changes:?}"
@@ -233,39 +235,19 @@ fn existing_objects_are_imported() {
     workspace.expect_empty_plan();
 }
 
-/// A server on a thread of its own, since the real program is waited for on this one.
-fn started(
-    script: impl Fn(&server::Call) -> server::Reply + Send + Sync + 'static,
-) -> server::Server {
-    let (sender, receiver) = std::sync::mpsc::channel();
-    std::thread::spawn(move || {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build()
-            .unwrap();
-        runtime.block_on(async {
-            sender.send(server::Server::start(script)).unwrap();
-            std::future::pending::<()>().await;
-        });
-    });
-    receiver.recv().unwrap()
-}
-
 #[test]
 #[ignore = "needs Terraform"]
 fn sessions_last_for_one_run() {
-    let server = started(|call| match call.line.as_str() {
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
         "POST /sessions" => {
             let id = format!("s{}", call.before);
-            server::reply(201, json!({"id": id, "key": "very-s3cret"}))
+            Response::new(201, json!({"id": id, "key": "very-s3cret"}))
         }
-        line if line.starts_with("DELETE /sessions/") => {
-            server::reply(204, serde_json::Value::Null)
-        }
-        _ => server::reply(404, serde_json::Value::Null),
+        line if line.starts_with("DELETE /sessions/") => Response::empty(204),
+        _ => Response::empty(404),
     });
     let mut workspace = Workspace::with_override("kiosk", &program());
-    workspace.env("KIOSK_ENDPOINT", &server.address);
+    workspace.env("KIOSK_ENDPOINT", &server.url);
     workspace.env("KIOSK_TOKEN", "t0ken");
     let configuration = r#"
 ephemeral "kiosk_session" "mine" {
@@ -302,7 +284,7 @@ ephemeral "kiosk_session" "mine" {
 #[test]
 #[ignore = "needs Terraform"]
 fn a_provider_block_may_come_from_another_object() {
-    let api = Api::start();
+    let api = api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", "");
     workspace.env("KIOSK_TOKEN", "");
@@ -321,14 +303,14 @@ resource "kiosk_stand" "north" {{
   name = "North"
 }}
 "#,
-            api.address
+            api.url
         ),
     );
     // Nothing is called, and nothing guessed: what is made is planned all the same.
     workspace.write("main.tf", &head);
     let planned = workspace.plan();
     assert_eq!(planned.code, 2, "{}", planned.text());
-    assert!(api.paths().is_empty());
+    assert!(paths(&api).is_empty());
 
     // What has to be read while terraform plans cannot be, and the message says why.
     let read = |more: &str| {
@@ -338,8 +320,8 @@ resource "kiosk_stand" "north" {{
     workspace.plan().failure("only after apply");
     workspace.write("main.tf", &read("  depends_on = [kiosk_stand.north]\n"));
     workspace.apply().success();
-    assert_eq!(api.paths(), ["/stands/stand%201%2Fx"]);
+    assert_eq!(paths(&api), ["/stands/stand%201%2Fx"]);
     workspace.expect_empty_plan();
     workspace.destroy().success();
-    assert!(api.paths().is_empty());
+    assert!(paths(&api).is_empty());
 }

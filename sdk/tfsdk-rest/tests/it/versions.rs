@@ -1,13 +1,8 @@
 //! Changes that name the version which they are meant for, and calls that may arrive twice.
 
-use crate::serving;
-use axum::Router;
-use axum::body::Body;
-use axum::extract::Request;
-use axum::response::Response;
+use crate::attach::attach;
+use fake_api::{FakeApi, Request, Response};
 use serde_json::{Value, json};
-use std::sync::{Arc, Mutex};
-use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, IfMatch, Kind, Provider, Resource, delete, get, map, patch, post,
     string,
@@ -67,28 +62,26 @@ struct Kiosk {
 }
 
 impl Kiosk {
-    fn answer(
-        &mut self,
-        method: &str,
-        key: Option<String>,
-        named: Option<String>,
-        body: Value,
-    ) -> Response {
+    fn respond(&mut self, request: &Request) -> Response {
+        assert_eq!(request.header("accept-encoding"), "identity");
+        let (method, body) = (request.method(), request.json());
         if method == "DELETE" && std::mem::take(&mut self.overtaken) {
             self.name = json!("Coffee");
             self.version += 1;
         }
         let current = format!("{}\"v{}\"", self.mark, self.version);
         if matches!(method, "PATCH" | "DELETE") {
+            let named = request.headers.get("if-match");
+            let named = named.map(|tag| tag.to_str().unwrap().to_owned());
             let is_other = named.as_ref().is_some_and(|named| *named != current);
             self.named.push(named);
             if is_other {
-                return response(412, json!({"message": "another version"}), None);
+                return Response::new(412, json!({"message": "another version"}));
             }
         }
         match method {
             "POST" => {
-                let key = key.unwrap_or_default();
+                let key = request.header("idempotency-key").to_owned();
                 if !self.keys.contains(&key) {
                     self.version += 1;
                 }
@@ -100,53 +93,25 @@ impl Kiosk {
                 self.name = body["name"].clone();
             }
             "DELETE" => self.name = Value::Null,
-            _ if self.name.is_null() => return response(404, Value::Null, None),
+            _ if self.name.is_null() => return Response::empty(404),
             _ => {}
         }
         if method != "GET" && self.failures > 0 {
             self.failures -= 1;
-            return response(503, Value::Null, None);
+            return Response::empty(503);
         }
-        let tag = format!("{}\"v{}\"", self.mark, self.version);
-        let tag = self.has_tags.then_some(tag);
-        response(200, json!({"id": "7", "name": self.name}), tag)
+        let response = Response::new(200, json!({"id": "7", "name": self.name}));
+        match self.has_tags {
+            true => response.header("etag", format!("{}\"v{}\"", self.mark, self.version)),
+            false => response,
+        }
     }
 }
 
-fn response(status: u16, body: Value, tag: Option<String>) -> Response {
-    let mut built = Response::builder().status(status);
-    if let Some(tag) = tag {
-        built = built.header("ETag", tag);
-    }
-    built.body(Body::from(body.to_string())).unwrap()
-}
-
-async fn start(has_tags: bool) -> (Arc<Mutex<Kiosk>>, Core) {
-    let kiosk = Arc::new(Mutex::new(Kiosk {
-        has_tags,
-        ..Kiosk::default()
-    }));
-    let served = kiosk.clone();
-    let router = Router::new().fallback(move |request: Request| {
-        let kiosk = served.clone();
-        async move {
-            let headers = request.headers().clone();
-            let text = |name| {
-                let value = headers.get(name)?;
-                Some(value.to_str().unwrap().to_owned())
-            };
-            assert_eq!(text("accept-encoding").as_deref(), Some("identity"));
-            let (key, named) = (text("idempotency-key"), text("if-match"));
-            let method = request.method().as_str().to_owned();
-            let body = axum::body::to_bytes(request.into_body(), 1 << 16).await;
-            let body = serde_json::from_slice(&body.unwrap()).unwrap_or_default();
-            kiosk.lock().unwrap().answer(&method, key, named, body)
-        }
-    });
-    let address = serving::serve(router);
-    let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": address})).await.unwrap();
+async fn start(has_tags: bool) -> (FakeApi<Kiosk>, Core) {
+    let kiosk = FakeApi::start(Kiosk::default(), Kiosk::respond);
+    kiosk.state().has_tags = has_tags;
+    let core = attach(&PROVIDER, &kiosk.url).await;
     (kiosk, core)
 }
 
@@ -161,7 +126,7 @@ async fn a_change_names_the_version_that_was_read_last() {
     core.apply(TEA, named("Green tea")).await.unwrap();
     core.apply(TEA, named("Black tea")).await.unwrap();
     core.destroy(TEA).await.unwrap();
-    let named = kiosk.lock().unwrap().named.clone();
+    let named = kiosk.state().named.clone();
     let wanted = ["\"v1\"", "\"v2\"", "\"v3\""].map(|tag| Some(tag.to_owned()));
     assert_eq!(named, wanted);
 }
@@ -169,11 +134,11 @@ async fn a_change_names_the_version_that_was_read_last() {
 #[tokio::test]
 async fn a_weak_version_is_sent_only_where_one_is_required() {
     let (kiosk, mut core) = start(true).await;
-    kiosk.lock().unwrap().mark = "W/";
+    kiosk.state().mark = "W/";
     core.apply(TEA, named("Tea")).await.unwrap();
     core.apply(TEA, named("Green tea")).await.unwrap();
     core.destroy(TEA).await.unwrap();
-    let named = kiosk.lock().unwrap().named.clone();
+    let named = kiosk.state().named.clone();
     let wanted = [None, Some("W/\"v2\"".to_owned())];
     assert_eq!(named, wanted);
 }
@@ -182,10 +147,10 @@ async fn a_weak_version_is_sent_only_where_one_is_required() {
 async fn a_deletion_of_another_version_is_refused_and_keeps_the_object() {
     let (kiosk, mut core) = start(true).await;
     core.apply(TEA, named("Tea")).await.unwrap();
-    kiosk.lock().unwrap().overtaken = true;
+    kiosk.state().overtaken = true;
     let text = core.destroy(TEA).await.unwrap_err().to_string();
     assert!(text.contains("Nothing was overwritten"), "{text}");
-    assert_eq!(kiosk.lock().unwrap().name, json!("Coffee"));
+    assert_eq!(kiosk.state().name, json!("Coffee"));
     assert!(core.state(TEA).is_some());
     core.destroy(TEA).await.unwrap();
 }
@@ -196,7 +161,7 @@ async fn who_was_first_is_not_overwritten() {
     core.apply(TEA, named("Tea")).await.unwrap();
     let plan = core.plan(TEA, named("Green tea")).await.unwrap();
     {
-        let mut kiosk = kiosk.lock().unwrap();
+        let mut kiosk = kiosk.state();
         kiosk.version = 9;
         kiosk.name = json!("Coffee");
     }
@@ -210,12 +175,12 @@ async fn who_was_first_is_not_overwritten() {
             && text.contains("Nothing was overwritten. Run `terraform plan`"),
         "{text}"
     );
-    assert_eq!(kiosk.lock().unwrap().name, json!("Coffee"));
-    assert_eq!(kiosk.lock().unwrap().named.len(), 1, "it is not sent again");
+    assert_eq!(kiosk.state().name, json!("Coffee"));
+    assert_eq!(kiosk.state().named.len(), 1, "it is not sent again");
     assert_eq!(core.state(TEA).unwrap().get("/name"), json!("Tea"));
     // The next plan has read the other version, and may replace it.
     core.apply(TEA, named("Green tea")).await.unwrap();
-    assert_eq!(kiosk.lock().unwrap().name, json!("Green tea"));
+    assert_eq!(kiosk.state().name, json!("Green tea"));
     let plan = core.plan(TEA, named("Green tea")).await.unwrap();
     plan.expect_empty();
 }
@@ -226,8 +191,8 @@ async fn the_read_for_elements_of_others_hides_no_conflict() {
     core.apply("kiosk_shared.a", named("Tea")).await.unwrap();
     let config = json!({"name": "Green tea", "labels": {"a": "b"}});
     let plan = core.plan("kiosk_shared.a", config.clone()).await.unwrap();
-    kiosk.lock().unwrap().version = 9;
-    kiosk.lock().unwrap().name = json!("Coffee");
+    kiosk.state().version = 9;
+    kiosk.state().name = json!("Coffee");
     let failure = core.apply_plan(&plan, config).await.unwrap_err();
     assert!(failure.to_string().contains("412"), "{failure}");
 }
@@ -236,9 +201,9 @@ async fn the_read_for_elements_of_others_hides_no_conflict() {
 async fn ones_own_repetition_is_not_somebody_else() {
     let (kiosk, mut core) = start(true).await;
     core.apply(TEA, named("Tea")).await.unwrap();
-    kiosk.lock().unwrap().failures = 1;
+    kiosk.state().failures = 1;
     core.apply(TEA, named("Green tea")).await.unwrap();
-    assert_eq!(kiosk.lock().unwrap().version, 2, "it is applied once");
+    assert_eq!(kiosk.state().version, 2, "it is applied once");
     assert_eq!(core.state(TEA).unwrap().get("/name"), json!("Green tea"));
 }
 
@@ -249,16 +214,16 @@ async fn without_versions_a_needed_one_is_missed_and_others_are_left_out() {
     core.apply(TEA, named("Green tea")).await.unwrap();
     let text = core.destroy(TEA).await.unwrap_err().to_string();
     assert!(text.contains("returned no `ETag`"), "{text}");
-    assert_eq!(kiosk.lock().unwrap().named, [None]);
+    assert_eq!(kiosk.state().named, [None]);
     assert!(core.state(TEA).is_some());
 }
 
 #[tokio::test]
 async fn a_create_with_a_key_is_sent_again_with_it() {
     let (kiosk, mut core) = start(true).await;
-    kiosk.lock().unwrap().failures = 2;
+    kiosk.state().failures = 2;
     core.apply(TEA, named("Tea")).await.unwrap();
-    let kiosk = kiosk.lock().unwrap();
+    let kiosk = kiosk.state();
     assert_eq!(kiosk.version, 1, "one object was made");
     let [first, second, third] = kiosk.keys.as_slice() else {
         panic!("{:?}", kiosk.keys)

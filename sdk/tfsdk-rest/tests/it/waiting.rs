@@ -2,26 +2,20 @@
 
 mod declaration;
 mod moment;
-pub mod server;
 
+use crate::attach::attach;
+use fake_api::{FakeApi, Log, Request, Response};
 use moment::{heard, stopped};
 use serde_json::{Value, json};
-use server::{Call, Reply, Server, reply};
 use std::time::Duration;
-use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Fault};
 
-async fn core(server: &Server) -> Core {
-    let service = tfsdk::serve::service(RestProvider::new(&declaration::PROVIDER));
-    let mut core = Core::attach(service).await.unwrap();
-    core.configure(json!({"endpoint": server.address}))
-        .await
-        .unwrap();
-    core
+async fn core(server: &FakeApi) -> Core {
+    attach(&declaration::PROVIDER, &server.url).await
 }
 
 /// A core of its own with the state of `core`, as another run of Terraform has it.
-async fn next_run(core: &Core, server: &Server, address: &str) -> Core {
+async fn next_run(core: &Core, server: &FakeApi, address: &str) -> Core {
     let mut next = self::core(server).await;
     next.set_state(address, core.state(address).cloned());
     next
@@ -35,8 +29,8 @@ fn drink(state: &str) -> Value {
     json!({"id": "7", "name": "Tea", "state": state, "reason": null})
 }
 
-fn nothing() -> Reply {
-    reply(404, json!({"message": "no such thing"}))
+fn nothing() -> Response {
+    Response::new(404, json!({"message": "no such thing"}))
 }
 
 fn errors(failure: Failure) -> String {
@@ -51,28 +45,28 @@ fn errors(failure: Failure) -> String {
 }
 
 /// A drink that is ready at the third look, and gone at the third look after its deletion.
-fn brewing(call: &Call) -> Reply {
-    let deleted = call.count("DELETE /drinks/7");
-    let looks = call
-        .seen
+fn brewing(call: &Request, log: &Log) -> Response {
+    let deleted = log.count("DELETE /drinks/7");
+    let looks = log
+        .0
         .iter()
         .rev()
-        .take_while(|line| line.starts_with("GET"))
+        .take_while(|one| one.method() == "GET")
         .count();
     match call.line.split(' ').next() {
-        Some("POST") => reply(201, drink("BREWING")),
-        Some("DELETE") => reply(202, Value::Null),
-        Some("PATCH") => reply(200, drink("BREWING")),
+        Some("POST") => Response::new(201, drink("BREWING")),
+        Some("DELETE") => Response::empty(202),
+        Some("PATCH") => Response::new(200, drink("BREWING")),
         _ if deleted > 0 && looks >= 2 => nothing(),
-        _ if deleted > 0 => reply(200, drink("DISCARDING")),
-        _ if looks < 2 => reply(200, drink("BREWING")),
-        _ => reply(200, drink("READY")),
+        _ if deleted > 0 => Response::new(200, drink("DISCARDING")),
+        _ if looks < 2 => Response::new(200, drink("BREWING")),
+        _ => Response::new(200, drink("READY")),
     }
 }
 
 #[tokio::test]
 async fn a_state_is_waited_for_in_every_step() {
-    let server = Server::start(brewing);
+    let server = FakeApi::with_log(brewing);
     let mut core = core(&server).await;
     let address = "kiosk_drink.tea";
     core.apply(address, tea()).await.unwrap();
@@ -99,9 +93,9 @@ async fn a_state_is_waited_for_in_every_step() {
 
 #[tokio::test]
 async fn an_update_is_waited_for() {
-    let server = Server::start(|call| {
-        let changed = call.count("PATCH /drinks/7") > 0;
-        let mut reply = brewing(call);
+    let server = FakeApi::with_log(|call, log| {
+        let changed = log.count("PATCH /drinks/7") > 0;
+        let mut reply = brewing(call, log);
         if changed || call.line.starts_with("PATCH") {
             reply.body["name"] = json!("Green tea");
         }
@@ -123,12 +117,12 @@ async fn an_update_is_waited_for() {
 
 #[tokio::test]
 async fn a_failure_ends_the_wait_with_the_servers_reason() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("BREWING")),
-        "DELETE /drinks/7" => reply(204, Value::Null),
-        _ if call.count("DELETE /drinks/7") > 0 => nothing(),
-        _ if call.before == 0 => reply(200, drink("BREWING")),
-        _ => reply(
+    let server = FakeApi::with_log(|call, log| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("BREWING")),
+        "DELETE /drinks/7" => Response::empty(204),
+        _ if log.count("DELETE /drinks/7") > 0 => nothing(),
+        _ if call.before == 0 => Response::new(200, drink("BREWING")),
+        _ => Response::new(
             200,
             json!({"id": "7", "name": "Tea", "state": "SPILLED", "reason": "the cup broke"}),
         ),
@@ -150,13 +144,13 @@ async fn a_failure_ends_the_wait_with_the_servers_reason() {
 
 #[tokio::test]
 async fn troubles_of_the_server_do_not_end_the_wait() {
-    let server = Server::start(|call| match (call.line.as_str(), call.before) {
-        ("POST /drinks", _) => reply(201, drink("BREWING")),
+    let server = FakeApi::with_log(|call, _| match (call.line.as_str(), call.before) {
+        ("POST /drinks", _) => Response::new(201, drink("BREWING")),
         (_, 0 | 1) => nothing(),
-        (_, 2 | 3) => reply(500, json!({"message": "oops"})),
-        (_, 4) => reply(503, Value::Null).header("Retry-After", "0"),
-        (_, 5) => reply(429, Value::Null).header("Retry-After", "0"),
-        _ => reply(200, drink("READY")),
+        (_, 2 | 3) => Response::new(500, json!({"message": "oops"})),
+        (_, 4) => Response::empty(503).header("Retry-After", "0"),
+        (_, 5) => Response::empty(429).header("Retry-After", "0"),
+        _ => Response::new(200, drink("READY")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_drink.tea", tea()).await.unwrap();
@@ -168,9 +162,9 @@ async fn troubles_of_the_server_do_not_end_the_wait() {
 
 #[tokio::test]
 async fn a_refused_look_ends_the_wait_and_keeps_the_object() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("BREWING")),
-        _ => reply(403, json!({"message": "not yours"})),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("BREWING")),
+        _ => Response::new(403, json!({"message": "not yours"})),
     });
     let mut core = core(&server).await;
     let text = errors(core.apply("kiosk_drink.tea", tea()).await.unwrap_err());
@@ -185,9 +179,9 @@ async fn a_refused_look_ends_the_wait_and_keeps_the_object() {
 
 #[tokio::test]
 async fn time_runs_out_with_the_attribute_in_the_message() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("BREWING")),
-        _ => reply(200, drink("BREWING")),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("BREWING")),
+        _ => Response::new(200, drink("BREWING")),
     });
     let mut core = core(&server).await;
     let config = json!({"name": "Tea", "timeouts": {"create": "300ms"}});
@@ -208,10 +202,10 @@ async fn time_runs_out_with_the_attribute_in_the_message() {
 
 #[tokio::test]
 async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("BREWING")),
-        _ if call.count("GET /taps") > 0 => reply(200, drink("READY")),
-        _ => reply(200, drink("BREWING")),
+    let server = FakeApi::with_log(|call, log| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("BREWING")),
+        _ if log.count("GET /taps") > 0 => Response::new(200, drink("READY")),
+        _ => Response::new(200, drink("BREWING")),
     });
     let mut core = core(&server).await;
     let address = "kiosk_drink.tea";
@@ -231,7 +225,7 @@ async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
     let looks = server.count("GET /drinks/7");
     let opened = async {
         heard(&server, "GET /drinks/7", looks + 4).await;
-        server.pretend("GET /taps");
+        server.log().push_line("GET /taps");
     };
     let (refreshed, ()) = tokio::join!(next.refresh(address), opened);
     refreshed.unwrap();
@@ -245,12 +239,12 @@ async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
 
 #[tokio::test]
 async fn an_update_that_was_stopped_goes_on_in_the_next_run() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("READY")),
-        "PATCH /drinks/7" => reply(200, drink("BREWING")),
-        _ if call.count("PATCH /drinks/7") == 0 => reply(200, drink("READY")),
-        _ if call.before < 60 => reply(200, drink("BREWING")),
-        _ => reply(
+    let server = FakeApi::with_log(|call, log| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("READY")),
+        "PATCH /drinks/7" => Response::new(200, drink("BREWING")),
+        _ if log.count("PATCH /drinks/7") == 0 => Response::new(200, drink("READY")),
+        _ if call.before < 60 => Response::new(200, drink("BREWING")),
+        _ => Response::new(
             200,
             json!({"id": "7", "name": "Mate", "state": "READY", "reason": null}),
         ),
@@ -269,25 +263,25 @@ async fn an_update_that_was_stopped_goes_on_in_the_next_run() {
 }
 
 /// An order whose id only its operation tells, at the third question.
-fn ordering(call: &Call) -> Reply {
-    let operation = || reply(202, Value::Null).header("Operation-Location", "/operations/1?v=2");
+fn ordering(call: &Request, log: &Log) -> Response {
+    let operation = || Response::empty(202).header("Operation-Location", "/operations/1?v=2");
     match call.line.as_str() {
         "POST /drinks" => operation(),
         "GET /operations/1?v=2" if call.before < 2 => {
-            reply(200, json!({"status": "Running"})).header("Retry-After", "0")
+            Response::new(200, json!({"status": "Running"})).header("Retry-After", "0")
         }
         "GET /operations/1?v=2" => {
-            reply(200, json!({"status": "Succeeded", "resource": "/drinks/7"}))
+            Response::new(200, json!({"status": "Succeeded", "resource": "/drinks/7"}))
         }
-        "GET /drinks/7" if call.count("DELETE /drinks/7") == 0 => reply(200, drink("READY")),
-        "DELETE /drinks/7" => reply(204, Value::Null),
+        "GET /drinks/7" if log.count("DELETE /drinks/7") == 0 => Response::new(200, drink("READY")),
+        "DELETE /drinks/7" => Response::empty(204),
         _ => nothing(),
     }
 }
 
 #[tokio::test]
 async fn an_operation_tells_the_id_of_what_it_made() {
-    let server = Server::start(ordering);
+    let server = FakeApi::with_log(ordering);
     let mut core = core(&server).await;
     core.apply("kiosk_order.tea", tea()).await.unwrap();
     let state = core.state("kiosk_order.tea").unwrap();
@@ -300,14 +294,14 @@ async fn an_operation_tells_the_id_of_what_it_made() {
 
 #[tokio::test]
 async fn an_operation_that_was_stopped_before_it_told_the_id_leaves_no_orphan() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "GET /operations/1?v=2" if call.count("GET /drinks/none") == 0 => {
-            reply(200, json!({"status": "Running"}))
+    let server = FakeApi::with_log(|call, log| match call.line.as_str() {
+        "GET /operations/1?v=2" if log.count("GET /drinks/none") == 0 => {
+            Response::new(200, json!({"status": "Running"}))
         }
         "GET /operations/1?v=2" => {
-            reply(200, json!({"status": "Succeeded", "resource": "/drinks/7"}))
+            Response::new(200, json!({"status": "Succeeded", "resource": "/drinks/7"}))
         }
-        _ => ordering(call),
+        _ => ordering(call, log),
     });
     let mut core = core(&server).await;
     let address = "kiosk_order.tea";
@@ -320,7 +314,7 @@ async fn an_operation_that_was_stopped_before_it_told_the_id_leaves_no_orphan() 
     let text = errors(stop.await.unwrap_err());
     assert!(text.contains("operation is saved in the state"), "{text}");
     assert!(core.state(address).unwrap().tainted);
-    server.pretend("GET /drinks/none");
+    server.log().push_line("GET /drinks/none");
     let mut next = next_run(&core, &server, address).await;
     next.refresh(address).await.unwrap();
     assert_eq!(next.state(address).unwrap().get("/id"), json!("7"));
@@ -335,12 +329,12 @@ async fn an_operation_that_was_stopped_before_it_told_the_id_leaves_no_orphan() 
 
 #[tokio::test]
 async fn an_operation_that_fails_makes_nothing() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "GET /operations/1?v=2" => reply(
+    let server = FakeApi::with_log(|call, log| match call.line.as_str() {
+        "GET /operations/1?v=2" => Response::new(
             200,
             json!({"status": "Failed", "error": {"code": "X", "message": "no milk"}}),
         ),
-        _ => ordering(call),
+        _ => ordering(call, log),
     });
     let mut core = core(&server).await;
     let text = errors(core.apply("kiosk_order.tea", tea()).await.unwrap_err());
@@ -350,8 +344,8 @@ async fn an_operation_that_fails_makes_nothing() {
 
 #[tokio::test]
 async fn an_operation_of_another_host_is_not_asked() {
-    let server = Server::start(|_| {
-        reply(202, Value::Null).header("Operation-Location", "https://elsewhere.example/1")
+    let server = FakeApi::with_log(|_, _| {
+        Response::empty(202).header("Operation-Location", "https://elsewhere.example/1")
     });
     let mut core = core(&server).await;
     let text = errors(core.apply("kiosk_order.tea", tea()).await.unwrap_err());
@@ -360,11 +354,13 @@ async fn an_operation_of_another_host_is_not_asked() {
 
 #[tokio::test]
 async fn operations_of_microsofts_guidelines_need_no_declaration() {
-    let server = Server::start(|call| match (call.line.as_str(), call.before) {
-        ("POST /drinks", _) => reply(202, drink("off")).header("azure-asyncoperation", "/op/1"),
-        ("GET /op/1", 0) => reply(200, json!({"status": "InProgress"})),
-        ("GET /op/1", _) => reply(200, json!({"status": "Succeeded"})),
-        _ => reply(200, drink("on")),
+    let server = FakeApi::with_log(|call, _| match (call.line.as_str(), call.before) {
+        ("POST /drinks", _) => {
+            Response::new(202, drink("off")).header("azure-asyncoperation", "/op/1")
+        }
+        ("GET /op/1", 0) => Response::new(200, json!({"status": "InProgress"})),
+        ("GET /op/1", _) => Response::new(200, json!({"status": "Succeeded"})),
+        _ => Response::new(200, drink("on")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_slow.tea", tea()).await.unwrap();
@@ -377,16 +373,16 @@ async fn operations_of_microsofts_guidelines_need_no_declaration() {
 
 #[tokio::test]
 async fn an_action_beside_the_object_is_waited_for() {
-    let server = Server::start(|call| match (call.line.as_str(), call.before) {
-        ("POST /drinks", _) => reply(
+    let server = FakeApi::with_log(|call, _| match (call.line.as_str(), call.before) {
+        ("POST /drinks", _) => Response::new(
             201,
             json!({"drink": drink("off"), "action": {"id": 3, "status": "running"}}),
         ),
-        ("GET /actions/3", 0) => reply(200, json!({"action": {"status": "running"}})),
+        ("GET /actions/3", 0) => Response::new(200, json!({"action": {"status": "running"}})),
         ("GET /actions/3", _) => {
-            reply(200, json!({"action": {"status": "success", "error": null}}))
+            Response::new(200, json!({"action": {"status": "success", "error": null}}))
         }
-        _ => reply(200, drink("on")),
+        _ => Response::new(200, drink("on")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_job.tea", tea()).await.unwrap();
@@ -407,9 +403,9 @@ async fn an_action_beside_the_object_is_waited_for() {
 
 #[tokio::test]
 async fn an_action_that_the_server_has_forgotten_is_done() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, json!({"drink": drink("off"), "action": {"id": 3}})),
-        "GET /drinks/7" => reply(200, drink("on")),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, json!({"drink": drink("off"), "action": {"id": 3}})),
+        "GET /drinks/7" => Response::new(200, drink("on")),
         _ => nothing(),
     });
     let mut core = core(&server).await;
@@ -422,13 +418,15 @@ async fn an_action_that_the_server_has_forgotten_is_done() {
 
 #[tokio::test]
 async fn what_is_in_the_way_of_a_deletion_ends_first() {
-    let server = Server::start(|call| match (call.line.as_str(), call.before) {
-        ("POST /drinks", _) => reply(201, drink("READY")),
-        ("DELETE /drinks/7", 0) => reply(409, json!({"message": "is brewing"})),
-        ("DELETE /drinks/7", _) => reply(202, Value::Null),
-        _ if call.count("DELETE /drinks/7") > 1 => nothing(),
-        _ if call.count("DELETE /drinks/7") == 1 && call.before < 6 => reply(200, drink("BREWING")),
-        _ => reply(200, drink("READY")),
+    let server = FakeApi::with_log(|call, log| match (call.line.as_str(), call.before) {
+        ("POST /drinks", _) => Response::new(201, drink("READY")),
+        ("DELETE /drinks/7", 0) => Response::new(409, json!({"message": "is brewing"})),
+        ("DELETE /drinks/7", _) => Response::empty(202),
+        _ if log.count("DELETE /drinks/7") > 1 => nothing(),
+        _ if log.count("DELETE /drinks/7") == 1 && call.before < 6 => {
+            Response::new(200, drink("BREWING"))
+        }
+        _ => Response::new(200, drink("READY")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_drink.tea", tea()).await.unwrap();
@@ -438,11 +436,11 @@ async fn what_is_in_the_way_of_a_deletion_ends_first() {
 
 #[tokio::test]
 async fn a_deletion_that_was_stopped_keeps_the_object() {
-    let server = Server::start(|call| match call.line.as_str() {
-        "POST /drinks" => reply(201, drink("READY")),
-        "DELETE /drinks/7" => reply(202, Value::Null),
+    let server = FakeApi::with_log(|call, _| match call.line.as_str() {
+        "POST /drinks" => Response::new(201, drink("READY")),
+        "DELETE /drinks/7" => Response::empty(202),
         _ if call.before > 60 => nothing(),
-        _ => reply(200, drink("READY")),
+        _ => Response::new(200, drink("READY")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_drink.tea", tea()).await.unwrap();
@@ -468,11 +466,11 @@ async fn a_deletion_that_was_stopped_keeps_the_object() {
 
 #[tokio::test]
 async fn reads_that_differ_are_repeated_until_enough_agree() {
-    let server = Server::start(|call| match (call.line.as_str(), call.before) {
-        ("POST /drinks", _) => reply(201, drink("new")),
+    let server = FakeApi::with_log(|call, _| match (call.line.as_str(), call.before) {
+        ("POST /drinks", _) => Response::new(201, drink("new")),
         (_, 0 | 1) => nothing(),
-        (_, 2 | 4) => reply(200, drink("old")),
-        _ => reply(200, drink("new")),
+        (_, 2 | 4) => Response::new(200, drink("old")),
+        _ => Response::new(200, drink("new")),
     });
     let mut core = core(&server).await;
     core.apply("kiosk_slow.tea", tea()).await.unwrap();

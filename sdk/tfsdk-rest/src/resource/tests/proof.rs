@@ -75,7 +75,7 @@ async fn any_evidence_in_the_response_leads_to_the_object() {
         answer(201, r#""c7""#),
         answer(202, r#"{"id": 1}"#).header("location", "/tasks/1"),
     ] {
-        let body = String::from_utf8_lossy(&created.body).into_owned();
+        let body = String::from_utf8(created.raw.clone().unwrap()).unwrap();
         let budget = if created.status == 202 { 4 } else { 3 };
         let (state, messages, requests) = create(&BY_ID, created).await;
         assert_eq!(

@@ -1,6 +1,6 @@
 //! What is required and empty: an import plans nothing, and neither does drift to another spelling of it.
 
-use super::server::Api;
+use super::server::start;
 use serde_json::{Value, json};
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Kind, Provider, Resource, STRING, delete, get, list, map, object,
@@ -60,11 +60,10 @@ fn configured() -> Value {
 
 /// Makes an object whose answers `answered` spells otherwise, reads it, and imports it.
 async fn with(answered: impl Fn(&mut Value)) -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_empty.a";
     core.apply(address, configured()).await?;
-    api.meddle(answered);
+    api.edit("", answered);
     core.refresh(address).await?;
     core.plan(address, configured()).await?.expect_empty();
 

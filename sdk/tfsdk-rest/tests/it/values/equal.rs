@@ -1,6 +1,6 @@
 //! Each equality: another spelling is neither drift nor a change after an import, another value is.
 
-use super::server::Api;
+use super::server::start;
 use serde_json::{Value, json};
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Equality, Form, Provider, Resource, STRING, delete, dynamic, get,
@@ -224,15 +224,14 @@ fn rows() -> Vec<(&'static str, Value, Option<Value>, Value, Imported)> {
 
 #[tokio::test]
 async fn another_spelling_is_no_change_and_another_value_is() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     for (number, (name, configured, respelled, other, imported)) in (1..).zip(rows()) {
         let address = &format!("kiosk_thing.a{number}");
         let configuration = json!({name: configured});
         core.apply(address, configuration.clone()).await?;
         if let Some(respelled) = respelled {
             let before = core.state(address).expect("a state").json();
-            api.meddle_with(number, |object| object[name] = respelled);
+            api.edit(&format!("/{number}"), |object| object[name] = respelled);
             core.refresh(address).await?;
             let state = core.state(address).expect("a state").json();
             assert_eq!(state[name], before[name], "{name} keeps its spelling");
@@ -251,7 +250,7 @@ async fn another_spelling_is_no_change_and_another_value_is() -> Result<(), Fail
             }
             core.apply(address, configuration.clone()).await?;
         }
-        api.meddle_with(number, |object| object[name] = other);
+        api.edit(&format!("/{number}"), |object| object[name] = other);
         core.refresh(address).await?;
         core.plan(address, configuration)
             .await?
@@ -262,12 +261,13 @@ async fn another_spelling_is_no_change_and_another_value_is() -> Result<(), Fail
 
 #[tokio::test]
 async fn what_is_no_longer_stated_of_a_part_is_a_change() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_thing.a";
     core.apply(address, json!({"subset": r#"{"a":1,"b":2}"#}))
         .await?;
-    api.meddle(|object| object["subset"] = json!({"a": 3, "b": 2, "server": true}));
+    api.edit("", |object| {
+        object["subset"] = json!({"a": 3, "b": 2, "server": true})
+    });
     core.refresh(address).await?;
     let state = core.state(address).expect("a state").json();
     assert_eq!(
@@ -277,6 +277,6 @@ async fn what_is_no_longer_stated_of_a_part_is_a_change() -> Result<(), Failure>
     core.apply(address, json!({"subset": r#"{"a":1}"#}))
         .await?
         .expect(Action::Update);
-    assert_eq!(api.only()["subset"], json!({"a": 1}));
+    assert_eq!(api.first()["subset"], json!({"a": 1}));
     core.shut_down().await
 }

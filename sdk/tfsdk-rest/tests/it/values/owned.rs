@@ -1,6 +1,6 @@
 //! Lists and maps of which only the configured elements are Terraform's.
 
-use super::server::Api;
+use super::server::{start, writes};
 use serde_json::{Value, json};
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Equality, Kind, Provider, Resource, STRING, delete, get, list,
@@ -76,11 +76,10 @@ fn add(object: &mut Value) {
 #[tokio::test]
 async fn what_others_have_is_neither_seen_nor_lost() -> Result<(), Failure> {
     for kind in ["kiosk_patched", "kiosk_replaced"] {
-        let api = Api::start();
-        let mut core = api.core(&PROVIDER).await;
+        let (api, mut core) = start(&PROVIDER).await;
         let address = &format!("{kind}.a");
         core.apply(address, listed("t", "low")).await?;
-        api.meddle(add);
+        api.edit("", add);
         core.refresh(address).await?;
         core.plan(address, listed("t", "low")).await?.expect_empty();
 
@@ -88,7 +87,7 @@ async fn what_others_have_is_neither_seen_nor_lost() -> Result<(), Failure> {
         core.apply(address, changed.clone())
             .await?
             .expect(Action::Update);
-        let object = api.only();
+        let object = api.first();
         let settings = json!({"mode": "high", "volatile.seen": "1"});
         assert_eq!(object["settings"], settings, "{kind}");
         let rules = json!([{"name": "one", "level": "high"}, {"name": "other", "level": "x"}]);
@@ -99,7 +98,7 @@ async fn what_others_have_is_neither_seen_nor_lost() -> Result<(), Failure> {
 
         // Removed, only what was Terraform's goes.
         core.apply(address, json!({"title": "u"})).await?;
-        let object = api.only();
+        let object = api.first();
         assert_eq!(object["settings"], json!({"volatile.seen": "1"}), "{kind}");
         assert_eq!(object["tags"], json!(["foreign"]), "{kind}");
         let rules = json!([{"name": "other", "level": "x"}]);
@@ -114,48 +113,47 @@ async fn what_others_have_is_neither_seen_nor_lost() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn what_somebody_takes_away_is_drift() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     core.apply(address, listed("t", "low")).await?;
-    api.meddle(|object| object["tags"] = json!(["foreign"]));
+    api.edit("", |object| object["tags"] = json!(["foreign"]));
     core.refresh(address).await?;
     core.apply(address, listed("t", "low"))
         .await?
         .expect(Action::Update);
-    assert_eq!(api.only()["tags"].as_array().unwrap().len(), 2);
+    assert_eq!(api.first()["tags"].as_array().unwrap().len(), 2);
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn a_merge_patch_names_what_changes() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_merged.a";
     let given = |settings: Value| json!({"title": "t", "settings": settings});
     core.apply(address, given(json!({"mode": "low"}))).await?;
-    api.meddle(|object| object["settings"]["volatile.seen"] = json!("1"));
+    api.edit("", |object| {
+        object["settings"]["volatile.seen"] = json!("1")
+    });
     core.refresh(address).await?;
-    api.changes();
+    writes(&api);
     core.apply(address, given(json!({"other": "x"}))).await?;
     let patch = r#"PATCH {"settings":{"mode":null,"other":"x"}}"#;
-    assert_eq!(api.changes(), [patch]);
+    assert_eq!(writes(&api), [patch]);
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn after_an_import_nothing_is_terraforms_yet() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     core.apply(address, listed("t", "low")).await?;
-    api.meddle(add);
+    api.edit("", add);
     core.set_state(address, None);
     core.import(address, "1").await?;
     let state = core.state(address).expect("a state").json();
     assert_eq!(state["settings"], Value::Null);
     core.apply(address, listed("t", "low")).await?;
-    assert_eq!(api.only()["settings"]["volatile.seen"], json!("1"));
-    assert_eq!(api.only()["tags"].as_array().unwrap().len(), 2);
+    assert_eq!(api.first()["settings"]["volatile.seen"], json!("1"));
+    assert_eq!(api.first()["tags"].as_array().unwrap().len(), 2);
     core.shut_down().await
 }

@@ -1,6 +1,6 @@
 //! Write-only values whose changes are noticed.
 
-use super::server::Api;
+use super::server::{start, writes};
 use serde_json::{Value, json};
 use tfsdk_rest::declaration::{
     Attribute, Binding, Endpoint, Provider, Resource, delete, get, integer, object, patch, post,
@@ -90,11 +90,10 @@ fn tap(pin: &str) -> Value {
 
 #[tokio::test]
 async fn another_value_alone_is_an_update() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     core.apply(address, tap("1234")).await?;
-    assert_eq!(api.changes(), [r#"POST {"name":"tap","pin":"1234"}"#]);
+    assert_eq!(writes(&api), [r#"POST {"name":"tap","pin":"1234"}"#]);
     let state = core.state(address).expect("a state");
     assert_eq!(state.json()["pin_version"], json!(1));
     assert!(!format!("{state:?}").contains("1234"), "{state:?}");
@@ -104,7 +103,7 @@ async fn another_value_alone_is_an_update() -> Result<(), Failure> {
     core.apply(address, tap("5678"))
         .await?
         .expect(Action::Update);
-    assert_eq!(api.changes(), [r#"PATCH {"pin":"5678"}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"pin":"5678"}"#]);
     let state = core.state(address).expect("a state");
     assert_eq!(state.json()["pin_version"], json!(2));
     core.plan(address, tap("5678")).await?.expect_empty();
@@ -112,85 +111,80 @@ async fn another_value_alone_is_an_update() -> Result<(), Failure> {
     // What has not changed is not told again.
     core.apply(address, json!({"name": "cask", "pin": "5678"}))
         .await?;
-    assert_eq!(api.changes(), [r#"PATCH {"name":"cask"}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"name":"cask"}"#]);
     // Removed, it stays in the API; given again, it is told again.
     core.apply(address, json!({"name": "cask"})).await?;
-    assert!(api.changes().is_empty());
+    assert!(writes(&api).is_empty());
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn a_full_body_always_has_the_value() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_replaced.a";
     core.apply(address, tap("1234")).await?;
-    api.changes();
+    writes(&api);
     core.apply(address, json!({"name": "cask", "pin": "1234"}))
         .await?;
-    assert_eq!(api.changes(), [r#"PUT {"name":"cask","pin":"1234"}"#]);
+    assert_eq!(writes(&api), [r#"PUT {"name":"cask","pin":"1234"}"#]);
     let state = core.state(address).expect("a state").json();
     assert_eq!(state["pin_version"], json!(1));
     core.apply(address, json!({"name": "cask", "pin": "9"}))
         .await?;
-    assert_eq!(api.changes(), [r#"PUT {"name":"cask","pin":"9"}"#]);
+    assert_eq!(writes(&api), [r#"PUT {"name":"cask","pin":"9"}"#]);
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn a_number_that_is_configured_decides_alone() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     let given = |pin, version| json!({"name": "tap", "pin": pin, "pin_version": version});
     core.apply(address, given("1234", 7)).await?;
-    api.changes();
+    writes(&api);
     core.plan(address, given("5678", 7)).await?.expect_empty();
     core.apply(address, given("5678", 8)).await?;
-    assert_eq!(api.changes(), [r#"PATCH {"pin":"5678"}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"pin":"5678"}"#]);
     core.plan(address, given("5678", 8)).await?.expect_empty();
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn values_inside_objects_count_for_themselves() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     let locked = |code| json!({"name": "tap", "lock": {"code": code}});
     core.apply(address, locked("a")).await?;
     let state = core.state(address).expect("a state").json();
     assert_eq!(state["lock"]["code_version"], json!(1));
     assert_eq!(state["pin_version"], json!(null));
-    api.changes();
+    writes(&api);
     core.refresh(address).await?;
     core.plan(address, locked("a")).await?.expect_empty();
     core.apply(address, locked("b")).await?;
-    assert_eq!(api.changes(), [r#"PATCH {"lock":{"code":"b"}}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"lock":{"code":"b"}}"#]);
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn after_an_import_the_value_is_told_once() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     core.apply(address, tap("1234")).await?;
-    api.changes();
+    writes(&api);
     core.set_state(address, None);
     core.import(address, "1").await?;
     core.apply(address, tap("1234"))
         .await?
         .expect(Action::Update);
-    assert_eq!(api.changes(), [r#"PATCH {"pin":"1234"}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"pin":"1234"}"#]);
     core.plan(address, tap("1234")).await?.expect_empty();
     core.shut_down().await
 }
 
 #[tokio::test]
 async fn what_only_a_create_takes_replaces() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (_, mut core) = start(&PROVIDER).await;
     let address = "kiosk_fixed.a";
     core.apply(address, tap("1234")).await?;
     core.plan(address, tap("1234")).await?.expect_empty();
@@ -204,16 +198,15 @@ async fn what_only_a_create_takes_replaces() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_value_that_is_not_known_yet_may_be_another_one() -> Result<(), Failure> {
-    let api = Api::start();
-    let mut core = api.core(&PROVIDER).await;
+    let (api, mut core) = start(&PROVIDER).await;
     let address = "kiosk_patched.a";
     core.apply(address, tap("1234")).await?;
-    api.changes();
+    writes(&api);
     let later = json!({"name": "tap", "pin": unknown()});
     let plan = core.plan(address, later).await?;
     plan.expect(Action::Update);
     core.apply_plan(&plan, tap("5678")).await?;
-    assert_eq!(api.changes(), [r#"PATCH {"pin":"5678"}"#]);
+    assert_eq!(writes(&api), [r#"PATCH {"pin":"5678"}"#]);
     core.plan(address, tap("5678")).await?.expect_empty();
     core.shut_down().await
 }

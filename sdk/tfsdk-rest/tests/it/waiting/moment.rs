@@ -1,12 +1,12 @@
 //! Moments in a wait, by what the server has seen and not by the clock.
 
-use super::server::Server;
+use fake_api::FakeApi;
 use serde_json::Value;
 use std::time::Duration;
 use tfsdk_testing::{Core, Failure, Fault};
 
 /// Waits until the server has had the call so often.
-pub async fn heard(server: &Server, line: &str, times: usize) {
+pub async fn heard(server: &FakeApi, line: &str, times: usize) {
     for _ in 0..10_000 {
         if server.count(line) >= times {
             return;
