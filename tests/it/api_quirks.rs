@@ -23,21 +23,20 @@ mod unknown;
 pub(crate) mod widgets;
 
 use crate::cases::{self, Version};
+use fake_api::{FakeApi, Store};
 use generator::declared;
 use serde_json::{Map, Value as Json};
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Message};
 
 /// A folder of `tests/cases/` as a provider, and its API.
 struct Bench {
-    api: MockApi,
+    api: FakeApi,
     core: Core,
 }
 
-async fn bench(case: &str, version: Version, behaviour: Behaviour) -> Result<Bench, Failure> {
+async fn bench(case: &str, version: Version, api: FakeApi) -> Result<Bench, Failure> {
     let model = cases::model(&cases::folder(case), version);
-    let api = MockApi::start(behaviour);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::attach(service).await?;
     core.configure(serde_json::json!({"endpoint": api.url}))
@@ -45,12 +44,13 @@ async fn bench(case: &str, version: Version, behaviour: Behaviour) -> Result<Ben
     Ok(Bench { api, core })
 }
 
-/// An API that has the last word on what it stores.
-fn keeping(kept: fn(&mut Map<String, Json>)) -> Behaviour {
-    Behaviour {
-        kept: Some(kept),
-        ..Behaviour::default()
-    }
+/// A store that applies `edit` to each object that it writes.
+fn storing(edit: fn(&mut Map<String, Json>)) -> Store {
+    Store::default().on_write(move |_, object| edit(object.as_object_mut().expect("an object")))
+}
+
+fn keeping(edit: fn(&mut Map<String, Json>)) -> FakeApi {
+    FakeApi::start(storing(edit), Store::respond)
 }
 
 impl Bench {
@@ -80,8 +80,8 @@ impl Bench {
 
     /// The bodies of the calls that begin so.
     fn bodies(&self, line: &str) -> Vec<Json> {
-        let calls = self.api.calls().into_iter();
+        let calls = self.api.requests().into_iter();
         let calls = calls.filter(|call| call.line.starts_with(line));
-        calls.map(|call| call.body).collect()
+        calls.map(|call| call.decoded()).collect()
     }
 }

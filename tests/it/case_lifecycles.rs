@@ -12,11 +12,11 @@
 //! `import_updates: true` in the last step records the known fault that this plan is an update, which must converge.
 
 use crate::cases;
+use fake_api::FakeApi;
 use generator::declared;
 use generator::mapping::version::Version;
 use serde_json::{Map, Value as Json, json};
 use std::path::Path;
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
@@ -45,7 +45,7 @@ fn in_version(mut step: Map<String, Json>, version: Version) -> Json {
 }
 
 struct Life<'a> {
-    api: &'a MockApi,
+    api: &'a FakeApi,
     core: &'a mut Core,
     address: String,
     /// The path of an object, with its parameter.
@@ -92,14 +92,14 @@ impl Life<'_> {
         }
         let valid = self.core.validate(address, config.clone()).await;
         valid.map_err(told)?;
-        let before = self.api.calls().len();
+        let before = self.api.requests().len();
         let done = self.core.apply(address, config.clone()).await;
         done.map_err(told)?;
         if let Some(sent) = step.get("sent") {
-            let calls = self.api.calls().split_off(before);
+            let calls = self.api.requests().split_off(before);
             let mut writing = calls.iter().filter(|call| !call.line.starts_with("GET"));
-            let found = writing.next().map(|call| &call.body);
-            same(found.unwrap_or(&Json::Null), sent, "sent")?;
+            let found = writing.next().map(|call| call.decoded());
+            same(&found.unwrap_or_default(), sent, "sent")?;
         }
         if let Some(server) = step.get("server").and_then(Json::as_object) {
             let path = self.object();
@@ -172,7 +172,7 @@ fn same(found: &Json, expected: &Json, what: &str) -> Result<(), String> {
 
 async fn lived(case: &Path, version: Version) -> Result<(), String> {
     let model = cases::model(case, version);
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let told = |failure: Failure| failure.to_string();
     let mut core = Core::attach(service).await.map_err(told)?;

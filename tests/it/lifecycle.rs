@@ -1,10 +1,10 @@
 //! A generated provider's program against an API: through the small core, and through the real
 //! terraform where there is one.
 
+use fake_api::{FakeApi, Request, Response, Store};
 use serde_json::{Value as Json, json};
 use std::path::PathBuf;
 use std::sync::OnceLock;
-use tests::mock_api::{Answer, Behaviour, Call, Collection, Ids, MockApi};
 use tfsdk_testing::terraform::{Mirror, Workspace};
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
@@ -25,49 +25,57 @@ fn program() -> &'static PathBuf {
     PROGRAM.get_or_init(|| tests::build::program("terraform-provider-kiosk"))
 }
 
-fn api() -> MockApi {
-    MockApi::start(Behaviour {
-        collections: vec![
-            Collection {
-                key: "code",
-                ..Collection::new("stands")
-            },
-            Collection {
-                ids: Ids::Numbers,
-                around: Some(("drink", "drinks")),
-                ..Collection::new("drinks")
-            },
-        ],
-        defaults: [
-            ("neighbours".to_owned(), json!([])),
-            ("state".to_owned(), json!("READY")),
-        ]
-        .into_iter()
-        .collect(),
-        answered: Some(tells_little),
-        ..Behaviour::default()
+fn api() -> FakeApi {
+    FakeApi::start(store(), respond)
+}
+
+fn store() -> Store {
+    Store::default().on_write(|_, object| {
+        let object = object.as_object_mut().expect("an object");
+        object.entry("neighbours").or_insert(json!([]));
+        object.entry("state").or_insert(json!("READY"));
     })
 }
 
-/// What creates answer that do not answer the object.
-fn tells_little(call: &Call, answer: &mut Answer) {
-    if answer.status != 201 {
-        return;
-    }
-    match call.line.as_str() {
-        "POST /cards" => (answer.status, answer.body) = (204, Json::Null),
-        "POST /shifts" => {
-            let id = answer.body["id"].as_str().unwrap_or_default();
-            answer.location = Some(format!("/v2/shifts/{id}/"));
-            answer.body = Json::Null;
+/// Stands have codes, drinks have envelopes and numeric ids, and three creates return no object.
+fn respond(store: &mut Store, request: &Request) -> Response {
+    let path = request.path().trim_end_matches('/');
+    let is_in = |name| path.rsplit('/').take(2).any(|segment| segment == name);
+    store.key = if path.ends_with("/stands") {
+        "code"
+    } else {
+        "id"
+    };
+    store.format_id = match is_in("drinks") {
+        true => Json::from,
+        false => |number| json!(number.to_string()),
+    };
+    let mut response = match is_in("drinks") {
+        true => store
+            .handle(request.method(), path, &request.json()["drink"])
+            .into(),
+        false => store.respond(request),
+    };
+    let body = &mut response.body;
+    match (response.status, request.line.as_str()) {
+        (200, _) if is_in("drinks") && body.is_array() => *body = json!({"drinks": body}),
+        (200 | 201, _) if is_in("drinks") => *body = json!({"drink": body}),
+        (201, "POST /cards") => return Response::empty(204),
+        (201, "POST /shifts") => {
+            let id = body["id"].as_str().unwrap_or_default();
+            return Response::empty(201).header("location", format!("/v2/shifts/{id}/"));
         }
-        "POST /tallies" => answer.body = answer.body["id"].take(),
+        (201, "POST /tallies") => *body = body["id"].take(),
+        (204, _) if request.method() == "DELETE" => {
+            store.retain(|other, _| !other.starts_with(&format!("{path}/")))
+        }
         _ => {}
     }
+    response
 }
 
 /// A folder in which terraform finds the provider as `example.com/acme/kiosk`, and signs in.
-fn workspace(folder: &std::path::Path, api: &MockApi) -> Result<Workspace, std::io::Error> {
+fn workspace(folder: &std::path::Path, api: &FakeApi) -> Result<Workspace, std::io::Error> {
     let mirror = Mirror::new(folder);
     mirror.add(program(), ("acme", "kiosk"), "0.1.0")?;
     let mut workspace = Workspace::with_mirror(&mirror);
@@ -77,7 +85,7 @@ fn workspace(folder: &std::path::Path, api: &MockApi) -> Result<Workspace, std::
     Ok(workspace)
 }
 
-async fn core(api: &MockApi) -> Result<Core, Failure> {
+async fn core(api: &FakeApi) -> Result<Core, Failure> {
     let environment = [
         ("KIOSK_ENDPOINT", api.url.as_str()),
         ("KIOSK_TOKEN", "s3cret"),
@@ -102,9 +110,9 @@ async fn a_stand_lives() -> Result<(), Failure> {
         json!("Graz")
     );
     assert!(
-        api.calls()
+        api.requests()
             .iter()
-            .all(|call| call.authorization == "Bearer s3cret")
+            .all(|call| call.header("authorization") == "Bearer s3cret")
     );
     core.plan(address, stand("Graz")).await?.expect_empty();
 
@@ -151,8 +159,10 @@ async fn a_supplier_of_ones_own_name_is_imported() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_silent_update_is_read_back() -> Result<(), Failure> {
-    let api = api();
-    api.behave(|behaviour| behaviour.silent_updates = true);
+    let api = FakeApi::start(store(), |store, request| match respond(store, request) {
+        response if request.method() != "GET" && response.status == 200 => Response::empty(204),
+        response => response,
+    });
     let mut core = core(&api).await?;
     core.apply("kiosk_stand.a", stand("Graz")).await?;
     core.apply("kiosk_stand.a", stand("Linz"))
@@ -170,7 +180,7 @@ async fn a_refused_update_is_planned_again() -> Result<(), Failure> {
     let mut core = core(&api).await?;
     core.apply("kiosk_stand.a", stand("Graz")).await?;
     let plan = core.plan("kiosk_stand.a", stand("Linz")).await?;
-    api.fail(0, 422);
+    api.fail(422);
     let failure = core
         .apply_plan(&plan, stand("Linz"))
         .await

@@ -2,14 +2,14 @@
 //! documents in `tests/cases/`.
 
 use crate::cases::{self, Version, versions};
+use fake_api::{FakeApi, Request};
 use generator::declared;
 use serde_json::{Value as Json, json};
-use tests::mock_api::{Behaviour, Call, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
 /// A core with the provider of a small document, configured with `endpoint` and more.
-async fn core(case: &str, version: Version, api: &MockApi, more: Json) -> Result<Core, Failure> {
+async fn core(case: &str, version: Version, api: &FakeApi, more: Json) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::attach(service).await?;
@@ -20,8 +20,8 @@ async fn core(case: &str, version: Version, api: &MockApi, more: Json) -> Result
     Ok(core)
 }
 
-fn last(api: &MockApi, method: &str) -> Call {
-    let mut calls = api.calls().into_iter().rev();
+fn last(api: &FakeApi, method: &str) -> Request {
+    let mut calls = api.requests().into_iter().rev();
     let found = calls.find(|call| call.line.starts_with(method));
     found.unwrap_or_else(|| panic!("{method} was called"))
 }
@@ -29,7 +29,7 @@ fn last(api: &MockApi, method: &str) -> Call {
 #[tokio::test]
 async fn parameters_travel_with_the_calls_that_take_them() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("parameters-of-calls", version, &api, json!({})).await?;
         let address = "garden_bed.a";
         let mut config = json!({
@@ -52,7 +52,7 @@ async fn parameters_travel_with_the_calls_that_take_them() -> Result<(), Failure
         assert_eq!(made.headers["x-gardener"], "Ann");
         assert_eq!(made.headers.get("x-api-key"), None);
         assert_eq!(made.headers.get("cookie"), None);
-        assert_eq!(made.body, json!({"name": "Roses"}));
+        assert_eq!(made.decoded(), json!({"name": "Roses"}));
         core.plan(address, config.clone()).await?.expect_empty();
         core.refresh(address).await?;
         assert_eq!(last(&api, "GET").line, "GET /beds/1?plot=7%2Fb");
@@ -68,12 +68,12 @@ async fn parameters_travel_with_the_calls_that_take_them() -> Result<(), Failure
         core.plan(address, config.clone()).await?.expect_empty();
 
         // What only a delete takes changes without any call, and another plot is another bed.
-        let before = api.calls().len();
+        let before = api.requests().len();
         config["compost"] = json!(false);
         core.apply(address, config.clone())
             .await?
             .expect(Action::Update);
-        let calls = api.calls().split_off(before);
+        let calls = api.requests().split_off(before);
         assert!(calls.iter().all(|call| !call.line.starts_with("PUT")));
         let mut moved = config.clone();
         moved["plot"] = json!("8");
@@ -91,7 +91,7 @@ async fn parameters_travel_with_the_calls_that_take_them() -> Result<(), Failure
 #[tokio::test]
 async fn a_header_cannot_be_broken_out_of() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("parameters-of-calls", version, &api, json!({})).await?;
         let config = json!({
             "name": "Roses",
@@ -104,7 +104,7 @@ async fn a_header_cannot_be_broken_out_of() -> Result<(), Failure> {
             .await
             .expect_err("refused");
         assert!(failure.to_string().contains("`x_gardener`"), "{failure}");
-        assert!(api.calls().is_empty());
+        assert!(api.requests().is_empty());
         core.shut_down().await?;
     }
     Ok(())
@@ -113,7 +113,7 @@ async fn a_header_cannot_be_broken_out_of() -> Result<(), Failure> {
 #[tokio::test]
 async fn files_arrive_as_bytes() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("files-in-forms", version, &api, json!({})).await?;
         let config = json!({
             "caption": "A *rose*",
@@ -127,13 +127,13 @@ async fn files_arrive_as_bytes() -> Result<(), Failure> {
             .expect(Action::Create);
         core.plan(address, config.clone()).await?.expect_empty();
         let sent = last(&api, "POST");
-        let media_type = &sent.headers["content-type"];
+        let media_type = sent.header("content-type");
         assert!(
             media_type.starts_with("multipart/form-data; boundary="),
             "{media_type}"
         );
         assert_eq!(
-            sent.body,
+            sent.decoded(),
             json!({"caption": "A *rose*", "image": "/9j/AA==", "details": ["YQ==", "Yg=="], "place": {"bed": "1"}})
         );
         let mut other = config;
@@ -148,7 +148,7 @@ async fn files_arrive_as_bytes() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_text_is_a_whole_resource() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("content-of-bytes", version, &api, json!({})).await?;
         let address = "garden_policy.a";
         let config = |text: &str| json!({"policy_id": "main", "content": text});
@@ -157,7 +157,7 @@ async fn a_text_is_a_whole_resource() -> Result<(), Failure> {
             .expect(Action::Create);
         let sent = last(&api, "PUT");
         assert_eq!(sent.headers["content-type"], "application/yaml");
-        assert_eq!(sent.body, json!("a: 1\n"));
+        assert_eq!(sent.decoded(), json!("a: 1\n"));
         core.plan(address, config("a: 1\n")).await?.expect_empty();
         core.apply(address, config("a: 2\n"))
             .await?
@@ -175,7 +175,7 @@ async fn a_text_is_a_whole_resource() -> Result<(), Failure> {
 #[tokio::test]
 async fn slashes_stay_where_the_document_says_so() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("catch-all-paths", version, &api, json!({})).await?;
         let address = "garden_page.a";
         let config = |path: &str| json!({"book_id": "b/1", "path": path, "text": "x"});
@@ -200,10 +200,7 @@ async fn slashes_stay_where_the_document_says_so() -> Result<(), Failure> {
 #[tokio::test]
 async fn calls_go_to_the_servers_that_the_document_names() -> Result<(), Failure> {
     for version in versions() {
-        let (api, reads) = (
-            MockApi::start(Behaviour::default()),
-            MockApi::start(Behaviour::default()),
-        );
+        let (api, reads) = (FakeApi::rest(), FakeApi::rest());
         let mut core = core(
             "servers-with-variables",
             version,
@@ -235,13 +232,13 @@ async fn calls_go_to_the_servers_that_the_document_names() -> Result<(), Failure
 #[tokio::test]
 async fn fields_of_forms_and_parameters_of_one_name_arrive_as_declared() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("encodings-of-form-fields", version, &api, json!({})).await?;
         let config =
             json!({"crops": ["leek", "kale"], "rows": ["a"], "mode": "now", "mode_2": "hard"});
         core.apply("garden_bed.a", config).await?;
         assert_eq!(
-            last(&api, "POST").body,
+            last(&api, "POST").decoded(),
             json!({"crops": "leek,kale", "rows": r#"["a"]"#})
         );
         core.refresh("garden_bed.a").await?;
@@ -256,11 +253,11 @@ async fn fields_of_forms_and_parameters_of_one_name_arrive_as_declared() -> Resu
 #[tokio::test]
 async fn the_latest_vendor_type_is_sent_and_asked_for() -> Result<(), Failure> {
     for version in versions() {
-        let api = MockApi::start(Behaviour::default());
+        let api = FakeApi::rest();
         let mut core = core("dated-media-types", version, &api, json!({})).await?;
         core.apply("garden_bed.a", json!({"name": "a"})).await?;
         let sent = last(&api, "POST");
-        assert_eq!(sent.body, json!({"name": "a"}));
+        assert_eq!(sent.decoded(), json!({"name": "a"}));
         for header in ["content-type", "accept"] {
             assert_eq!(
                 sent.headers[header],

@@ -1,28 +1,31 @@
 //! Answers without a body, with another one, with a mark before it, or to calls that failed.
 
-use super::{bench, keeping};
+use super::{bench, keeping, storing};
 use crate::cases::versions;
-use serde_json::{Value as Json, json};
-use tests::mock_api::Behaviour;
+use fake_api::{FakeApi, Response, Store};
+use serde_json::{Map, Value as Json, json};
 use tfsdk_testing::{Action, Failure};
+
+fn count_revision(object: &mut Map<String, Json>) {
+    let revision = object.get("revision").and_then(Json::as_u64);
+    object.insert("revision".to_owned(), json!(revision.unwrap_or(0) + 1));
+}
 
 #[tokio::test]
 async fn a_silent_update_is_read_back_and_a_failed_one_leaves_the_state() -> Result<(), Failure> {
     for version in versions() {
-        let counting = Behaviour {
-            silent_updates: true,
-            ..keeping(|object| {
-                let revision = object.get("revision").and_then(Json::as_u64);
-                object.insert("revision".to_owned(), json!(revision.unwrap_or(0) + 1));
-            })
-        };
+        let counting = FakeApi::editing(storing(count_revision), |request, response| {
+            if request.method() != "GET" && response.status == 200 {
+                *response = Response::empty(204);
+            }
+        });
         let mut bench = bench("update-answers-nothing", version, counting).await?;
         let address = "faults_door.a";
         bench.apply(address, &json!({"name": "a"})).await?;
         bench.apply(address, &json!({"name": "b"})).await?;
         assert_eq!(bench.state(address)["revision"], 2);
         let before = bench.state(address);
-        bench.api.fail(0, 422);
+        bench.api.fail(422);
         let failed = bench.apply(address, &json!({"name": "c"})).await;
         assert!(failed.is_err());
         assert_eq!(bench.state(address), before);
@@ -34,17 +37,11 @@ async fn a_silent_update_is_read_back_and_a_failed_one_leaves_the_state() -> Res
 #[tokio::test]
 async fn an_update_that_answers_in_part_is_read_back() -> Result<(), Failure> {
     for version in versions() {
-        let partly = Behaviour {
-            answered: Some(|call, answer| {
-                if call.line.starts_with("PATCH") {
-                    answer.body = json!({"name": answer.body["name"]});
-                }
-            }),
-            ..keeping(|object| {
-                let revision = object.get("revision").and_then(Json::as_u64);
-                object.insert("revision".to_owned(), json!(revision.unwrap_or(0) + 1));
-            })
-        };
+        let partly = FakeApi::editing(storing(count_revision), |request, response| {
+            if request.method() == "PATCH" {
+                response.body = json!({"name": response.body["name"]});
+            }
+        });
         let mut bench = bench("update-answers-nothing", version, partly).await?;
         let address = "faults_door.a";
         bench.apply(address, &json!({"name": "a"})).await?;
@@ -60,20 +57,21 @@ async fn an_update_that_answers_in_part_is_read_back() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_receipt_a_mark_and_other_statuses_are_understood() -> Result<(), Failure> {
     for version in versions() {
-        let strange = Behaviour {
-            answered: Some(|call, answer| {
-                answer.prefix = "\u{feff}";
-                match call.line.split(' ').next() {
-                    Some("POST") => answer.body = json!({"id": answer.body["id"], "number": 7}),
-                    Some("PUT") => answer.status = 202,
-                    Some("DELETE") => answer.status = 200,
-                    _ => {}
-                }
-            }),
-            ..keeping(|object| {
-                object.entry("price").or_insert(json!(2.5));
-            })
-        };
+        let store = storing(|object| {
+            object.entry("price").or_insert(json!(2.5));
+        });
+        let strange = FakeApi::editing(store, |request, response| {
+            match request.method() {
+                "POST" => response.body = json!({"id": response.body["id"], "number": 7}),
+                "PUT" => response.status = 202,
+                "DELETE" => response.status = 200,
+                _ => {}
+            }
+            if !response.body.is_null() {
+                *response = Response::raw(response.status, format!("\u{feff}{}", response.body))
+                    .header("content-type", "application/json");
+            }
+        });
         let mut bench = bench("several-success-bodies", version, strange).await?;
         let address = "faults_order.a";
         bench.apply(address, &json!({"item": "tea"})).await?;
@@ -91,7 +89,7 @@ async fn a_receipt_a_mark_and_other_statuses_are_understood() -> Result<(), Fail
 #[tokio::test]
 async fn errors_of_any_shape_are_shown() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("several-success-bodies", version, Behaviour::default()).await?;
+        let mut bench = bench("several-success-bodies", version, FakeApi::rest()).await?;
         let shapes: [fn() -> Json; 4] = [
             || json!({"title": "No tea left", "status": 409}),
             || json!({"errors": [{"detail": "No tea left"}]}),
@@ -99,7 +97,7 @@ async fn errors_of_any_shape_are_shown() -> Result<(), Failure> {
             || json!("No tea left"),
         ];
         for shape in shapes {
-            bench.api.fail_with(0, 409, shape());
+            bench.api.queue().push_back(Response::new(409, shape()));
             let refused = bench.apply("faults_order.a", &json!({"item": "tea"})).await;
             let told = refused.expect_err("refused").to_string();
             assert!(told.contains("No tea left"), "{told}");
@@ -112,15 +110,10 @@ async fn errors_of_any_shape_are_shown() -> Result<(), Failure> {
 #[tokio::test]
 async fn an_empty_envelope_is_an_error_and_no_panic() -> Result<(), Failure> {
     for version in versions() {
-        let nothing = Behaviour {
-            answered: Some(|call, answer| {
-                if call.line.starts_with("GET") {
-                    answer.body = json!({"data": null});
-                }
-            }),
-            envelope: Some("data"),
-            ..Behaviour::default()
-        };
+        let nothing = FakeApi::editing(Store::default(), |request, response| {
+            let data = Some(&response.body).filter(|_| request.method() != "GET");
+            response.body = json!({"data": data});
+        });
         let mut bench = bench("opaque-attributes", version, nothing).await?;
         let config = json!({"attributes": "{\"rows\": 2}"});
         let made = bench.apply("garden_bed.a", &config).await;
@@ -279,12 +272,7 @@ async fn a_replacement_counts_unchanged_secrets_anew() -> Result<(), Failure> {
 #[tokio::test]
 async fn only_a_real_change_inside_an_imported_object_replaces_it() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench(
-            "unreturned-inside-create-only",
-            version,
-            Behaviour::default(),
-        )
-        .await?;
+        let mut bench = bench("unreturned-inside-create-only", version, FakeApi::rest()).await?;
         let address = "garden_bed.a";
         let lock = |brand: &str, digits: &str| json!({"lock": {"brand": brand, "digits": digits}});
         bench.apply(address, &lock("a", "1")).await?;

@@ -1,9 +1,9 @@
 //! Associations, whose read has no body.
 
 use super::widgets::{api, model, parameters};
+use fake_api::FakeApi;
 use generator::declared;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::Core;
 
@@ -12,11 +12,10 @@ async fn the_data_source_succeeds_exactly_if_the_association_exists() {
     let empty = json!({"responses": {"204": {"description": ""}}});
     let item = json!({"parameters": parameters(&["team", "user"]), "get": empty, "put": empty, "delete": empty});
     let model = model(&api(json!({"/teams/{team}/members/{user}": item})), "").0;
-    let server = Scripted::start(|line, _| match line {
+    let server = FakeApi::scripted(|line, _| match line {
         "GET /teams/a/members/ann" => (204, Json::Null),
         _ => (404, json!({"message": "not found"})),
-    })
-    .await;
+    });
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": server.url}))

@@ -1,13 +1,13 @@
 //! Objects whose calls are not those of a collection and its items.
 
 use crate::cases::{self, Version, versions};
+use fake_api::FakeApi;
 use generator::declared;
 use serde_json::json;
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
-async fn core(case: &str, version: Version, api: &Scripted) -> Result<Core, Failure> {
+async fn core(case: &str, version: Version, api: &FakeApi) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::attach(service).await?;
@@ -16,9 +16,9 @@ async fn core(case: &str, version: Version, api: &Scripted) -> Result<Core, Fail
 }
 
 /// One shed, which has its new name only when the operation was asked twice.
-async fn sheds() -> Scripted {
+fn sheds() -> FakeApi {
     let (mut name, mut next, mut asked) = (String::new(), String::new(), 0);
-    Scripted::start(move |line, body| match line {
+    FakeApi::scripted(move |line, body| match line {
         "GET /jobs/1" => {
             asked += 1;
             match (next.as_str(), asked) {
@@ -44,13 +44,12 @@ async fn sheds() -> Scripted {
         }
         _ => (404, json!({})),
     })
-    .await
 }
 
 #[tokio::test]
 async fn the_operation_of_a_following_call_is_waited_for() -> Result<(), Failure> {
     for version in versions() {
-        let mut core = core("renamed-by-an-operation", version, &sheds().await).await?;
+        let mut core = core("renamed-by-an-operation", version, &sheds()).await?;
         core.allow_identity_changes();
         let (address, named) = ("garden_shed.a", |name| json!({"name": name, "plot": "p"}));
         let name = |core: &Core| core.state(address).expect("a state").get("/name");
@@ -87,14 +86,13 @@ async fn an_object_travels_as_a_list_of_one_and_goes_by_its_keys() -> Result<(),
     for version in versions() {
         let row = |side| json!({"crop": "kale", "side": side, "plants": 3});
         let mut rows = vec![row("north")];
-        let api = Scripted::start(move |line, _| match line {
+        let api = FakeApi::scripted(move |line, _| match line {
             "GET /beds/7" => (200, json!({"rows": rows})),
             _ => {
                 rows.push(row("south"));
                 (204, json!(null))
             }
-        })
-        .await;
+        });
         let mut core = core("written-in-a-list-of-one", version, &api).await?;
         let address = "garden_row.a";
         let config = |side| json!({"bed": "7", "crop": "kale", "side": side, "plants": 3});

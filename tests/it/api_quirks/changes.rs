@@ -2,8 +2,8 @@
 
 use super::bench;
 use crate::cases::versions;
+use fake_api::{FakeApi, Store};
 use serde_json::json;
-use tests::mock_api::Behaviour;
 use tfsdk_testing::{Action, Failure};
 
 const BED: &str = "garden_bed.a";
@@ -11,15 +11,12 @@ const BED: &str = "garden_bed.a";
 #[tokio::test]
 async fn a_value_is_read_at_one_place_and_sent_at_another() -> Result<(), Failure> {
     for version in versions() {
-        let behaviour = Behaviour {
-            answered: Some(|_, answer| {
-                let bed = &mut answer.body;
-                bed["owner"] = json!({"id": bed["owner"], "name": "Ann"});
-                bed["stock"] = json!({"availableUnits": bed["stock"]["units"]});
-            }),
-            ..Behaviour::default()
-        };
-        let mut bench = bench("read-here-sent-there", version, behaviour).await?;
+        let api = FakeApi::editing(Store::default(), |_, response| {
+            let bed = &mut response.body;
+            bed["owner"] = json!({"id": bed["owner"], "name": "Ann"});
+            bed["stock"] = json!({"availableUnits": bed["stock"]["units"]});
+        });
+        let mut bench = bench("read-here-sent-there", version, api).await?;
         let mut config = json!({"owner": "a", "stock": {"count": 3}, "width": 1, "length": 2});
         assert!(bench.apply(BED, &config).await?.is_empty());
         let sent = json!({"owner": "a", "stock": {"units": 3}, "size": {"width": 1, "length": 2}});
@@ -40,7 +37,7 @@ async fn a_value_is_read_at_one_place_and_sent_at_another() -> Result<(), Failur
 #[tokio::test]
 async fn only_the_changes_that_are_named_replace() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("some-changes-replace", version, Behaviour::default()).await?;
+        let mut bench = bench("some-changes-replace", version, FakeApi::rest()).await?;
         let pot = |name: &str, litres: u8| json!({"name": name, "litres": litres});
         let pots = [pot("a", 5), pot("b", 2)];
         let first = json!({"name": "a", "size": 9, "cover": "net", "soil": "clay", "pots": pots});
@@ -70,7 +67,7 @@ async fn only_the_changes_that_are_named_replace() -> Result<(), Failure> {
 #[tokio::test]
 async fn what_others_have_in_a_nested_map_survives_adoption_and_updates() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("some-changes-replace", version, Behaviour::default()).await?;
+        let mut bench = bench("some-changes-replace", version, FakeApi::rest()).await?;
         let there = json!({"id": "7", "name": "a", "size": 5, "about": {"labels": {"x": "0"}}});
         bench.api.put("/beds/7", Some(there));
         let smaller = bench.apply(BED, &json!({"name": "a", "size": 4})).await;
@@ -106,20 +103,17 @@ async fn removed_keys_are_sent_as_null_only_if_they_survive() -> Result<(), Fail
                 bed["notes"] = json!({"soil": {}});
             }
         });
-        let rejecting = Behaviour {
-            answered: Some(|call, answer| {
-                if call.body["labels"].get("b") == Some(&json!(null)) {
-                    answer.status = 400;
-                }
-            }),
-            ..Behaviour::default()
-        };
-        for (behaviour, count, warns) in [
+        let rejecting = FakeApi::editing(Store::default(), |request, response| {
+            if request.json()["labels"].get("b") == Some(&json!(null)) {
+                response.status = 400;
+            }
+        });
+        for (api, count, warns) in [
             (replacing, 1, false),
-            (Behaviour::default(), 2, false),
+            (FakeApi::rest(), 2, false),
             (rejecting, 2, true),
         ] {
-            let mut bench = bench("keys-and-nested-collections", version, behaviour).await?;
+            let mut bench = bench("keys-and-nested-collections", version, api).await?;
             bench.apply(BED, &before).await?;
             let warnings = bench.apply(BED, &after).await?;
             assert_eq!(bench.bodies("PATCH"), bodies[..count]);
@@ -133,8 +127,8 @@ async fn removed_keys_are_sent_as_null_only_if_they_survive() -> Result<(), Fail
 #[tokio::test]
 async fn what_the_server_fills_into_a_list_of_lists_is_no_drift() -> Result<(), Failure> {
     for version in versions() {
-        let behaviour = super::keeping(|bed| bed["rows"][0][0]["depth"] = json!(3));
-        let mut bench = bench("keys-and-nested-collections", version, behaviour).await?;
+        let api = super::keeping(|bed| bed["rows"][0][0]["depth"] = json!(3));
+        let mut bench = bench("keys-and-nested-collections", version, api).await?;
         let config = json!({"rows": [[{"plant": "leek", "depth": null}]]});
         assert!(bench.apply(BED, &config).await?.is_empty());
         bench.settled(BED, &config).await?;

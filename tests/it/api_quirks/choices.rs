@@ -2,6 +2,7 @@
 
 use super::{bench, keeping};
 use crate::cases::{Version, versions};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::{Action, Failure};
 
@@ -54,10 +55,9 @@ async fn empty_and_absent_are_kept_as_configured() -> Result<(), Failure> {
         bench.core.destroy(address).await?;
 
         // The other way round: what is empty is left out of answers.
-        bench.api.behave(|behaviour| {
-            behaviour.kept = Some(|object| {
-                object.retain(|_, value| *value != json!([]) && *value != json!({}));
-            });
+        bench.api.state().on_write = Box::new(|_, object| {
+            let object = object.as_object_mut().expect("an object");
+            object.retain(|_, value| *value != json!([]) && *value != json!({}));
         });
         let config = json!({"name": "b", "tags": [], "labels": {}});
         bench.apply(address, &config).await?;
@@ -97,7 +97,7 @@ async fn a_value_that_the_api_ignores_is_told_by_name() -> Result<(), Failure> {
 #[tokio::test]
 async fn what_is_removed_is_cleared_and_nothing_else_is_sent() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("what-is-removed-is-cleared", version, Default::default()).await?;
+        let mut bench = bench("what-is-removed-is-cleared", version, FakeApi::rest()).await?;
         let address = "faults_note.a";
         let config = json!({"text": "t", "colour": "red", "tags": ["a"], "weight": 3});
         bench.apply(address, &config).await?;
@@ -220,7 +220,7 @@ async fn a_measured_value_makes_no_plan() -> Result<(), Failure> {
 #[tokio::test]
 async fn free_forms_reach_the_api_whole() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("free-form-travels", version, Default::default()).await?;
+        let mut bench = bench("free-form-travels", version, FakeApi::rest()).await?;
         let value = json!({"a": [1, {"b": null}], "c": {"d": "e"}, "n": 1.5});
         let config = json!({
             "name": "a",

@@ -2,14 +2,14 @@
 
 use super::bench;
 use crate::cases::versions;
+use fake_api::FakeApi;
 use serde_json::json;
-use tests::mock_api::{Behaviour, Collection, Ids};
 use tfsdk_testing::{Action, Failure};
 
 #[tokio::test]
 async fn what_nothing_deletes_is_forgotten() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("nothing-deletes-it", version, Behaviour::default()).await?;
+        let mut bench = bench("nothing-deletes-it", version, FakeApi::rest()).await?;
         bench
             .apply("faults_ledger.a", &json!({"name": "a"}))
             .await?;
@@ -24,20 +24,20 @@ async fn what_nothing_deletes_is_forgotten() -> Result<(), Failure> {
 #[tokio::test]
 async fn only_what_is_gone_is_made_anew() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("gone-is-gone", version, Behaviour::default()).await?;
+        let mut bench = bench("gone-is-gone", version, FakeApi::rest()).await?;
         let (address, config) = ("faults_guest.a", json!({"name": "a"}));
         bench.apply(address, &config).await?;
         for status in [400, 401, 403, 409, 500] {
-            bench.api.behave(|behaviour| behaviour.failures.clear());
-            for later in 0..5 {
-                bench.api.fail(later, status);
+            bench.api.queue().clear();
+            for _ in 0..5 {
+                bench.api.fail(status);
             }
             assert!(bench.core.refresh(address).await.is_err(), "{status}");
             assert!(bench.core.state(address).is_some(), "{status}");
             assert!(bench.core.destroy(address).await.is_err(), "{status}");
             assert!(bench.core.state(address).is_some(), "{status}");
         }
-        bench.api.behave(|behaviour| behaviour.failures.clear());
+        bench.api.queue().clear();
         bench.api.put("/guests/1", None);
         bench.core.refresh(address).await?;
         let plan = bench.core.plan(address, config.clone()).await?;
@@ -54,7 +54,7 @@ async fn only_what_is_gone_is_made_anew() -> Result<(), Failure> {
 #[tokio::test]
 async fn an_import_writes_a_configuration_that_plans_nothing() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("gone-is-gone", version, Behaviour::default()).await?;
+        let mut bench = bench("gone-is-gone", version, FakeApi::rest()).await?;
         let address = "faults_bed.a";
         let config = json!({"room_id": "blue", "name": "a"});
         bench.apply(address, &config).await?;
@@ -77,13 +77,8 @@ async fn an_import_writes_a_configuration_that_plans_nothing() -> Result<(), Fai
 #[tokio::test]
 async fn without_an_update_every_change_replaces() -> Result<(), Failure> {
     for version in versions() {
-        let numbered = Behaviour {
-            collections: vec![Collection {
-                ids: Ids::Numbers,
-                ..Collection::new("beds")
-            }],
-            ..Behaviour::default()
-        };
+        let numbered = FakeApi::rest();
+        numbered.state().format_id = Into::into;
         let mut bench = bench("nothing-updates-it", version, numbered).await?;
         let (address, config) = ("garden_bed.a", json!({"name": "a", "tags": ["x", "y"]}));
         bench.apply(address, &config).await?;
@@ -106,7 +101,7 @@ async fn without_an_update_every_change_replaces() -> Result<(), Failure> {
 #[tokio::test]
 async fn settings_are_put_and_forgotten() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("settings-with-a-version", version, Behaviour::default()).await?;
+        let mut bench = bench("settings-with-a-version", version, FakeApi::rest()).await?;
         bench
             .api
             .put("/house", Some(json!({"heating": "off", "version": 4})));

@@ -2,8 +2,8 @@
 
 use super::bench;
 use crate::cases::versions;
+use fake_api::{FakeApi, Store};
 use serde_json::json;
-use tests::mock_api::Behaviour;
 use tfsdk_testing::Failure;
 
 #[tokio::test]
@@ -13,11 +13,10 @@ async fn an_undocumented_envelope_is_taken_off() -> Result<(), Failure> {
             "envelopes-undocumented",
             "envelopes-undocumented-everywhere",
         ] {
-            let behaviour = Behaviour {
-                answered: Some(|_, answer| answer.body = json!({"data": answer.body})),
-                ..Behaviour::default()
-            };
-            let mut bench = bench(case, version, behaviour).await?;
+            let api = FakeApi::editing(Store::default(), |_, response| {
+                response.body = json!({"data": response.body})
+            });
+            let mut bench = bench(case, version, api).await?;
             for data in ["a", "b"] {
                 let config = json!({"name": "herbs", "data": data});
                 assert!(bench.apply("garden_bed.a", &config).await?.is_empty());

@@ -2,8 +2,8 @@
 
 use super::{Bench, bench, keeping};
 use crate::cases::Version;
+use fake_api::{FakeApi, Store};
 use serde_json::{Value as Json, json};
-use tests::mock_api::Behaviour;
 use tfsdk_testing::Failure;
 
 const WIDGET: &str = "garden_widget.a";
@@ -22,8 +22,8 @@ async fn converge(bench: &mut Bench, address: &str, configs: &[Json]) -> Result<
 #[tokio::test]
 async fn an_untyped_response_may_lack_what_was_sent() -> Result<(), Failure> {
     for version in CORRECTED {
-        let behaviour = keeping(|object| drop(object.remove("layout")));
-        let mut bench = bench("untyped-property", version, behaviour).await?;
+        let api = keeping(|object| drop(object.remove("layout")));
+        let mut bench = bench("untyped-property", version, api).await?;
         let configs = [2, 3].map(|columns| json!({"name": "a", "layout": {"columns": columns}}));
         converge(&mut bench, WIDGET, &configs).await?;
         bench.core.shut_down().await?;
@@ -34,11 +34,11 @@ async fn an_untyped_response_may_lack_what_was_sent() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_derived_value_follows_an_update() -> Result<(), Failure> {
     for version in CORRECTED {
-        let behaviour = keeping(|object| {
+        let api = keeping(|object| {
             let initial = object["name"].as_str().and_then(|name| name.get(..1));
             object.insert("initials".to_owned(), json!(initial));
         });
-        let mut bench = bench("derived-in-updates", version, behaviour).await?;
+        let mut bench = bench("derived-in-updates", version, api).await?;
         converge(
             &mut bench,
             WIDGET,
@@ -54,12 +54,12 @@ async fn a_derived_value_follows_an_update() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_scalar_variant_may_come_back_expanded() -> Result<(), Failure> {
     for version in CORRECTED {
-        let behaviour = keeping(|object| {
+        let api = keeping(|object| {
             if object["engine"].is_string() {
                 object["engine"] = json!({"engine": object["engine"], "title": "An engine"});
             }
         });
-        let mut bench = bench("variant-read-expanded", version, behaviour).await?;
+        let mut bench = bench("variant-read-expanded", version, api).await?;
         let configs = ["steam", "wind"].map(|text| json!({"name": "a", "engine": {"text": text}}));
         converge(&mut bench, WIDGET, &configs).await?;
         bench.core.shut_down().await?;
@@ -69,12 +69,12 @@ async fn a_scalar_variant_may_come_back_expanded() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_reference_may_come_back_as_its_target() -> Result<(), Failure> {
-    let behaviour = keeping(|object| {
+    let api = keeping(|object| {
         if object["parent"].is_string() {
             object["parent"] = json!({"id": object["parent"], "name": "parent"});
         }
     });
-    let mut bench = bench("reference-of-another-type", Version::Three, behaviour).await?;
+    let mut bench = bench("reference-of-another-type", Version::Three, api).await?;
     converge(&mut bench, WIDGET, &[json!({"name": "a", "parent": "b7"})]).await?;
     bench.core.shut_down().await
 }
@@ -82,18 +82,17 @@ async fn a_reference_may_come_back_as_its_target() -> Result<(), Failure> {
 #[tokio::test]
 async fn an_id_and_a_timestamp_may_be_inside_an_open_object() -> Result<(), Failure> {
     for version in CORRECTED {
-        let behaviour = Behaviour {
-            answered: Some(|_, answer| {
-                let id = answer.body.as_object_mut().and_then(|one| one.remove("id"));
-                if let Some(id) = id {
-                    answer.body["data"]["id"] = id;
-                    answer.body["data"]["last_modified"] = json!(7);
-                    answer.location = None;
-                }
-            }),
-            ..Behaviour::default()
-        };
-        let mut bench = bench("id-inside-an-open-object", version, behaviour).await?;
+        let api = FakeApi::editing(Store::default(), |_, response| {
+            let id = response
+                .body
+                .as_object_mut()
+                .and_then(|one| one.remove("id"));
+            if let Some(id) = id {
+                response.body["data"]["id"] = id;
+                response.body["data"]["last_modified"] = json!(7);
+            }
+        });
+        let mut bench = bench("id-inside-an-open-object", version, api).await?;
         converge(&mut bench, WIDGET, &[json!({"data": {"colour": "red"}})]).await?;
         let state = bench.state(WIDGET);
         assert_eq!(state["id"], "1");
@@ -106,11 +105,12 @@ async fn an_id_and_a_timestamp_may_be_inside_an_open_object() -> Result<(), Fail
 #[tokio::test]
 async fn each_request_sends_its_own_constant() -> Result<(), Failure> {
     for version in CORRECTED {
-        let behaviour = Behaviour {
-            envelope: Some("data"),
-            ..Behaviour::default()
-        };
-        let mut bench = bench("constant-of-each-request", version, behaviour).await?;
+        let api = FakeApi::editing(Store::default(), |_, response| {
+            if matches!(response.status, 200 | 201) {
+                response.body = json!({"data": response.body});
+            }
+        });
+        let mut bench = bench("constant-of-each-request", version, api).await?;
         converge(
             &mut bench,
             WIDGET,
@@ -129,15 +129,16 @@ async fn each_request_sends_its_own_constant() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn an_empty_array_of_one_means_that_the_object_is_gone() -> Result<(), Failure> {
-    let behaviour = Behaviour {
-        answered: Some(|call, answer| match answer.status {
-            404 if call.line.starts_with("GET") => (answer.status, answer.body) = (200, json!([])),
-            _ if answer.body.is_object() => answer.body = json!([answer.body]),
+    let api = FakeApi::editing(Store::default(), |request, response| {
+        match response.status {
+            404 if request.line.starts_with("GET") => {
+                (response.status, response.body) = (200, json!([]))
+            }
+            _ if response.body.is_object() => response.body = json!([response.body]),
             _ => {}
-        }),
-        ..Behaviour::default()
-    };
-    let mut bench = bench("envelopes-by-their-fields", Version::Three, behaviour).await?;
+        }
+    });
+    let mut bench = bench("envelopes-by-their-fields", Version::Three, api).await?;
     converge(&mut bench, "garden_pond.a", &[json!({"name": "a"})]).await?;
     bench.api.put("/ponds/1", None);
     bench.core.refresh("garden_pond.a").await?;

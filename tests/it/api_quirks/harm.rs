@@ -1,10 +1,10 @@
 //! Guesses that would change, delete or lose something, and their harmless lookalikes, under every mapping version.
 
 use super::widgets::{api, body, model, parameters};
+use fake_api::FakeApi;
 use generator::declared;
 use generator::model::{Presence, Resource};
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
@@ -49,8 +49,8 @@ async fn serve(
     document: &Json,
     mapping: &str,
     respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'static,
-) -> Result<(Core, Scripted), Failure> {
-    let server = Scripted::start(respond).await;
+) -> Result<(Core, FakeApi), Failure> {
+    let server = FakeApi::scripted(respond);
     let provider = declared::provider(&model(document, mapping).0);
     let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
     core.configure(json!({"endpoint": server.url})).await?;

@@ -2,21 +2,16 @@
 
 use super::{bench, keeping};
 use crate::cases::versions;
+use fake_api::{FakeApi, Response, Store};
 use serde_json::json;
-use tests::mock_api::{Behaviour, Collection, Ids};
 use tfsdk_testing::{Action, Failure};
 
 #[tokio::test]
 async fn long_numbers_keep_every_digit() -> Result<(), Failure> {
     for version in versions() {
-        let long = Behaviour {
-            ids_after: 9_007_199_254_740_992,
-            collections: vec![Collection {
-                ids: Ids::Numbers,
-                ..Collection::new("checks")
-            }],
-            ..Behaviour::default()
-        };
+        let long = FakeApi::rest();
+        long.state().last_id = 9_007_199_254_740_992;
+        long.state().format_id = Into::into;
         let mut bench = bench("long-numbers", version, long).await?;
         let address = "faults_check.a";
         let config = json!({"name": "a", "limit": 9_223_372_036_854_775_807_u64, "ratio": 0.1});
@@ -39,18 +34,13 @@ async fn long_numbers_keep_every_digit() -> Result<(), Failure> {
 #[tokio::test]
 async fn an_id_may_come_in_the_location_alone() -> Result<(), Failure> {
     for version in versions() {
-        let silent = Behaviour {
-            answered: Some(|call, answer| {
-                if call.line.starts_with("POST") {
-                    let id = answer.body["id"].as_str().unwrap_or_default();
-                    answer.location = Some(format!("/parcels/{id}/"));
-                    answer.body = json!(null);
-                }
-            }),
-            ..keeping(|object| {
-                object.insert("stamp".to_owned(), json!("today"));
-            })
-        };
+        let store = Store::default().on_write(|_, object| object["stamp"] = json!("today"));
+        let silent = FakeApi::editing(store, |request, response| {
+            if request.method() == "POST" {
+                let id = response.body["id"].as_str().unwrap_or_default();
+                *response = Response::empty(201).header("location", format!("/parcels/{id}/"));
+            }
+        });
         let mut bench = bench("location-tells-the-id", version, silent).await?;
         let config = json!({"weight": 3});
         bench.apply("faults_parcel.a", &config).await?;
@@ -98,17 +88,11 @@ async fn a_change_leaves_known_what_others_refer_to() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_key_that_follows_the_name_is_open_until_it_is_known() -> Result<(), Failure> {
     for version in versions() {
-        let collections = vec![Collection {
-            key: "name",
-            ..Collection::new("beds")
-        }];
-        let slugs = Behaviour {
-            collections,
-            ..keeping(|object| {
-                let name = object["name"].clone();
-                object.insert("slug".to_owned(), name);
-            })
-        };
+        let slugs = keeping(|object| {
+            let name = object["name"].clone();
+            object.insert("slug".to_owned(), name);
+        });
+        slugs.state().key = "name";
         let mut bench = bench("slug-follows-the-name", version, slugs).await?;
         // The identity is the slug.
         bench.core.allow_identity_changes();

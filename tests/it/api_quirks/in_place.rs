@@ -1,27 +1,23 @@
 //! Changes that have operations of their own, and associations that either of two keys finds.
 
 use crate::cases::{self, Version};
+use fake_api::FakeApi;
 use generator::declared;
 use serde_json::{Value as Json, json};
-use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
-async fn connect(case: &str, version: Version, server: &Scripted) -> Result<Core, Failure> {
+async fn connect(case: &str, version: Version, url: &str) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::direct(service).await?;
-    core.configure(json!({"endpoint": server.url})).await?;
+    core.configure(json!({"endpoint": url})).await?;
     Ok(core)
 }
 
 /// One object, which only its current name addresses and nothing deletes.
-async fn one_object() -> (Scripted, Arc<Mutex<Json>>) {
-    let object = Arc::new(Mutex::new(json!({})));
-    let stored = Arc::clone(&object);
-    let server = Scripted::start(move |line, body| {
-        let mut object = stored.lock().expect("the object");
+fn one_object() -> FakeApi<Json> {
+    FakeApi::scripted_with(json!({}), |object, line, body| {
         let named = line.split('/').nth(2);
         let is_create = line.starts_with("POST") && object["name"].is_null();
         if !is_create && named != object["name"].as_str() || line.starts_with("DELETE") {
@@ -38,8 +34,7 @@ async fn one_object() -> (Scripted, Arc<Mutex<Json>>) {
             }
         }
         (200, object.clone())
-    });
-    (server.await, object)
+    })
 }
 
 #[tokio::test]
@@ -66,14 +61,14 @@ async fn properties_and_names_change_in_place() -> Result<(), Failure> {
     ];
     for version in [Version::Two, Version::Three] {
         for (case, address, [first, second]) in &lives {
-            let (server, object) = one_object().await;
-            let mut core = connect(case, version, &server).await?;
+            let server = one_object();
+            let mut core = connect(case, version, &server.url).await?;
             core.allow_identity_changes();
             core.apply(address, first.clone()).await?;
             let plan = core.plan(address, second.clone()).await?;
             assert_eq!(plan.action, Action::Update, "{address}");
             core.apply_plan(&plan, second.clone()).await?;
-            assert_eq!(*object.lock().expect("the object"), *second);
+            assert_eq!(*server.state(), *second);
             core.refresh(address).await?;
             core.plan(address, second.clone()).await?.expect_empty();
         }
@@ -83,12 +78,11 @@ async fn properties_and_names_change_in_place() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn an_association_is_found_by_its_id_or_its_name() -> Result<(), Failure> {
-    let server = Scripted::start(|line, _| match line.starts_with("GET") {
+    let server = FakeApi::scripted(|line, _| match line.starts_with("GET") {
         true => (200, json!([{"id": "7", "name": "clock"}])),
         false => (204, Json::Null),
-    })
-    .await;
-    let mut core = connect("association-listed-above", Version::Two, &server).await?;
+    });
+    let mut core = connect("association-listed-above", Version::Two, &server.url).await?;
     for (key, exists) in [("7", true), ("clock", true), ("8", false)] {
         let address = "widgets_board_widget_association.a";
         let state = json!({"board_identifier": "b", "widget_identifier": key});

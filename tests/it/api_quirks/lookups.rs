@@ -1,8 +1,8 @@
 //! Data sources that find an object by its name.
 
+use fake_api::FakeApi;
 use generator::declared;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::Core;
 
@@ -11,15 +11,14 @@ async fn an_object_is_found_by_its_name_wherever_there_is_a_list() {
     let document = include_str!("../../cases/catalogues-and-other-reads/openapi.yaml");
     let model = crate::golden::model_of(document.to_owned(), None, "garden");
     let pair = |key: &str| json!([{"id": 1, key: "first"}, {"id": 2, key: "second"}]);
-    let server = Scripted::start(move |line, _| match line {
+    let server = FakeApi::scripted(move |line, _| match line {
         "GET /soils" => (200, pair("code")),
         "GET /beds" => (200, pair("slug")),
         "GET /labels" | "GET /climates" => (200, pair("name")),
         "GET /climates/2" => (200, pair("name")[1].clone()),
         "GET /beds/2" => (200, pair("slug")[1].clone()),
         _ => (404, Json::Null),
-    })
-    .await;
+    });
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": server.url}))

@@ -2,14 +2,14 @@
 
 use super::{bench, keeping};
 use crate::cases::{self, Version, versions};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure};
 
 const CASE: &str = "parts-of-a-parent";
 
-async fn core(version: Version, api: &Scripted) -> Result<Core, Failure> {
+async fn core(version: Version, api: &FakeApi) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(CASE), version);
     let provider = RestProvider::new(generator::declared::provider(&model));
     let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
@@ -46,7 +46,7 @@ async fn a_merge_patch_removes_an_entry_by_null() -> Result<(), Failure> {
             sent,
             [Some("1"), Some("2"), None].map(|own| json!({"x": "0", "a/b": own}))
         );
-        let last = bench.api.calls().pop().expect("a call");
+        let last = bench.api.requests().pop().expect("a call");
         assert_eq!(last.headers["content-type"], "application/merge-patch+json");
         bench.core.shut_down().await?;
     }
@@ -58,7 +58,7 @@ async fn an_entry_is_waited_for_and_protected() -> Result<(), Failure> {
     for version in versions() {
         let others = json!({"taps": {"x": {"litres": 9}}});
         let (mut bed, mut reads) = (others.clone(), 0);
-        let api = Scripted::start(move |line, body| {
+        let api = FakeApi::scripted(move |line, body| {
             if line == "PUT /beds/1" {
                 (bed, reads) = (body.clone(), 0);
                 return (204, Json::Null);
@@ -68,8 +68,7 @@ async fn an_entry_is_waited_for_and_protected() -> Result<(), Failure> {
                 tap["state"] = json!(if reads < 3 { "opening" } else { "open" });
             }
             (200, bed.clone())
-        })
-        .await;
+        });
         let (mut core, address) = (core(version, &api).await?, "garden_tap.a");
         let mut config =
             json!({"bed": "1", "name": "a", "litres": 1, "timeouts": {"create": "5m"}});
@@ -110,7 +109,7 @@ async fn an_association_is_waited_for_and_protected() -> Result<(), Failure> {
             .clone()
             .into_iter()
             .map(|(_, status, body)| (status, body));
-        let api = Scripted::start(move |_, _| answers.next().expect("no more calls")).await;
+        let api = FakeApi::scripted(move |_, _| answers.next().expect("no more calls"));
         let (mut core, address) = (core(version, &api).await?, "garden_helper.a");
         let mut config = json!({"bed": "1", "helper": "ann", "role": "dig"});
         core.apply(address, config.clone()).await?;
@@ -119,7 +118,7 @@ async fn an_association_is_waited_for_and_protected() -> Result<(), Failure> {
             (json!({"delete": "5m"}), json!(false));
         core.apply(address, config).await?;
         core.destroy(address).await?;
-        let lines: Vec<_> = api.take().into_iter().map(|(line, _)| line).collect();
+        let lines: Vec<_> = api.take_lines();
         assert_eq!(lines, script.map(|(line, ..)| line));
         core.shut_down().await?;
     }

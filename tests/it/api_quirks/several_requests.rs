@@ -1,6 +1,7 @@
 //! A team whose limits and members have operations of their own.
 
 use super::widgets::{api, body, messages, model, parameters};
+use fake_api::FakeApi;
 use generator::declared;
 use generator::model::Body;
 use serde_json::{Value as Json, json};
@@ -9,7 +10,6 @@ use std::process::Command;
 use std::sync::{Arc, Mutex};
 use tests::build;
 use tests::preview::Preview;
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Core, Failure};
@@ -115,7 +115,7 @@ const TEAM: &str = "acme_team.t";
 
 struct Bench {
     team: Arc<Mutex<Team>>,
-    api: Scripted,
+    api: FakeApi,
     workspace: Workspace,
     _preview: Preview,
 }
@@ -124,8 +124,7 @@ impl Bench {
     async fn start() -> Self {
         let team = Arc::new(Mutex::new(Team::default()));
         let shared = Arc::clone(&team);
-        let api =
-            Scripted::start(move |line, body| shared.lock().unwrap().respond(line, body)).await;
+        let api = FakeApi::scripted(move |line, body| shared.lock().unwrap().respond(line, body));
         let mut workspace = Workspace::new();
         let mut command = Command::new(build::program("gen"));
         command.args(["preview", "--spec"]);
@@ -250,8 +249,7 @@ async fn members_change_one_at_a_time_and_the_state_survives_a_failure() {
 async fn a_member_added_between_plan_and_apply_stays_a_diff() -> Result<(), Failure> {
     let team = Arc::new(Mutex::new(Team::default()));
     let shared = Arc::clone(&team);
-    let server =
-        Scripted::start(move |line, body| shared.lock().unwrap().respond(line, body)).await;
+    let server = FakeApi::scripted(move |line, body| shared.lock().unwrap().respond(line, body));
     let provider = declared::provider(&model(&document(), MAPPING).0);
     let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
     core.configure(json!({"endpoint": server.url})).await?;
@@ -348,7 +346,7 @@ async fn a_whole_set_is_written_as_ids_and_read_from_all_pages() -> Result<(), F
     }}));
     let stored = Arc::new(Mutex::new(vec![json!(9)]));
     let shared = Arc::clone(&stored);
-    let server = Scripted::start(move |line, body| {
+    let server = FakeApi::scripted(move |line, body| {
         let mut ids = shared.lock().unwrap();
         if let Some(sent) = body["room_ids"].as_array() {
             ids.clone_from(sent);
@@ -364,8 +362,7 @@ async fn a_whole_set_is_written_as_ids_and_read_from_all_pages() -> Result<(), F
             .take(2);
         let rooms: Json = rooms.map(|id| json!({"id": id})).collect();
         (200, json!({"total_count": ids.len(), "rooms": rooms}))
-    })
-    .await;
+    });
     let provider = declared::provider(&model(&document, "").0);
     let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
     core.configure(json!({"endpoint": server.url})).await?;

@@ -2,14 +2,14 @@
 
 use super::bench;
 use crate::cases::versions;
+use fake_api::FakeApi;
 use serde_json::json;
-use tests::mock_api::Behaviour;
 use tfsdk_testing::{Failure, unknown};
 
 #[tokio::test]
 async fn a_choice_that_is_not_known_yet_is_no_error() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("one-of-several-forms", version, Behaviour::default()).await?;
+        let mut bench = bench("one-of-several-forms", version, FakeApi::rest()).await?;
         let address = "garden_bed.a";
         for config in [
             json!({"name": "a", "watering": {"drip": {"rate": unknown()}}}),
@@ -28,7 +28,7 @@ async fn a_choice_that_is_not_known_yet_is_no_error() -> Result<(), Failure> {
 #[tokio::test]
 async fn a_choice_of_none_or_two_is_refused_before_the_api_is_asked() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("one-of-several-forms", version, Behaviour::default()).await?;
+        let mut bench = bench("one-of-several-forms", version, FakeApi::rest()).await?;
         let address = "garden_bed.a";
         for (watering, count) in [
             (json!({}), "none"),
@@ -50,7 +50,7 @@ async fn a_choice_of_none_or_two_is_refused_before_the_api_is_asked() -> Result<
 #[tokio::test]
 async fn forms_at_the_root_wait_for_what_is_not_known() -> Result<(), Failure> {
     for version in versions() {
-        let mut bench = bench("root-of-several-forms", version, Behaviour::default()).await?;
+        let mut bench = bench("root-of-several-forms", version, FakeApi::rest()).await?;
         let address = "garden_bed.a";
         let config = json!({"name": "a", "raised": {"height": unknown()}});
         bench.core.validate(address, config.clone()).await?;

@@ -1,5 +1,6 @@
 //! Widgets whose request and response schemas a test writes in short, as a model or against a server.
 
+use fake_api::FakeApi;
 use generator::diagnostic::Sink;
 use generator::model::{Presence, Provider, Resource, Returned};
 use generator::source::Sources;
@@ -7,7 +8,6 @@ use generator::{Inputs, declared};
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core};
 
@@ -102,7 +102,7 @@ pub fn outline(resource: &Resource) -> String {
 
 pub struct Server {
     core: Core,
-    api: Scripted,
+    api: FakeApi,
     /// The requests so far, merged at the top level.
     pub stored: Arc<Mutex<Json>>,
 }
@@ -111,7 +111,7 @@ impl Server {
     pub async fn start(document: &Json, mapping: &str, respond: fn(&Json) -> Json) -> Self {
         let stored = Arc::new(Mutex::new(json!({})));
         let shared = Arc::clone(&stored);
-        let api = Scripted::start(move |_, body| {
+        let api = FakeApi::scripted(move |_, body| {
             let mut stored = shared.lock().unwrap();
             match (body, stored.as_object_mut()) {
                 (Json::Null, _) => {}
@@ -119,8 +119,7 @@ impl Server {
                 _ => *stored = body.clone(),
             }
             (200, respond(&stored))
-        })
-        .await;
+        });
         let provider = declared::provider(&model(document, mapping).0);
         let service = tfsdk::serve::service(RestProvider::new(provider));
         let mut core = Core::direct(service).await.unwrap();

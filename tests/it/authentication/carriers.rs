@@ -18,11 +18,12 @@ fn auth(entries: &str) -> String {
 
 /// All that the last request of a create has of a credential.
 async fn sent(document: &Json, mapping: &str, mut block: Json) -> String {
-    let (recorder, url) = Recorder::start(one_widget).await;
+    let recorder = FakeApi::with_log(one_widget);
+    let url = &recorder.url;
     block["endpoint"] = json!(url);
     let mut core = core(document, mapping, None).await;
     create(&mut core, block).await.unwrap();
-    let request = recorder.take().pop().unwrap();
+    let request = recorder.take_requests().pop().unwrap();
     let names = ["authorization", "cookie", "x-new", "x-old"].into_iter();
     let headers = names.filter(|name| !request.header(name).is_empty());
     let headers = headers.map(|name| format!("{name}: {}", request.header(name)));
@@ -137,11 +138,12 @@ async fn a_credential_that_no_request_sends_is_an_error_unless_another_is_set() 
             .1
             .contains("`token` is never sent")
     );
-    let (recorder, url) = Recorder::start(one_widget).await;
+    let recorder = FakeApi::with_log(one_widget);
+    let url = &recorder.url;
     let mut core = core(&document, &mapping, None).await;
     let result = create(&mut core, json!({"endpoint": url, "token": "t0ken-value"})).await;
     let text = assert_fails(result, &["`token` is set, but no request", "Set `api_key`"]);
-    assert!(!text.contains("t0ken-value") && recorder.take().is_empty());
+    assert!(!text.contains("t0ken-value") && recorder.take_requests().is_empty());
     let both = json!({"token": "t0ken-value", "api_key": "k3y-value"});
     assert_eq!(sent(&document, &mapping, both).await, "x-old: k3y-value");
 }

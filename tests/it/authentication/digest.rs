@@ -2,7 +2,6 @@
 
 use super::*;
 use std::time::Duration;
-use tests::mock_api::{Behaviour, MockApi};
 use tests::real_server::RealServer;
 
 async fn digest() -> Core {
@@ -11,7 +10,7 @@ async fn digest() -> Core {
 }
 
 fn start(name: &str) -> RealServer {
-    let backend = MockApi::start(Behaviour::default());
+    let backend = FakeApi::rest();
     RealServer::start(name, &[("BACKEND", &backend.url)])
 }
 
@@ -60,21 +59,22 @@ async fn endless_stale_nonces_end_and_a_basic_challenge_gets_no_password() {
     const STALE: &str = "Digest realm=a, nonce=b, qop=auth, stale=true";
     let cases: [(Script, usize, &str); 2] = [
         (
-            |_, _| response(401, &[("www-authenticate", STALE)], ""),
+            |_, _| response(401, "").header("www-authenticate", STALE),
             4,
             "401",
         ),
         (
-            |_, _| response(401, &[("www-authenticate", "Basic realm=a")], ""),
+            |_, _| response(401, "").header("www-authenticate", "Basic realm=a"),
             1,
             "without a supported digest challenge",
         ),
     ];
     for (script, requests, expected) in cases {
-        let (server, url) = Recorder::start(script).await;
+        let server = FakeApi::with_log(script);
+        let url = &server.url;
         let block = json!({"endpoint": url, "username": "ann", "password": "hunter22"});
         assert_fails(create(&mut digest().await, block).await, &[expected]);
-        let received = server.take();
+        let received = server.take_requests();
         assert_eq!(received.len(), requests);
         assert_eq!(received[0].header("authorization"), "");
     }

@@ -24,23 +24,23 @@ fn describe(attempt: &mut Attempt<'_>) -> Outcome {
     attempt.set_header("X-Seen", &seen.to_string())
 }
 
-fn eventful(request: &Received, earlier: usize) -> Response {
+fn eventful(request: &Request, earlier: &Log) -> Response {
     let pending = STORED.replace("ready", "pending");
     match request
         .line
         .replace("key=k1", "")
         .trim_end_matches(['?', '&'])
     {
-        "POST /widgets" if earlier == 0 => response(503, &[("retry-after", "0")], "{}"),
-        "POST /widgets" => response(307, &[("location", "/widgets?again")], ""),
-        "POST /widgets?again" => response(201, &[], &pending),
-        "GET /widgets/1" if earlier < 4 => response(200, &[], &pending),
-        "GET /widgets/1" => response(200, &[], STORED),
+        "POST /widgets" if earlier.0.is_empty() => response(503, "{}").header("retry-after", "0"),
+        "POST /widgets" => response(307, "").header("location", "/widgets?again"),
+        "POST /widgets?again" => response(201, &pending),
+        "GET /widgets/1" if earlier.0.len() < 4 => response(200, &pending),
+        "GET /widgets/1" => response(200, STORED),
         "GET /widgets" => {
-            let next = [("link", "</widgets?page=2>; rel=next")];
-            response(200, &next, &format!("[{STORED}]"))
+            let next = "</widgets?page=2>; rel=next";
+            response(200, &format!("[{STORED}]")).header("link", next)
         }
-        _ => response(200, &[], "[]"),
+        _ => response(200, "[]"),
     }
 }
 
@@ -53,12 +53,13 @@ async fn it_sees_retries_redirects_polls_pages_and_multipart_bodies_as_they_are_
     document["paths"]["/widgets/{id}"]["get"]["responses"]["200"] = widgets::body(&stored);
     let wait = "resources: {widget: {wait: {field: status, done: [ready], every: 10ms}}}";
     let mut core = core(&document, &format!("{MAPPING}{wait}"), Some(describe)).await;
-    let (server, url) = Recorder::start(eventful).await;
+    let server = FakeApi::with_log(eventful);
+    let url = &server.url;
     let block = json!({"endpoint": url, "api_key": "k1"});
     create(&mut core, block).await.unwrap();
     let listed = core.read_data_source("acme_widgets", json!({})).await;
     listed.unwrap();
-    let received = server.take();
+    let received = server.take_requests();
     for one in &received {
         let [host, media, agent] = ["host", "content-type", "user-agent"].map(|at| one.header(at));
         let arrived = json!([one.line, host, media, agent, one.body]);
@@ -82,10 +83,11 @@ async fn it_can_change_the_method_url_headers_and_body() {
         attempt.set_url(&format!("/tunnel{}", attempt.target()))
     };
     let mut core = core(&key_in_query(), MAPPING, Some(tunnel)).await;
-    let (server, url) = Recorder::start(one_widget).await;
+    let server = FakeApi::with_log(one_widget);
+    let url = &server.url;
     let block = json!({"endpoint": url, "region": "eu"});
     create(&mut core, block).await.unwrap();
-    let first = &server.take()[0];
+    let first = &server.take_requests()[0];
     assert_eq!(first.line, "PUT /tunnel/widgets");
     assert_eq!(first.body, "POST eu");
     assert_ne!(first.header("accept"), "application/json");
@@ -107,7 +109,8 @@ async fn its_error_stops_the_request_and_shows_no_secret() {
         (|one| one.set_header("Host", "a"), "not allowed"),
         (|one| one.set_header("X-A", "a\r\nb"), "not allowed"),
     ];
-    let (server, url) = Recorder::start(one_widget).await;
+    let server = FakeApi::with_log(one_widget);
+    let url = &server.url;
     for (hook, expected) in hooks {
         let mut core = core(&key_in_query(), MAPPING, Some(hook)).await;
         let result = create(
@@ -118,17 +121,17 @@ async fn its_error_stops_the_request_and_shows_no_secret() {
         let text = assert_fails(result, &[expected, "POST /widgets was not sent"]);
         assert!(!text.contains("hunter22"), "{text}");
     }
-    assert!(server.take().is_empty());
+    assert!(server.take_requests().is_empty());
 }
 
 #[tokio::test]
 async fn a_401_names_the_arguments_and_masks_an_echoed_secret() {
     let sign: BeforeRequest = |one| one.set_header("X-Key", one.argument("secret_key")?);
-    let (_server, url) = Recorder::start(|request, _| {
+    let url = FakeApi::with_log(|request, _| {
         let message = format!("unknown key {}", request.header("x-key"));
-        response(401, &[], &json!({"message": message}).to_string())
+        response(401, &json!({"message": message}).to_string())
     })
-    .await;
+    .url;
     let mut core = core(&key_in_query(), MAPPING, Some(sign)).await;
     let result = create(
         &mut core,

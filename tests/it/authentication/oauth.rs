@@ -1,7 +1,6 @@
 //! OpenID Connect discovery and `private_key_jwt`.
 
 use super::*;
-use tests::mock_api::{Behaviour, MockApi};
 use tests::real_server::RealServer;
 
 const KEY_MAPPING: &str = "provider: {auth: {client: {scheme: main, client_in: private_key_jwt}}}";
@@ -13,7 +12,7 @@ fn open_id(url: &str) -> Json {
 }
 
 /// The issuer `/realm` takes client secrets in the body. `/other` claims to be that issuer.
-fn issuer(request: &Received, earlier: usize) -> Response {
+fn issuer(request: &Request, earlier: &Log) -> Response {
     if !request.line.ends_with("/.well-known/openid-configuration") {
         return one_widget(request, earlier);
     }
@@ -22,7 +21,7 @@ fn issuer(request: &Received, earlier: usize) -> Response {
         "issuer": issuer, "token_endpoint": format!("{issuer}/token"),
         "token_endpoint_auth_methods_supported": ["client_secret_post"],
     });
-    response(200, &[], &metadata.to_string())
+    response(200, &metadata.to_string())
 }
 
 fn client(url: &str) -> Json {
@@ -31,12 +30,13 @@ fn client(url: &str) -> Json {
 
 #[tokio::test]
 async fn the_token_endpoint_is_discovered_once() {
-    let (server, url) = Recorder::start(issuer).await;
+    let server = FakeApi::with_log(issuer);
+    let url = &server.url;
     let document = open_id("/realm/.well-known/openid-configuration");
     let mut core = core(&document, "", None).await;
     create(&mut core, client(&url)).await.unwrap();
     core.refresh(WIDGET).await.unwrap();
-    let received = server.take();
+    let received = server.take_requests();
     assert_eq!(received[0].header("authorization"), "");
     assert_eq!(received[1].line, "POST /realm/token");
     let form = "grant_type=client_credentials&scope=widgets&client_id=me&client_secret=hunter22";
@@ -49,7 +49,8 @@ async fn the_token_endpoint_is_discovered_once() {
 
 #[tokio::test]
 async fn another_issuer_gets_no_credentials_and_token_url_skips_discovery() {
-    let (server, url) = Recorder::start(issuer).await;
+    let server = FakeApi::with_log(issuer);
+    let url = &server.url;
     let mut block = client(&url);
     let result = create(&mut core(&open_id("/other"), "", None).await, block.clone()).await;
     assert_fails(
@@ -58,30 +59,32 @@ async fn another_issuer_gets_no_credentials_and_token_url_skips_discovery() {
     );
     assert!(
         server
-            .take()
+            .take_requests()
             .iter()
             .all(|one| one.line.starts_with("GET /other/"))
     );
     block["token_url"] = "/token".into();
     let mut core = core(&open_id("/other"), "", None).await;
     create(&mut core, block).await.unwrap();
-    assert_eq!(server.take()[0].line, "POST /token");
+    assert_eq!(server.take_requests()[0].line, "POST /token");
 }
 
 #[tokio::test]
 async fn a_custom_endpoint_does_not_use_the_documents_issuer() {
-    let (server, url) = Recorder::start(issuer).await;
+    let server = FakeApi::with_log(issuer);
+    let url = &server.url;
     let mut core = core(&open_id(&format!("{url}/realm")), "", None).await;
     assert_fails(
         create(&mut core, client(&url)).await,
         &["ACME_DISCOVERY_URL"],
     );
-    assert!(server.take().is_empty());
+    assert!(server.take_requests().is_empty());
 }
 
 #[tokio::test]
 async fn an_invalid_private_key_is_reported_and_not_sent() {
-    let (server, url) = Recorder::start(issuer).await;
+    let server = FakeApi::with_log(issuer);
+    let url = &server.url;
     let pem = "-----BEGIN PRIVATE KEY-----\nhunter22\n-----END PRIVATE KEY-----\n";
     for (key, expected) in [
         ("hunter22", "neither PEM"),
@@ -92,13 +95,13 @@ async fn an_invalid_private_key_is_reported_and_not_sent() {
         let text = assert_fails(create(&mut core, block).await, &[expected]);
         assert!(!text.contains("hunter22"), "{text}");
     }
-    assert!(server.take().is_empty());
+    assert!(server.take_requests().is_empty());
 }
 
 #[tokio::test]
 #[ignore = "needs PyJWT"]
 async fn pyjwt_verifies_the_assertion_of_each_key_type() {
-    let backend = MockApi::start(Behaviour::default());
+    let backend = FakeApi::rest();
     let server = RealServer::start("verifier", &[("BACKEND", &backend.url)]);
     let block = |key: &str, id: &str| {
         json!({
@@ -122,7 +125,7 @@ async fn pyjwt_verifies_the_assertion_of_each_key_type() {
 #[tokio::test]
 async fn an_assertion_names_the_issuer_before_the_token_url() {
     use base64::Engine as _;
-    fn audience(request: &Received) -> Option<String> {
+    fn audience(request: &Request) -> Option<String> {
         let claims = request
             .body
             .split_once("client_assertion=")?
@@ -138,9 +141,9 @@ async fn an_assertion_names_the_issuer_before_the_token_url() {
                 .to_owned(),
         )
     }
-    fn wants_its_url(request: &Received, earlier: usize) -> Response {
+    fn wants_its_url(request: &Request, earlier: &Log) -> Response {
         match audience(request).is_some_and(|one| !one.ends_with("/token")) {
-            true => response(401, &[], r#"{"error": "invalid_client"}"#),
+            true => response(401, r#"{"error": "invalid_client"}"#),
             false => issuer(request, earlier),
         }
     }
@@ -153,11 +156,12 @@ async fn an_assertion_names_the_issuer_before_the_token_url() {
         (issuer as Script, &["/realm"][..]),
         (wants_its_url, &["/realm", "/realm/token"]),
     ] {
-        let (server, url) = Recorder::start(script).await;
+        let server = FakeApi::with_log(script);
+        let url = &server.url;
         let mut core = core(&open_id("/realm"), KEY_MAPPING, None).await;
         let block = json!({"endpoint": url, "client_id": "me", "private_key": key});
         create(&mut core, block).await.unwrap();
-        let audiences = Vec::from_iter(server.take().iter().filter_map(audience));
+        let audiences = Vec::from_iter(server.take_requests().iter().filter_map(audience));
         assert_eq!(
             audiences,
             Vec::from_iter(paths.iter().map(|path| format!("{url}{path}")))

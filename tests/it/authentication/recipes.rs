@@ -4,7 +4,6 @@ use super::*;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tests::build;
-use tests::mock_api::{Behaviour, MockApi};
 use tests::real_server::RealServer;
 
 const PAGE: &str = include_str!("../../../docs/authentication.md");
@@ -67,7 +66,7 @@ async fn python_and_botocore_verify_the_signatures() {
     ] {
         let folder = tempfile::tempdir().unwrap();
         let program = provider(folder.path(), heading);
-        let backend = MockApi::start(Behaviour::default());
+        let backend = FakeApi::rest();
         let server = RealServer::start("verifier", &[("BACKEND", &backend.url)]);
         block["endpoint"] = (server.url() + path).into();
         block[secret] = server.setting("SECRET").into();
@@ -80,7 +79,12 @@ async fn python_and_botocore_verify_the_signatures() {
             core.refresh("signed_widget.w").await.unwrap();
         }
         core.destroy("signed_widget.w").await.unwrap();
-        assert!(backend.calls().iter().any(|call| call.line.contains("z=a")));
+        assert!(
+            backend
+                .requests()
+                .iter()
+                .any(|call| call.line.contains("z=a"))
+        );
         core.shut_down().await.unwrap();
 
         block[secret] = "hunter22".into();

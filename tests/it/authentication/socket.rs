@@ -7,8 +7,8 @@ async fn requests_and_token_requests_use_the_socket() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("api.sock");
     let listener = tokio::net::UnixListener::bind(&path).unwrap();
-    let server = Recorder::default();
-    tokio::spawn(axum::serve(listener, server.router(one_widget)).into_future());
+    let server = FakeApi::with_log(one_widget);
+    tokio::spawn(axum::serve(listener, server.router()).into_future());
     let flows = json!({"clientCredentials": {"tokenUrl": "/token", "scopes": {}}});
     let document = document(json!({"type": "oauth2", "flows": flows}));
     let endpoint = format!("unix://{}:/v1", path.display());
@@ -18,7 +18,7 @@ async fn requests_and_token_requests_use_the_socket() {
         create(&mut core(&document, mapping, None).await, block)
             .await
             .unwrap();
-        let received = server.take();
+        let received = server.take_requests();
         assert_eq!(received[0].line, "POST /token");
         assert_eq!(received[1].line, "POST /v1/widgets");
         assert_eq!(received[1].header("host"), "localhost");

@@ -1,6 +1,7 @@
 //! `gen import`, against a scripted server.
 
 use super::{Project, assert_has};
+use fake_api::FakeApi;
 use generator::adopt::Names;
 use generator::view::hcl::quoted;
 use proptest::collection::vec;
@@ -10,7 +11,6 @@ use proptest::test_runner::TestRunner;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use tests::preview::{Preview, assert_only_imports};
-use tests::scripted::Scripted;
 use tfsdk::address::Address;
 use tfsdk_testing::terraform::Workspace;
 
@@ -27,14 +27,14 @@ fn hostile() -> impl Strategy<Value = String> {
 
 struct Club {
     project: Project,
-    api: Scripted,
+    api: FakeApi,
     workspace: Workspace,
 }
 
 impl Club {
     /// `objects` are responses by path; a number is a status. A list has the objects below its path.
-    async fn start(objects: Json) -> Self {
-        let api = Scripted::start(move |line, _| {
+    fn start(objects: Json) -> Self {
+        let api = FakeApi::scripted(move |line, _| {
             let path = line.trim_start_matches("GET ").trim_end_matches("?page=1");
             let all = objects.as_object().expect("paths").iter();
             let below =
@@ -50,7 +50,7 @@ impl Club {
         project.write("mapping.yaml", MAPPING);
         Self {
             project,
-            api: api.await,
+            api,
             workspace: Workspace::new(),
         }
     }
@@ -98,7 +98,7 @@ fn otters() -> Json {
 }
 
 async fn checked_import_of_children() -> Club {
-    let mut club = Club::start(otters()).await;
+    let mut club = Club::start(otters());
     let report = club.run("import", 0);
     assert_has(
         &report,
@@ -145,8 +145,7 @@ async fn checked_import_of_hostile_text() -> Club {
         "/teams/4": {"id": "4", "name": "水", "extra": {"a": [1, null, {"b": "${c}"}], "d": {}}},
         "/teams/5": {"id": "5", "name": "", "level": "not in the enum"},
         "/teams/%24%7Bx%7D%22": {"id": "${x}\"", "name": "\"}\n%{ if ${file(\"x\")}\u{1b}[2J"},
-    }))
-    .await;
+    }));
     let report = club.run("import", 0);
     assert!(!report.contains("review"), "{report}");
     assert_has(
@@ -186,8 +185,7 @@ async fn checked_import_with_failures() -> Club {
         "/regions/north/halls/1": {"id": "1", "name": "first page"},
         "/regions/north/halls?page=2": 400,
         "/regions/south/halls/1": {"id": "1", "name": "elsewhere"},
-    }))
-    .await;
+    }));
     let report = club.run("import --set region=north --set region=south", 1);
     assert_has(
         &report,
@@ -214,7 +212,7 @@ async fn terraform_imports_the_rest_after_failures() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_parent_that_is_not_imported_is_named_by_its_id() {
-    let club = Club::start(otters()).await;
+    let club = Club::start(otters());
     assert_has(&club.run("import --type membr", 1), &["`club_member`"]);
     assert_has(&club.run("import --set regio=a", 1), &["`region`"]);
     assert_has(&club.run("import --type note", 1), &["no file written"]);
@@ -227,7 +225,7 @@ async fn a_parent_that_is_not_imported_is_named_by_its_id() {
 }
 
 async fn checked_import_by_identity() -> Club {
-    let club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
+    let club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}}));
     club.run("import --set region=a/b", 0);
     assert_has(
         &club.file("imports.tf"),
@@ -250,7 +248,7 @@ async fn newer_terraform_imports_by_identity() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_plan_that_will_not_be_empty_is_reported() {
-    let club = Club::start(otters()).await;
+    let club = Club::start(otters());
     club.project.write("mapping.yaml", "version: 1\nresources: {team: {at: /teams, attributes: {name: {validate: {pattern: '^x'}}}}}");
     assert_has(
         &club.run("import", 0),
@@ -260,7 +258,7 @@ async fn a_plan_that_will_not_be_empty_is_reported() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn one_existing_file_keeps_all_from_being_written() {
-    let club = Club::start(otters()).await;
+    let club = Club::start(otters());
     club.workspace.write("variables.tf", "# mine");
     assert_has(&club.run("import", 1), &["variables.tf` exists"]);
     assert_eq!(
@@ -297,7 +295,7 @@ async fn a_bad_element_does_not_cost_the_others() {
     ] {
         let mut objects = otters();
         objects["/teams/0"] = bad;
-        let club = Club::start(objects).await;
+        let club = Club::start(objects);
         assert!(!club.run("import", 1).contains("bug"));
         assert_has(&club.file("club_team.tf"), &["Otters"]);
     }
@@ -316,8 +314,7 @@ async fn checked_import_of_free_form_secrets(kind: &str) -> Club {
     let extra = json!({"env": [{"name": "DB_PASSWORD", "value": "hunter2"}], "max_tokens": 512});
     let mut club = Club::start(
         json!({"/teams/1": {"id": "1", "name": "a", "labels": labels, "extra": extra}}),
-    )
-    .await;
+    );
     let mapping = json!({"resources": {"team": {"attributes": {"extra": {"type": kind}}}}});
     club.project.write("mapping.yaml", &mapping.to_string());
     let report = club.run("import --type team", 0);
@@ -377,9 +374,9 @@ async fn a_list_that_never_ends_is_given_up() {
         (1, 6, "more than 5 objects"),
         (0, 1000, "1000 consecutive empty pages"),
     ] {
-        let mut club = Club::start(json!({})).await;
+        let mut club = Club::start(json!({}));
         let mut page = 0;
-        club.api = Scripted::start(move |_, _| {
+        club.api = FakeApi::scripted(move |_, _| {
             page += 1;
             let items = vec![json!({"id": page.to_string(), "name": "a"}); length];
             let status = if page > pages { 400 } else { 200 };
@@ -387,8 +384,7 @@ async fn a_list_that_never_ends_is_given_up() {
                 status,
                 json!({"items": items, "next": format!("/teams?after={page}")}),
             )
-        })
-        .await;
+        });
         let list = r##"{type: array, items: {$ref: "#/components/schemas/Team"}}"##;
         let paged =
             format!("{{type: object, properties: {{items: {list}, next: {{type: string}}}}}}");
@@ -401,12 +397,12 @@ async fn a_list_that_never_ends_is_given_up() {
             &[message, "no file written"],
         );
     }
-    Club::start(otters()).await.run("import --limit 1", 0);
+    Club::start(otters()).run("import --limit 1", 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn only_values_that_cannot_be_found_are_asked_for() {
-    let club = Club::start(json!({})).await;
+    let club = Club::start(json!({}));
     let run = |from, to| {
         club.project.write("mapping.yaml", "version: 1");
         club.project.write(
@@ -422,7 +418,7 @@ async fn only_values_that_cannot_be_found_are_asked_for() {
     let report = run("/members", "/years/{year}/members");
     assert!(!report.contains("--set year"), "{report}");
     for known in ["default: south", "validate: {one_of: [north, south]}"] {
-        let club = Club::start(json!({"/regions/south/halls/1": {"id": "1", "name": "a"}})).await;
+        let club = Club::start(json!({"/regions/south/halls/1": {"id": "1", "name": "a"}}));
         let mapping = format!("resources:\n hall:\n  attributes:\n   region: {{{known}}}");
         club.project.write("mapping.yaml", &mapping);
         assert_has(&club.run("import", 0), &["1 club_hall"]);
@@ -446,7 +442,7 @@ async fn a_list_with_a_nested_parent_is_not_said_to_be_missing() {
         "mapping.yaml",
         crate::convergence::shared_lists::NESTED_NAMES,
     );
-    let api = Scripted::start(|_, _| (200, json!([]))).await;
+    let api = FakeApi::scripted(|_, _| (200, json!([])));
     for words in ["import", "import --set metadata.namespace=a"] {
         let mut command = project.command(words);
         let output = command.env("ACME_ENDPOINT", &api.url).output();

@@ -1,7 +1,7 @@
 //! `gen import` counts objects only after a request, also where their ids are not in a path.
 
 use super::{Project, assert_has};
-use crate::live::serve;
+use fake_api::FakeApi;
 use serde_json::json;
 
 const START: &str = "
@@ -32,7 +32,7 @@ const LIST: &str = "/widgets/list: {post: {responses: *all}}";
 
 /// The report and the first request.
 fn import(paths: &[&str], mapping: &str, words: &str) -> (String, Option<String>) {
-    let api = serve(|line, body| match line.split_once("name=") {
+    let api = FakeApi::scripted(|line, body| match line.split_once("name=") {
         _ if line.contains("/list") => (200, json!([{"name": "a"}, {"name": "b"}])),
         Some((_, name)) => (200, json!({"name": name[..1]})),
         None => (200, body.clone()),
@@ -103,7 +103,7 @@ fn without_a_safe_list_the_type_is_skipped() {
 
 #[test]
 fn the_children_of_a_failed_list_are_not_counted() {
-    let api = serve(|_, _| (403, json!({})));
+    let api = FakeApi::scripted(|_, _| (403, json!({})));
     let project = Project::new(include_str!("club.yaml"));
     let output = project
         .command("import")

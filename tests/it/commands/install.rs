@@ -2,6 +2,7 @@
 
 use super::{Project, assert_has};
 use crate::convergence::api::{Store, document};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -170,10 +171,7 @@ fn a_damaged_package_is_written_again_only_if_its_history_survives() {
 #[test]
 #[ignore = "needs Terraform"]
 fn terraform_applies_with_aliases_and_upgrades_the_state() {
-    let serve = || {
-        let mut store = Store::default();
-        crate::live::serve(move |line, body| store.respond(line, body))
-    };
+    let serve = || FakeApi::scripted_with(Store::default(), Store::respond);
     let (east, west) = (serve(), serve());
     let configuration = format!(
         r#"
@@ -270,7 +268,7 @@ fn terraform_reports_a_damaged_or_newer_model() {
 #[test]
 #[ignore = "needs Terraform"]
 fn terraform_takes_controls_from_the_environment_unless_the_block_has_them() {
-    let server = crate::live::serve(|_, _| (400, json!({"message": "Table is busy"})));
+    let server = FakeApi::scripted(|_, _| (400, json!({"message": "Table is busy"})));
     let project = project("integer");
     let installed = project.json(INSTALL);
     for (block, texts, requests) in [

@@ -3,6 +3,7 @@
 use super::install::{project, version, widgets};
 use super::{Project, assert_has};
 use crate::convergence::api::Store;
+use fake_api::FakeApi;
 use serde_json::Value as Json;
 use std::fs;
 use std::path::Path;
@@ -85,8 +86,7 @@ impl Machine {
 #[test]
 #[ignore = "needs Terraform"]
 fn terraform_serves_two_people_and_a_pipeline_through_three_versions() {
-    let mut store = Store::default();
-    let server = crate::live::serve(move |line, body| store.respond(line, body));
+    let server = FakeApi::scripted_with(Store::default(), Store::respond);
     let shared = tempfile::tempdir().unwrap();
     let (ann, second) = (Machine::new(), format!("{INSTALL} --name second"));
     let blocks = ["acme", "second"].map(|name| {

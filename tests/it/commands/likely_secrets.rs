@@ -2,8 +2,8 @@
 
 use super::{Project, assert_has};
 use crate::advice::{line_with, merged};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 
 const DOCUMENT: &str = r##"
 openapi: 3.0.3
@@ -60,7 +60,7 @@ async fn import(mapping: &str) -> (String, String) {
         "GET /dbs" => (200, json!([db])),
         _ => (200, db.clone()),
     };
-    let api = Scripted::start(respond).await;
+    let api = FakeApi::scripted(respond);
     let project = Project::new(DOCUMENT);
     project.write("mapping.yaml", mapping);
     let out = tempfile::tempdir().expect("a folder");

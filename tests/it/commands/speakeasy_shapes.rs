@@ -1,9 +1,8 @@
 //! Configurations that were written for a Speakeasy provider work with the converted one.
 
 use super::Project;
-use axum::http::{Method, StatusCode, Uri};
+use fake_api::{FakeApi, Request, Response, Store};
 use serde_json::{Value as Json, json};
-use std::sync::{Arc, Mutex};
 use tests::preview::Preview;
 use tfsdk_testing::terraform::Workspace;
 
@@ -80,43 +79,23 @@ fn every_entity_and_variant_passes_its_lifecycle() {
     }
 }
 
-type Writes = Arc<Mutex<Vec<(String, Json)>>>;
-
-/// Gives each object the id 1, and records the writes.
-async fn serve(writes: Writes) -> String {
-    let respond = async move |method: Method, uri: Uri, body: String| {
-        let mut writes = writes.lock().expect("the log");
-        if method != Method::GET {
-            let body = serde_json::from_str(&body).unwrap_or_default();
-            writes.push((format!("{method} {uri}"), body));
+/// Gives each object the id 1, unless it has one.
+fn respond(store: &mut Store, request: &Request) -> Response {
+    store.last_id = 0;
+    match (request.method(), request.json()) {
+        ("POST", body) if body["id"].is_string() => Response::new(200, body),
+        ("DELETE", _) => {
+            store.remove(request.path());
+            Response::empty(204)
         }
-        let create = format!("POST {}", uri.path().trim_end_matches("/1"));
-        let is_deleted = |(request, _): &(String, Json)| {
-            request.split('?').next() == Some(&format!("DELETE {}", uri.path()))
-        };
-        match writes.iter().find(|(request, _)| *request == create) {
-            _ if method == Method::DELETE => (StatusCode::NO_CONTENT, String::new()),
-            Some((_, sent)) if !writes.iter().any(is_deleted) => {
-                let mut object = sent.clone();
-                object["id"] = sent.get("id").cloned().unwrap_or(json!("1"));
-                (StatusCode::OK, object.to_string())
-            }
-            _ => (StatusCode::NOT_FOUND, String::new()),
-        }
-    };
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
-        .await
-        .expect("a port");
-    let address = listener.local_addr().expect("an address");
-    tokio::spawn(axum::serve(listener, axum::Router::new().fallback(respond)).into_future());
-    format!("http://{address}")
+        _ => store.respond(request),
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
 async fn an_existing_configuration_is_applied_and_destroyed() {
-    let (project, writes) = (converted(), Writes::default());
-    let endpoint = serve(writes.clone()).await;
+    let (project, api) = (converted(), FakeApi::start(Store::default(), respond));
     let preview = Preview::start(&mut project.command("preview"));
     let serving = preview.event("serving");
     let mut addresses = serving["reattach"].as_object().expect("providers").keys();
@@ -125,7 +104,7 @@ async fn an_existing_configuration_is_applied_and_destroyed() {
     workspace.env("TF_REATTACH_PROVIDERS", &serving["reattach"].to_string());
     let provider = json!({
         "terraform": {"required_providers": {"harbour": {"source": source}}},
-        "provider": {"harbour": {"endpoint": endpoint}},
+        "provider": {"harbour": {"endpoint": api.url}},
     });
     workspace.write("provider.tf.json", &provider.to_string());
     workspace.write("main.tf", CONFIGURATION);
@@ -153,8 +132,10 @@ async fn an_existing_configuration_is_applied_and_destroyed() {
             json!({"farewell": "Fair winds"}),
         ),
     ];
+    let mut writes = api.take();
+    writes.retain(|(line, _)| !line.starts_with("GET"));
     assert_eq!(
-        *writes.lock().expect("the log"),
+        writes,
         expected.map(|(request, body)| (request.to_owned(), body))
     );
 }

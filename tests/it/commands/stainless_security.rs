@@ -2,7 +2,7 @@
 
 use super::stainless::DOCUMENT;
 use super::{Project, assert_has};
-use crate::live::serve;
+use fake_api::FakeApi;
 use serde_json::json;
 
 const CONFIG: &str = "
@@ -19,7 +19,7 @@ fn project(document: &str, more: &str) -> Project {
 
 #[test]
 fn the_schemes_of_the_configuration_override_those_of_the_document() {
-    let api = serve(|_, _| (200, json!({"data": []})));
+    let api = FakeApi::scripted(|_, _| (200, json!({"data": []})));
     for document in [
         DOCUMENT.to_owned(),
         DOCUMENT.replace("security", "x-security"),
@@ -37,7 +37,7 @@ fn the_schemes_of_the_configuration_override_those_of_the_document() {
                 .env("BAKERY_ENDPOINT", &api.url)
                 .env("SHOP_KEY", "made-up")
                 .output();
-            let lines = Vec::from_iter(api.take().into_iter().map(|(line, _)| line));
+            let lines = api.take_lines();
             assert_eq!(lines, ["GET /ovens?own=made-up"], "{output:?}");
         }
     }

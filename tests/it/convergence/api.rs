@@ -1,49 +1,45 @@
 //! A collection of widgets with a list, whose responses a test can override.
 
 use super::{WIDGET, attach};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
-use tests::scripted::Scripted;
+use std::sync::MutexGuard;
 use tfsdk_testing::{Action, Core, Message, Plan};
 
 pub type Response = (u16, Json);
 
-#[derive(Default)]
 pub struct Store {
-    pub widgets: BTreeMap<String, Json>,
+    /// By id.
+    pub widgets: fake_api::Store,
     /// For the test's own use.
     pub count: usize,
-    created: usize,
+}
+
+impl Default for Store {
+    fn default() -> Self {
+        let mut widgets = fake_api::Store::shallow().on_write(|id, widget| {
+            widget
+                .as_object_mut()
+                .unwrap()
+                .retain(|_, value| !value.is_null());
+            widget["id"] = json!(id);
+        });
+        widgets.base = "/widgets/";
+        widgets.format_id = |number| json!(format!("w{number}"));
+        Self { widgets, count: 0 }
+    }
 }
 
 impl Store {
-    /// `line` is a method and a path. `PUT` replaces, and `PATCH` merges at the top level.
+    /// `line` is a method and a path. Only `POST` creates.
     pub fn respond(&mut self, line: &str, body: &Json) -> Response {
         let (method, path) = line.split_once(" /widgets").unwrap();
-        let mut id = path.trim_start_matches('/').to_owned();
-        let mut widget = match (method, self.widgets.get(&id)) {
-            ("GET", _) if id.is_empty() => return (200, self.widgets.values().cloned().collect()),
-            ("POST", _) => {
-                self.created += 1;
-                id = format!("w{}", self.created);
-                json!({})
-            }
-            (_, None) => return (404, json!({"message": "no such widget"})),
-            ("GET", Some(widget)) => return (200, widget.clone()),
-            ("DELETE", _) => {
-                self.widgets.remove(&id);
-                return (204, Json::Null);
-            }
-            ("PUT", _) => json!({}),
-            (_, Some(widget)) => widget.clone(),
+        let path = match (method, path.trim_start_matches('/')) {
+            ("POST", _) | ("GET", "") => "/widgets".to_owned(),
+            (_, id) if self.widgets.contains_key(id) => format!("/widgets/{id}"),
+            _ => return (404, json!({"message": "no such widget"})),
         };
-        let members = widget.as_object_mut().unwrap();
-        members.extend(body.as_object().unwrap().clone());
-        members.retain(|_, value| !value.is_null());
-        widget["id"] = json!(id);
-        self.widgets.insert(id, widget.clone());
-        (if method == "POST" { 201 } else { 200 }, widget)
+        self.widgets.handle(method, &path, body)
     }
 
     /// Responds after `edit` has changed the widget that a write stored.
@@ -86,8 +82,7 @@ pub fn document(update: &str, mut properties: Json) -> Json {
 
 pub struct Api {
     pub core: Core,
-    pub server: Scripted,
-    store: Arc<Mutex<Store>>,
+    pub server: FakeApi<Store>,
 }
 
 pub async fn api(
@@ -95,14 +90,10 @@ pub async fn api(
     mapping: &str,
     respond: impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static,
 ) -> Api {
-    let store = Arc::<Mutex<Store>>::default();
-    let shared = store.clone();
-    let server =
-        Scripted::start(move |line, body| respond(&mut shared.lock().unwrap(), line, body)).await;
+    let server = FakeApi::scripted_with(Store::default(), respond);
     Api {
         core: attach(document, mapping, &server.url).await,
         server,
-        store,
     }
 }
 
@@ -112,7 +103,7 @@ pub fn text_of(messages: &[Message]) -> String {
 
 impl Api {
     pub fn store(&self) -> MutexGuard<'_, Store> {
-        self.store.lock().unwrap()
+        self.server.state()
     }
 
     /// The first widget that was created.
@@ -130,11 +121,7 @@ impl Api {
 
     /// The requests since the last call.
     pub fn lines(&self) -> Vec<String> {
-        self.server
-            .take()
-            .into_iter()
-            .map(|(line, _)| line)
-            .collect()
+        self.server.take_lines()
     }
 
     pub async fn plan(&mut self, config: &Json) -> Plan {

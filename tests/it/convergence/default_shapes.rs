@@ -4,9 +4,9 @@ use super::WIDGET;
 use super::api::{Store, api, document};
 use crate::advice::{complaints, line_with, merged};
 use crate::commands::Project;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
 use tfsdk_testing::Action;
 use tfsdk_testing::terraform::{Mirror, Workspace};
 
@@ -347,10 +347,8 @@ fn what_the_provider_could_not_fill_in_takes_no_defaults() {
 #[ignore = "needs Terraform"]
 fn terraform_creates_changes_removes_and_imports_each_shape() {
     for shape in SHAPES {
-        let store = Arc::new(Mutex::new(Store::default()));
-        let shared = store.clone();
-        let server = crate::live::serve(move |line, body| {
-            shape.respond(&mut shared.lock().unwrap(), line, body)
+        let server = FakeApi::scripted_with(Store::default(), move |store, line, body| {
+            shape.respond(store, line, body)
         });
         let project = Project::new(&document("put", shape.properties()).to_string());
         project.write("mapping.yaml", &shape.mapping(4));
@@ -396,7 +394,7 @@ fn terraform_creates_changes_removes_and_imports_each_shape() {
             }
             workspace.apply().success();
             workspace.expect_empty_plan();
-            let stored = store.lock().unwrap().widgets["w1"].clone();
+            let stored = server.state().widgets["w1"].clone();
             shape.assert_has(stored.pointer(shape.pointer()), [defaults, own]);
             let state = workspace.attributes(WIDGET).unwrap();
             shape.assert_has(state.get("labels_all"), [defaults, own]);
@@ -408,6 +406,6 @@ fn terraform_creates_changes_removes_and_imports_each_shape() {
             }
         }
         workspace.destroy().success();
-        assert!(store.lock().unwrap().widgets.is_empty());
+        assert!(server.state().widgets.is_empty());
     }
 }

@@ -3,6 +3,7 @@
 use super::WIDGET;
 use super::api::{Api, Store, api, document};
 use crate::commands::Project;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 use tfsdk_testing::terraform::{Mirror, Workspace};
@@ -132,8 +133,7 @@ fn an_attribute_that_replaces_its_object_takes_no_defaults() {
 #[test]
 #[ignore = "needs Terraform"]
 fn terraform_applies_unknown_defaults_and_entries() {
-    let mut store = Store::default();
-    let server = crate::live::serve(move |line, body| store.respond(line, body));
+    let server = FakeApi::scripted_with(Store::default(), Store::respond);
     let project = Project::new(&labelled("put").to_string());
     project.write("mapping.yaml", MAPPING);
     let installed = project.json("install --mirror mirror");

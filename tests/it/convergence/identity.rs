@@ -1,10 +1,10 @@
 //! Which value addresses an object, who assigns it, and what a rename or a task does to it.
 
 use super::{WIDGET, attach};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 use tfsdk_testing::{Action, Core};
 
 const UUID: &str = "3f0c1a52-7b1e-4c55-9d10-6a2f8e4b7c01";
@@ -39,7 +39,7 @@ fn document(mut parameter: Json, [create, update, read]: [&Json; 3]) -> Json {
 
 struct Shop {
     core: Core,
-    api: Scripted,
+    api: FakeApi,
     widgets: Arc<Mutex<BTreeMap<String, Json>>>,
 }
 
@@ -47,7 +47,7 @@ struct Shop {
 async fn shop(document: &Json, mapping: &str, key: &'static str, assigned: Json) -> Shop {
     let widgets = Arc::<Mutex<BTreeMap<String, Json>>>::default();
     let shared = widgets.clone();
-    let api = Scripted::start(move |line, body| {
+    let api = FakeApi::scripted(move |line, body| {
         let mut widgets = shared.lock().unwrap();
         let (method, path) = line.split_once(" /widgets").unwrap();
         let id = path.trim_start_matches('/');
@@ -69,8 +69,7 @@ async fn shop(document: &Json, mapping: &str, key: &'static str, assigned: Json)
             .map_or_else(|| widget[key].to_string(), str::to_owned);
         widgets.insert(id.rsplit('/').next().unwrap().to_owned(), widget.clone());
         (200, widget)
-    })
-    .await;
+    });
     Shop {
         core: attach(document, mapping, &api.url).await,
         api,
@@ -256,15 +255,14 @@ async fn the_task_of_a_receipt_is_followed_to_its_end() {
         }});
         let poll = format!("GET {}", path.replace(&format!("{{{name}}}"), "t1"));
         let mut states = ["queued", "failed"].into_iter();
-        let api = Scripted::start(move |line, _| match line {
+        let api = FakeApi::scripted(move |line, _| match line {
             "POST /widgets" => (202, json!({member: "t1", "status": "queued"})),
             _ if line == poll => (
                 200,
                 json!({"status": states.next(), "message": "out of paint"}),
             ),
             _ => (404, json!({})),
-        })
-        .await;
+        });
         let mut core = attach(&document, mapping, &api.url).await;
         let failure = core.apply(WIDGET, json!({"name": "a"})).await.unwrap_err();
         assert!(
@@ -284,11 +282,10 @@ async fn an_upsert_that_returns_an_existing_object_records_nothing() {
     let list = json!({"type": "array", "items": read});
     document["paths"]["/widgets"]["get"] = json!({"responses": {"200": body(&list)}});
     document["paths"]["/widgets"]["post"]["responses"]["201"] = body(&read);
-    let api = Scripted::start(|line, _| match line {
+    let api = FakeApi::scripted(|line, _| match line {
         "GET /widgets" => (200, json!([{"id": "7", "name": "a"}])),
         _ => (200, json!({"id": "7", "name": "a"})),
-    })
-    .await;
+    });
     let mut core = attach(&document, "", &api.url).await;
     let failure = core.apply(WIDGET, json!({"name": "a"})).await.unwrap_err();
     assert!(failure.to_string().contains("already existed"), "{failure}");

@@ -1,15 +1,15 @@
 //! Single differences between request and response: which are remembered, which are repaired, and which stay visible.
 
 use super::{WIDGET, attach};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 use tfsdk_rest::findings::{Finding, Mismatch};
 use tfsdk_testing::{Action, Core};
 
 pub(super) struct Widget {
     pub(super) core: Core,
-    api: Scripted,
+    api: FakeApi,
     stored: Arc<Mutex<Json>>,
 }
 
@@ -35,15 +35,14 @@ pub(super) async fn widget(
         "paths": {"/widgets": {"post": operation}, "/widgets/{id}": item}});
     let stored = Arc::new(Mutex::new(json!({"id": "1"})));
     let shared = stored.clone();
-    let api = Scripted::start(move |_, body| {
+    let api = FakeApi::scripted(move |_, body| {
         let mut stored = shared.lock().unwrap();
         if let Some(body) = body.as_object() {
             stored.as_object_mut().unwrap().extend(body.clone());
             write(&mut stored);
         }
         (200, stored.clone())
-    })
-    .await;
+    });
     Widget {
         core: attach(&document, mapping, &api.url).await,
         api,

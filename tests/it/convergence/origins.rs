@@ -188,7 +188,7 @@ async fn an_id_that_follows_the_name_is_followed() {
             if let Some(name) = body["name"].as_str() {
                 let slug = name.to_lowercase().replace(' ', "-");
                 widget["id"] = json!(slug);
-                store.widgets = [(slug, widget.clone())].into();
+                *store.widgets = [(slug, widget.clone())].into();
             }
             (
                 status,
@@ -265,7 +265,7 @@ async fn a_rename_does_not_choose_between_twins() {
             return (status, widget);
         }
         widget["id"] = json!("b-2");
-        store.widgets = [
+        *store.widgets = [
             ("b".to_owned(), json!({"id": "b", "name": "B"})),
             ("b-2".to_owned(), widget),
         ]

@@ -2,8 +2,8 @@
 
 use super::mismatches::{text, widget};
 use super::{WIDGET, attach};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_testing::Action;
 
 /// `POST /v1/widgets`, and `GET` and `DELETE` at `{name}`. Responses have the schema `read`.
@@ -78,14 +78,13 @@ async fn a_delete_that_reports_an_error_keeps_the_object() {
         json!({"code": 500, "msg": "in use", "data": null}),
         json!({"status": "error", "message": "in use"}),
     ] {
-        let api = Scripted::start(move |line, _| match line {
+        let api = FakeApi::scripted(move |line, _| match line {
             "DELETE /v1/widgets/a" => (200, refusal.clone()),
             "GET /v1/widgets/a" | "POST /v1/widgets" => {
                 (200, json!({"code": 0, "msg": "", "data": {"name": "a"}}))
             }
             _ => (404, json!({})),
-        })
-        .await;
+        });
         let mut core = attach(&document(&wrapped), "", &api.url).await;
         core.apply(WIDGET, json!({})).await.unwrap();
         let failure = core.destroy(WIDGET).await.unwrap_err();
@@ -96,13 +95,12 @@ async fn a_delete_that_reports_an_error_keeps_the_object() {
 
 #[tokio::test]
 async fn a_name_that_is_taken_in_lower_case_is_not_taken_over() {
-    let api = Scripted::start(|line, _| match line {
+    let api = FakeApi::scripted(|line, _| match line {
         "GET /v1/widgets/ops" | "POST /v1/widgets" => {
             (200, json!({"name": "ops", "colour": "red"}))
         }
         _ => (404, json!({})),
-    })
-    .await;
+    });
     let mut core = attach(&document(&plain()), "", &api.url).await;
     assert!(core.apply(WIDGET, json!({"name": "Ops"})).await.is_err());
     assert!(core.state(WIDGET).is_none());
@@ -110,11 +108,10 @@ async fn a_name_that_is_taken_in_lower_case_is_not_taken_over() {
 
 #[tokio::test]
 async fn a_resource_name_stays_whole() {
-    let api = Scripted::start(|line, _| match line {
+    let api = FakeApi::scripted(|line, _| match line {
         "GET /v1/widgets/7" | "POST /v1/widgets" => (200, json!({"name": "widgets/7"})),
         _ => (404, json!({})),
-    })
-    .await;
+    });
     let mut core = attach(&document(&plain()), "", &api.url).await;
     core.apply(WIDGET, json!({})).await.unwrap();
     core.refresh(WIDGET).await.unwrap();
@@ -145,15 +142,14 @@ async fn a_server_that_rejects_null_still_gets_the_rest_of_an_update() {
     document["paths"]["/v1/widgets"]["post"] = write.clone();
     document["paths"]["/v1/widgets/{name}"]["patch"] = write;
     let mut stored = serde_json::Map::new();
-    let api = Scripted::start(move |_, body| {
+    let api = FakeApi::scripted(move |_, body| {
         let sent = body.as_object().cloned().unwrap_or_default();
         if sent.values().any(Json::is_null) {
             return (422, json!({"message": "null is not allowed"}));
         }
         stored.extend(sent);
         (200, Json::Object(stored.clone()))
-    })
-    .await;
+    });
     let mut core = attach(&document, "", &api.url).await;
     let mut warnings = Vec::new();
     for config in [
@@ -179,19 +175,18 @@ async fn the_check_after_a_404_sends_no_list_filters() {
         "responses": {"200": {"description": "", "content": {"application/json": {"schema": list}}}},
     });
     let config = json!({"name": "a", "colour": "red"});
-    let api = Scripted::start(|line, body| match line {
+    let api = FakeApi::scripted(|line, body| match line {
         "POST /v1/widgets" => (200, body.clone()),
         "GET /v1/widgets/a" => (404, json!({"message": "no such widget"})),
         _ => (200, json!([])),
-    })
-    .await;
+    });
     let mut core = attach(&document, "", &api.url).await;
     let plan = core.plan(WIDGET, config.clone()).await.unwrap();
     core.apply_plan(&plan, config).await.unwrap();
     api.take();
     core.refresh(WIDGET).await.unwrap();
     assert!(core.state(WIDGET).is_none());
-    let mut lines: Vec<_> = api.take().into_iter().map(|(line, _)| line).collect();
+    let mut lines: Vec<_> = api.take_lines();
     lines.retain(|line| line != "GET /v1/widgets/a");
     assert_eq!(lines, ["GET /v1/widgets"]);
 }

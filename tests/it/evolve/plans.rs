@@ -1,10 +1,10 @@
 //! A change is reported as breaking exactly if an unchanged configuration then fails or plans something.
 
 use super::{api, attempt_in, core};
+use fake_api::FakeApi;
 use generator::evolve::diff;
 use serde_json::{Value as Json, json};
 use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 
 const ADDRESS: &str = "bar_drink.a";
 
@@ -19,12 +19,11 @@ async fn outcome(versions: [(&str, &str); 2], config: Json, stored: Json) -> [bo
     let new = model(Some(&old), versions[1]);
     let object = Arc::new(Mutex::new(config.clone()));
     let served = object.clone();
-    let server = Scripted::start(move |_, _| {
+    let server = FakeApi::scripted(move |_, _| {
         let mut object = served.lock().expect("unpoisoned").clone();
         object["id"] = json!("1");
         (200, object)
-    })
-    .await;
+    });
     let mut before = core(&old, &server.url).await;
     before
         .apply(ADDRESS, config.clone())

@@ -1,10 +1,10 @@
 //! States that one generation wrote, read by a later one: in our harness and in Terraform.
 
 use super::{api, attempt, core, drinks, next, upgraded};
+use fake_api::FakeApi;
 use generator::model::Provider;
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Failure, Source};
@@ -44,7 +44,7 @@ fn after() -> Json {
 }
 
 /// The API moves on to its third generation.
-fn migrate(api: &MockApi, id: &Json) {
+fn migrate(api: &FakeApi, id: &Json) {
     let path = format!("/drinks/{}", id.as_str().expect("an id"));
     api.put(
         &path,
@@ -54,7 +54,7 @@ fn migrate(api: &MockApi, id: &Json) {
 
 #[tokio::test]
 async fn a_state_is_upgraded_over_two_versions_and_moved() -> Result<(), Failure> {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let [first, third, renamed] = generations();
     let mut old = core(&first, &api.url).await;
     old.apply("bar_drink.a", before()).await?;
@@ -103,7 +103,7 @@ async fn served(model: &Provider) -> String {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
 async fn terraform_upgrades_and_moves_the_state_file_of_the_old_provider() {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let [first, third, renamed] = generations();
     let config = |type_name: &str, values: Json, moved: Json| {
         let config = json!({
@@ -122,7 +122,7 @@ async fn terraform_upgrades_and_moves_the_state_file_of_the_old_provider() {
     let written = std::fs::read_to_string(&file).expect("a state file");
     let id = workspace.attributes("bar_drink.a").expect("a drink")["id"].clone();
     migrate(&api, &id);
-    let calls = api.calls().len();
+    let calls = api.requests().len();
 
     let moved = json!([{"from": "bar_drink.a", "to": "bar_beverage.a"}]);
     for (model, type_name, moved) in [
@@ -145,7 +145,7 @@ async fn terraform_upgrades_and_moves_the_state_file_of_the_old_provider() {
         assert_eq!(resource["instances"][0]["attributes"], expected);
     }
     assert!(
-        api.calls()[calls..]
+        api.requests()[calls..]
             .iter()
             .all(|call| call.line.starts_with("GET"))
     );
@@ -205,7 +205,7 @@ fn what_cannot_be_derived_is_settled_by_the_line_in_the_message() {
 
 #[tokio::test]
 async fn every_format_and_the_identity_import_to_a_clean_plan() -> Result<(), Failure> {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     api.put("/drinks/7", Some(json!({"id": "7", "name": "tea"})));
     let entry = "import: ['drinks/{id}', '{name}:{id}'], identity: [id, name], schema_version: 1";
     let mut core = core(&drinks(None, "name: {type: string}", entry), &api.url).await;

@@ -5,9 +5,9 @@ mod hooks;
 mod takeover;
 
 use crate::api_quirks::widgets::{body, model, parameters};
+use fake_api::{FakeApi, Store};
 use generator::declared;
 use serde_json::{Value as Json, json};
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core};
 
@@ -57,25 +57,22 @@ fn document() -> Json {
 }
 
 /// It fills in the status, an address and the tuning.
-fn api() -> MockApi {
-    MockApi::start(Behaviour {
-        kept: Some(|object| {
-            object.insert("status".to_owned(), json!({"phase": "ready"}));
-            let mut fill = |name: &str, member: &str, value: &str| {
-                let inner = object.entry(name).or_insert(json!({}));
-                if inner[member].is_null() {
-                    inner[member] = value.into();
-                }
-            };
-            fill("spec", "address", "192.0.2.1");
-            fill("tune", "ttl", "1h");
-            fill("tune", "mode", "fast");
-        }),
-        ..Behaviour::default()
-    })
+fn api() -> FakeApi {
+    let store = Store::default().on_write(|_, object| {
+        object["status"] = json!({"phase": "ready"});
+        let mut fill = |name: &str, member: &str, value: &str| {
+            if object[name][member].is_null() {
+                object[name][member] = value.into();
+            }
+        };
+        fill("spec", "address", "192.0.2.1");
+        fill("tune", "ttl", "1h");
+        fill("tune", "mode", "fast");
+    });
+    FakeApi::start(store, Store::respond)
 }
 
-async fn core(api: &MockApi, mapping: &str) -> Core {
+async fn core(api: &FakeApi, mapping: &str) -> Core {
     let model = model(&document(), mapping).0;
     let provider =
         RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));

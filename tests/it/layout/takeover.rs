@@ -1,8 +1,8 @@
 //! States that another provider has written.
 
 use super::{MAPPING, PATH, WIDGET, api, converge, core, next};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::mock_api::MockApi;
 use tfsdk_testing::{Action, Core, Instance, Source};
 
 const PRIVATE: &[u8] = br#"{"e2bfb730-ecaa-11e6-8f88-34363bc7c4c0":{"create":600000000000}}"#;
@@ -18,7 +18,7 @@ fn config() -> Json {
     json!({"rack": "r", "name": "a", "note": "kept", "spec": [{"labels": {"app": "a"}}]})
 }
 
-async fn taking_over(state: &Json) -> (MockApi, Core) {
+async fn taking_over(state: &Json) -> (FakeApi, Core) {
     let api = api();
     let spec =
         json!({"address": "192.0.2.1", "labels": {"app": "a", "acme.example/owner": "server"}});
@@ -126,7 +126,7 @@ async fn a_state_that_cannot_be_converted_is_an_error_and_stays() {
             "{failure}"
         );
         assert_eq!(core.state(WIDGET).unwrap().json(), state);
-        assert!(api.calls().is_empty());
+        assert!(api.requests().is_empty());
     }
 }
 

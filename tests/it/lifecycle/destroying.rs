@@ -1,22 +1,18 @@
 //! What destroying means, and when an object counts as gone.
 
 use super::core;
+use fake_api::FakeApi;
 use serde_json::json;
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_testing::{Action, Failure, Refreshed};
 
-fn api() -> MockApi {
-    MockApi::start(Behaviour::default())
-}
-
-fn last(api: &MockApi) -> (String, serde_json::Value) {
-    let call = api.calls().pop().expect("a call");
-    (call.line, call.body)
+fn last(api: &FakeApi) -> (String, serde_json::Value) {
+    let call = api.requests().pop().expect("a call");
+    (call.line.clone(), call.decoded())
 }
 
 #[tokio::test]
 async fn a_kettle_is_protected_until_that_is_ended() -> Result<(), Failure> {
-    let api = api();
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_kettle.a";
     let config = json!({"name": "Big"});
@@ -35,10 +31,10 @@ async fn a_kettle_is_protected_until_that_is_ended() -> Result<(), Failure> {
     core.import(address, "1").await?;
     core.plan(address, config).await?.expect_empty();
 
-    let calls = api.calls().len();
+    let calls = api.requests().len();
     let config = json!({"name": "Big", "deletion_protection": false});
     core.apply(address, config).await?.expect(Action::Update);
-    let since: Vec<_> = api.calls().split_off(calls);
+    let since: Vec<_> = api.requests().split_off(calls);
     assert!(
         since.iter().all(|call| call.line == "GET /kettles/1"),
         "{since:?}"
@@ -50,7 +46,7 @@ async fn a_kettle_is_protected_until_that_is_ended() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_kettle_that_was_scrapped_is_gone() -> Result<(), Failure> {
-    let api = api();
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_kettle.a";
     core.apply(address, json!({"name": "Big"})).await?;
@@ -63,7 +59,7 @@ async fn a_kettle_that_was_scrapped_is_gone() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_tap_is_reset() -> Result<(), Failure> {
-    let api = api();
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_tap.a";
     let config = json!({"beer": "Ale", "open": true, "sign": "Ale!"});
@@ -82,7 +78,7 @@ async fn a_tap_is_reset() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_safe_stays() -> Result<(), Failure> {
-    let api = api();
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_safe.a";
     core.apply(address, json!({"label": "Till"})).await?;

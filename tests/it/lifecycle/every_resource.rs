@@ -2,8 +2,8 @@
 
 use super::{api, core, workspace};
 use crate::convergence::expect_no_drift;
+use fake_api::FakeApi;
 use serde_json::{Map, Value as Json, json};
-use tests::mock_api::MockApi;
 use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Failure};
 
@@ -255,7 +255,7 @@ async fn in_the_small_core() -> Result<(), Failure> {
         assert_eq!(api.object(life.path).is_some(), kept, "{}", life.path);
     }
     assert_eq!(api.object("/stands/east/menu"), None);
-    let mut calls = api.calls().into_iter();
+    let mut calls = api.requests().into_iter();
     let last = calls
         .rfind(|call| !call.line.starts_with("GET"))
         .expect("a call");
@@ -265,14 +265,13 @@ async fn in_the_small_core() -> Result<(), Failure> {
 }
 
 /// Bodies and constants of the calls so far.
-fn says_what_the_mapping_wants(api: &MockApi) {
-    let calls = api.calls();
+fn says_what_the_mapping_wants(api: &FakeApi) {
+    let calls = api.requests();
     let body = |line: &str| {
         let mut calls = calls.iter().rev();
         let call = calls.find(|call| call.line == line);
         call.unwrap_or_else(|| panic!("{line} was called"))
-            .body
-            .clone()
+            .decoded()
     };
     assert!(
         calls
@@ -312,21 +311,21 @@ fn says_what_the_mapping_wants(api: &MockApi) {
     };
     // A key for what makes something, and versions of what is changed.
     assert_eq!(last("POST /coupons").headers["idempotency-key"].len(), 36);
-    assert!(last("PATCH /coupons/2").headers["if-match"].starts_with('"'));
+    assert!(last("PATCH /coupons/2").header("if-match").starts_with('"'));
     // Text and bytes as they are, at the server of the path, and without credentials.
     let read = last("GET /files/notices/a%2Fb");
-    assert_eq!(read.authorization, "");
+    assert_eq!(read.header("authorization"), "");
     assert_eq!(read.headers["accept"], "text/plain");
     let pinned = last("PUT /files/notices/a%2Fb");
-    assert_eq!(pinned.authorization, "Bearer s3cret");
+    assert_eq!(pinned.header("authorization"), "Bearer s3cret");
     assert_eq!(pinned.headers["content-type"], "text/plain");
     let stamp = last("PUT /stamps/s");
     assert_eq!(stamp.headers["content-type"], "image/png");
-    assert_eq!(stamp.body, json!("/wAB"));
+    assert_eq!(stamp.decoded(), json!("/wAB"));
     let picture = last("POST /pictures");
     assert_eq!(picture.headers["cookie"], "mode=quiet");
     assert_eq!(
-        picture.body,
+        picture.decoded(),
         json!({"caption": "Sea & \"sky\"", "frame": {"colour": "red", "wide": true}})
     );
     let drink = body("POST /stands/east/drinks");

@@ -1,14 +1,14 @@
 //! What an author has written by hand beside what is generated: `src/custom` of the kiosk.
 
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_testing::terraform::{Mirror, Workspace};
 use tfsdk_testing::{Action, Core, Failure, Value};
 
 /// An API that has one blend, one stand and a special.
-async fn api() -> Scripted {
+fn api() -> FakeApi {
     let mut blend = Json::Null;
-    Scripted::start(move |line, body| {
+    FakeApi::scripted(move |line, body| {
         let call = line.split('?').next().unwrap_or(line);
         match call {
             "PUT /blends/Arabica-Robusta" => blend = body.clone(),
@@ -21,12 +21,11 @@ async fn api() -> Scripted {
         }
         (204, Json::Null)
     })
-    .await
 }
 
 #[tokio::test]
 async fn a_blend_lives() -> Result<(), Failure> {
-    let api = api().await;
+    let api = api();
     let environment = [
         ("KIOSK_ENDPOINT", api.url.as_str()),
         ("KIOSK_TOKEN", "s3cret"),
@@ -60,7 +59,7 @@ async fn a_blend_lives() -> Result<(), Failure> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Terraform"]
 async fn terraform_takes_what_is_written_by_hand() -> Result<(), std::io::Error> {
-    let api = api().await;
+    let api = api();
     let folder = tempfile::tempdir()?;
     let mirror = Mirror::new(folder.path());
     mirror.add(super::program(), ("acme", "kiosk"), "0.1.0")?;

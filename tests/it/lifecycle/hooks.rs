@@ -1,7 +1,7 @@
 //! A generated resource whose author has filled in every hook: `src/hooks/mill.rs` of the kiosk.
 
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::scripted::Scripted;
 use tfsdk_testing::{Action, Core, Failure};
 
 /// Has a mill as its API would: with beans under a name of its own, and the grade among settings.
@@ -32,7 +32,7 @@ fn mill() -> impl FnMut(&str, &Json) -> (u16, Json) {
 
 #[tokio::test]
 async fn a_mill_lives_with_hooks_at_every_step() -> Result<(), Failure> {
-    let api = Scripted::start(mill()).await;
+    let api = FakeApi::scripted(mill());
     let environment = [
         ("KIOSK_ENDPOINT", api.url.as_str()),
         ("KIOSK_TOKEN", "s3cret"),

@@ -39,7 +39,7 @@ fn terraform_logs_calls_and_no_secrets() -> Result<(), std::io::Error> {
     workspace
         .run(&["apply", "-auto-approve", "-replace=kiosk_drink.a"])
         .success();
-    api.fail(0, 500);
+    api.fail(500);
     workspace.plan().failure("500 Internal Server Error");
     workspace.destroy().success();
 

@@ -1,19 +1,18 @@
 //! Every way in which the kiosk's API lets its callers sign in.
 
 use super::{api, program, stand};
-use std::sync::{Arc, Mutex};
-use tests::mock_api::Call;
+use fake_api::{FakeApi, Request, Response};
 use tfsdk_testing::{Core, Failure};
 
 /// The calls of a life that signs in by these variables.
-async fn calls(variables: &[(&str, &str)]) -> Result<Vec<Call>, Failure> {
+async fn calls(variables: &[(&str, &str)]) -> Result<Vec<Request>, Failure> {
     let api = api();
     let mut environment = vec![("KIOSK_ENDPOINT", api.url.as_str())];
     environment.extend(variables);
     let mut core = Core::start_with(program(), &environment).await?;
     core.apply("kiosk_stand.a", stand("Graz")).await?;
     core.shut_down().await?;
-    let calls = api.calls();
+    let calls = api.requests();
     assert!(!calls.is_empty());
     Ok(calls)
 }
@@ -22,7 +21,7 @@ async fn calls(variables: &[(&str, &str)]) -> Result<Vec<Call>, Failure> {
 async fn a_key_may_travel_in_a_header_a_cookie_or_the_query() -> Result<(), Failure> {
     for call in calls(&[("KIOSK_TILL_KEY", "k1")]).await? {
         assert_eq!(call.headers["x-till-key"], "k1");
-        assert_eq!(call.authorization, "");
+        assert_eq!(call.header("authorization"), "");
     }
     for call in calls(&[("KIOSK_SESSION", "k2")]).await? {
         assert_eq!(call.headers["cookie"], "session=k2");
@@ -37,43 +36,27 @@ async fn a_key_may_travel_in_a_header_a_cookie_or_the_query() -> Result<(), Fail
 async fn an_account_signs_in_by_name_and_password() -> Result<(), Failure> {
     let account = [("KIOSK_USERNAME", "ann"), ("KIOSK_PASSWORD", "pass")];
     for call in calls(&account).await? {
-        assert_eq!(call.authorization, "Basic YW5uOnBhc3M=");
+        assert_eq!(call.header("authorization"), "Basic YW5uOnBhc3M=");
     }
     Ok(())
 }
 
-/// A place that gives one token, and what it was asked with.
-async fn giver() -> (String, Arc<Mutex<Vec<String>>>) {
-    let asked = Arc::<Mutex<Vec<String>>>::default();
-    let seen = asked.clone();
-    let router = axum::Router::new().fallback(move |body: String| {
-        let seen = seen.clone();
-        async move {
-            seen.lock().expect("no panic").push(body);
-            r#"{"access_token":"given-token","expires_in":3600}"#
-        }
-    });
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await;
-    let listener = listener.expect("a free port");
-    let address = listener.local_addr().expect("an address");
-    tokio::spawn(async move { axum::serve(listener, router).await });
-    (format!("http://{address}/token"), asked)
-}
-
 #[tokio::test]
 async fn a_client_asks_once_for_a_token() -> Result<(), Failure> {
-    let (address, asked) = giver().await;
+    let token = r#"{"access_token":"given-token","expires_in":3600}"#;
+    let issuer = FakeApi::with_log(move |_, _| Response::raw(200, token));
+    let address = format!("{}/token", issuer.url);
     let client = [
         ("KIOSK_CLIENT_ID", "till"),
         ("KIOSK_CLIENT_SECRET", "hunter22"),
         ("KIOSK_TOKEN_URL", address.as_str()),
     ];
     for call in calls(&client).await? {
-        assert_eq!(call.authorization, "Bearer given-token");
+        assert_eq!(call.header("authorization"), "Bearer given-token");
     }
-    let asked = asked.lock().expect("no panic");
+    let asked = Vec::from_iter(issuer.requests().into_iter().map(|one| one.body));
     assert_eq!(
-        *asked,
+        asked,
         ["grant_type=client_credentials&scope=sell&audience=kiosk"]
     );
     Ok(())
@@ -83,7 +66,7 @@ async fn a_client_asks_once_for_a_token() -> Result<(), Failure> {
 async fn what_goes_together_is_sent_together() -> Result<(), Failure> {
     let keys = [("KIOSK_COUNTER_KEY", "c1"), ("KIOSK_SHIFT_KEY", "s1")];
     for call in calls(&keys).await? {
-        assert_eq!(call.authorization, "Counter c1");
+        assert_eq!(call.header("authorization"), "Counter c1");
         assert_eq!(call.headers["x-shift-key"], "s1");
     }
     let half = calls(&keys[..1]).await;
@@ -124,9 +107,8 @@ async fn calls_go_through_the_proxy_of_the_environment() -> Result<(), Failure> 
     ];
     let mut core = Core::start_with(program(), &environment).await?;
     core.apply("kiosk_stand.a", stand("Graz")).await?;
-    let lines: Vec<_> = proxy.calls().into_iter().map(|call| call.line).collect();
     assert_eq!(
-        lines[..2],
+        proxy.lines()[..2],
         [
             "GET http://kiosk.invalid/stands/east",
             "POST http://kiosk.invalid/stands"

@@ -104,8 +104,8 @@ async fn an_answer_in_another_order_is_no_drift_and_a_new_order_is_sent() -> Res
     let mut turned = fridge();
     turned["compartments"] = json!([{"name": "butter", "degrees": 8}, {"name": "vegetables"}]);
     core.apply(address, turned).await?.expect(Action::Update);
-    let sent = api.calls().into_iter().rev();
-    let sent = sent.map(|call| call.body).find(|body| !body.is_null());
+    let sent = api.requests().into_iter().rev();
+    let sent = sent.map(|call| call.decoded()).find(|body| !body.is_null());
     let sent = sent.expect("a body");
     assert_eq!(sent["compartments"][0]["name"], "butter");
     assert_eq!(sent["compartments"][1]["name"], "vegetables");

@@ -1,22 +1,22 @@
 //! How changes are told: by echo, by commands, with a mask, and what is sent for what was removed.
 
 use super::core;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
-use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_testing::{Action, Failure};
 
 /// The last call that was no `GET`.
-fn change(api: &MockApi) -> (String, Json) {
-    let mut calls = api.calls().into_iter().rev();
+fn change(api: &FakeApi) -> (String, Json) {
+    let mut calls = api.requests().into_iter().rev();
     let call = calls
         .find(|call| !call.line.starts_with("GET"))
         .expect("a call");
-    (call.line, call.body)
+    (call.line.clone(), call.decoded())
 }
 
 #[tokio::test]
 async fn an_echo_keeps_what_nobody_manages() -> Result<(), Failure> {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_oven.a";
     let config = json!({
@@ -62,7 +62,7 @@ async fn an_echo_keeps_what_nobody_manages() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn a_mask_names_what_changes() -> Result<(), Failure> {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     core.apply("kiosk_kettle.a", json!({"name": "Big", "litres": 2}))
         .await?;
@@ -89,7 +89,7 @@ async fn a_mask_names_what_changes() -> Result<(), Failure> {
 
 #[tokio::test]
 async fn fields_with_a_call_of_their_own_follow() -> Result<(), Failure> {
-    let api = MockApi::start(Behaviour::default());
+    let api = FakeApi::rest();
     let mut core = core(&api).await?;
     let address = "kiosk_oven.a";
     let cold = json!({"model": "Hot", "serial": "s1"});
@@ -104,7 +104,7 @@ async fn fields_with_a_call_of_their_own_follow() -> Result<(), Failure> {
     let heat = ("PUT /ovens/1/heat".to_owned(), json!({"degrees": 200}));
     assert_eq!(change(&api), heat);
     let changes = api
-        .calls()
+        .requests()
         .into_iter()
         .filter(|call| call.line.starts_with("PUT"));
     assert_eq!(changes.count(), 1, "the oven itself has not changed");

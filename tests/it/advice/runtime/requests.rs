@@ -2,9 +2,8 @@
 
 use super::*;
 use crate::convergence::attach_in;
-use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use fake_api::FakeApi;
 use std::path::Path;
-use std::sync::{Arc, Mutex};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Tags {
@@ -18,35 +17,29 @@ enum Tags {
 
 /// Creates and updates a widget.
 async fn conditional_update(mapping: &str, tags: Tags) -> String {
-    let store = Arc::<Mutex<Store>>::default();
-    let handler = async move |method: Method, uri: Uri, headers: HeaderMap, body: String| {
-        let body = serde_json::from_str(&body).unwrap_or_default();
-        let (status, body) = match tags {
-            Tags::Required if method == Method::PUT && !headers.contains_key("if-match") => {
+    let api = FakeApi::start(Store::default(), move |store, request| {
+        let (status, body) = match (request.method(), tags) {
+            ("PUT", Tags::Required) if !request.headers.contains_key("if-match") => {
                 (428, json!({}))
             }
-            Tags::NeverEnough if method == Method::PUT => (428, json!({})),
-            Tags::Outdated if method == Method::PUT => (412, json!({})),
-            _ => store
-                .lock()
-                .unwrap()
-                .respond(&format!("{method} {uri}"), &body),
+            ("PUT", Tags::NeverEnough) => (428, json!({})),
+            ("PUT", Tags::Outdated) => (412, json!({})),
+            _ => store.respond(&request.line, &request.json()),
         };
         let header = if tags == Tags::Absent {
             "x-version"
         } else {
             "etag"
         };
-        (
-            StatusCode::from_u16(status).unwrap(),
-            [(header, "\"1\"")],
-            body.to_string(),
-        )
-    };
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("http://{}", listener.local_addr().unwrap());
-    tokio::spawn(async move { axum::serve(listener, axum::Router::new().fallback(handler)).await });
-    let mut core = attach_in(Path::new(""), &document("put", json!({})), mapping, &url).await;
+        fake_api::Response::new(status, body).header(header, "\"1\"")
+    });
+    let mut core = attach_in(
+        Path::new(""),
+        &document("put", json!({})),
+        mapping,
+        &api.url,
+    )
+    .await;
     core.apply(WIDGET, named("a")).await.unwrap();
     core.apply(WIDGET, named("b"))
         .await

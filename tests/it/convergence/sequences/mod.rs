@@ -10,6 +10,7 @@ mod steps;
 use super::{Declared, WIDGET, declare, start};
 use crate::random::known_failures::Known;
 use crate::random::{check_seeds, runner};
+use fake_api::FakeApi;
 use generator::mapping::Refresh;
 use meanings::{REWRITES, SHELF};
 use proptest::prelude::*;
@@ -22,7 +23,6 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use steps::{Arguments, Outside, Step};
-use tests::scripted::Scripted;
 
 fn arguments() -> impl Strategy<Value = Vec<(&'static str, Json)>> {
     let values = vec![
@@ -317,13 +317,12 @@ async fn run_sequence(
         ..Server::default()
     }));
     let shared = server.clone();
-    let api = Scripted::start(move |line, body| {
+    let api = FakeApi::scripted(move |line, body| {
         shared
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .respond(line, body)
-    })
-    .await;
+    });
     let fixed = [("name", json!("a")), ("zone", json!("south"))];
     let mut run = Run {
         core: start(declared(behaviour, false, refresh), &api.url).await,
