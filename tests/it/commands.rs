@@ -14,6 +14,7 @@ mod likely_secrets;
 mod mismatches;
 mod opt_in;
 mod preview;
+mod readme;
 mod speakeasy;
 mod speakeasy_shapes;
 mod stainless;

@@ -17,9 +17,7 @@ mod variants;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};
-use std::sync::mpsc;
 use tests::build;
-use tests::scripted::Scripted;
 
 /// A folder with a document, and the server to test against.
 pub(crate) struct Project {
@@ -77,22 +75,6 @@ impl Project {
         let output = self.output(&format!("{words} --yes --format json"), code);
         serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", printed(&output)))
     }
-}
-
-/// Starts a server on a thread of its own, because the test blocks while `gen` runs.
-pub(crate) fn serve(respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'static) -> Scripted {
-    let (sender, started) = mpsc::channel();
-    std::thread::spawn(move || {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build();
-        runtime.expect("a runtime").block_on(async {
-            let api = Scripted::start(respond).await;
-            sender.send(api).expect("the test waits");
-            std::future::pending::<()>().await;
-        });
-    });
-    started.recv().expect("a server")
 }
 
 /// How many resources have no failure, whether or not all their checks were tried.

@@ -1,10 +1,10 @@
 //! `--fix` on an API in which inference finds nothing.
 
-use super::{Project, printed, serve};
+use super::{Project, printed};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
-use tests::scripted::Scripted;
 
 const ISSUED: &str = "issued-by-the-kiln";
 const FUELS: [&str; 3] = ["wood", "gas", "coal"];
@@ -18,7 +18,7 @@ struct Yard {
 struct Pottery {
     project: Project,
     yard: Arc<Mutex<Yard>>,
-    _api: Scripted,
+    _api: FakeApi,
 }
 
 fn theirs() -> Yard {
@@ -39,7 +39,7 @@ impl Pottery {
     fn start() -> Self {
         let yard = Arc::new(Mutex::new(theirs()));
         let (shared, mut last) = (yard.clone(), 3);
-        let api = serve(move |line, body| {
+        let api = FakeApi::scripted(move |line, body| {
             let yard = &mut *shared.lock().unwrap();
             let values = |sent: &Json, title: &Json| {
                 let [note, fuel] = [("note", ""), ("fuel", "wood")]
@@ -228,7 +228,7 @@ fn tickets(parameter: &str) -> (Json, Vec<Json>) {
         (1..=20).map(|id| ticket(id, &"theirs".into())),
     )));
     let (shared, mut last) = (all.clone(), 100);
-    let api = serve(move |line, body| {
+    let api = FakeApi::scripted(move |line, body| {
         let all = &mut *shared.lock().unwrap();
         let at = all
             .iter()
@@ -301,7 +301,7 @@ paths:
 #[test]
 fn it_deletes_by_a_bare_list_sees_a_time_of_deletion_and_tries_no_bulk_update() {
     let mut all = BTreeMap::<String, Json>::new();
-    let api = serve(move |line, body| {
+    let api = FakeApi::scripted(move |line, body| {
         let id = line.rsplit('/').next().unwrap().to_owned();
         match (line, all.get_mut(&id)) {
             ("POST /hosts", _) => {

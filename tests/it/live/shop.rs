@@ -1,12 +1,12 @@
 //! The server of `shop.yaml`, which holds somebody else's objects from the start.
 
-use super::{Project, serve};
+use super::Project;
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::process::{Child, Stdio};
 use std::sync::mpsc::{self, Sender};
 use std::sync::{Arc, Mutex, MutexGuard};
-use tests::scripted::Scripted;
 
 pub const TOKEN: &str = "shop-credential-1";
 pub const ISSUED_KEY: &str = "issued-0123456789abcdef";
@@ -17,7 +17,7 @@ pub type Response = (u16, Json);
 
 pub struct Shop {
     pub project: Project,
-    pub api: Scripted,
+    pub api: FakeApi,
     objects: Arc<Mutex<Objects>>,
 }
 
@@ -116,7 +116,7 @@ impl Shop {
                 next_id: &mut next_id,
             })
         };
-        let api = serve(respond);
+        let api = FakeApi::scripted(respond);
         let project = Project::new(
             include_str!("shop.yaml"),
             &api.url,

@@ -1,6 +1,6 @@
 //! What a fresh Airflow lets one make, signed in by a token that a login call answers.
 
-use tests::real_life::{Object, RealLife};
+use tests::real_lifecycle::{Object, RealLifecycle};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 
@@ -147,7 +147,7 @@ const CONNECTION: Object = Object {
 };
 
 #[test]
-#[ignore = "needs Terraform and Airflow"]
+#[ignore = "needs Terraform, Airflow and the corpus"]
 fn pools_variables_and_connections_live_through_all_steps() {
     let document = document("airflow", "openapi.json");
     let provider = RealProvider::generate("airflow", &document, "airflow.mapping.yaml");
@@ -158,7 +158,7 @@ fn pools_variables_and_connections_live_through_all_steps() {
     let answer: serde_json::Value = serde_json::from_str(&answer).expect("JSON");
     let token = answer["access_token"].as_str().expect("a token");
     let endpoint = server.url();
-    RealLife {
+    RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[

@@ -1,6 +1,6 @@
 //! Silences of Alertmanager: an update may make a successor, and what was deleted is still read.
 
-use tests::real_life::{Gone, Object, RealLife};
+use tests::real_lifecycle::{Gone, Object, RealLifecycle};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 
@@ -48,13 +48,13 @@ const SILENCE: Object = Object {
 };
 
 #[test]
-#[ignore = "needs Terraform and Alertmanager"]
+#[ignore = "needs Terraform, Alertmanager and the corpus"]
 fn silences_live_through_successors_and_soft_deletes() {
     let document = document("alertmanager", "openapi.yaml");
     let provider = RealProvider::generate("alertmanager", &document, "alertmanager.mapping.yaml");
     let server = RealServer::start("alertmanager", &[]);
     let endpoint = format!("{}/api/v2", server.url());
-    RealLife {
+    RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[("ALERTMANAGER_ENDPOINT", &endpoint)],

@@ -7,7 +7,7 @@ mod networks;
 mod storage;
 
 use std::process::Command;
-use tests::real_life::{Object, RealLife};
+use tests::real_lifecycle::{Object, RealLifecycle};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 
@@ -23,14 +23,14 @@ const NAMED: Object = Object {
 };
 
 #[test]
-#[ignore = "needs Terraform and LXD"]
+#[ignore = "needs Terraform, LXD and the corpus"]
 fn everything_on_a_fresh_lxd_lives_through_all_steps() {
     let document = document("lxd", "openapi.yaml");
     let provider = RealProvider::generate("lxd", &document, "lxd.mapping.yaml");
     let server = RealServer::start("lxd", &[]);
     instances::make_originals(&server);
     let pem = |name| std::fs::read_to_string(server.setting(name)).expect("a PEM file");
-    let life = RealLife {
+    let life = RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[
@@ -48,21 +48,13 @@ fn everything_on_a_fresh_lxd_lives_through_all_steps() {
     };
     life.run();
     a_failed_operation_fails_the_apply(&life);
-    let project = RealLife {
-        objects: &[access::PROJECT],
-        ..life
-    };
-    a_client_without_a_certificate_is_refused(&project);
-    a_change_since_the_plan_is_not_overwritten(&project);
+    a_client_without_a_certificate_is_refused(&life);
+    a_change_since_the_plan_is_not_overwritten(&life);
 }
 
-fn a_failed_operation_fails_the_apply(life: &RealLife) {
-    let life = RealLife {
-        objects: &[instances::INSTANCE],
-        ..*life
-    };
+fn a_failed_operation_fails_the_apply(life: &RealLifecycle) {
     let workspace = life.workspace();
-    life.write(&workspace, &["devices = {}"], "");
+    instances::INSTANCE.write(&workspace, "devices = {}", &[], "");
     let applied = workspace.apply();
     let text = applied.text().replace('\n', " ");
     assert!(
@@ -71,13 +63,13 @@ fn a_failed_operation_fails_the_apply(life: &RealLife) {
     );
 }
 
-fn a_client_without_a_certificate_is_refused(life: &RealLife) {
-    let life = RealLife {
+fn a_client_without_a_certificate_is_refused(life: &RealLifecycle) {
+    let life = RealLifecycle {
         environment: &life.environment[..2],
         ..*life
     };
     let workspace = life.workspace();
-    life.write(&workspace, &[""], "");
+    access::PROJECT.write(&workspace, "", &[], "");
     let applied = workspace.apply();
     assert!(
         applied.code == 1 && applied.stderr.contains("403"),
@@ -86,11 +78,11 @@ fn a_client_without_a_certificate_is_refused(life: &RealLife) {
     );
 }
 
-fn a_change_since_the_plan_is_not_overwritten(life: &RealLife) {
+fn a_change_since_the_plan_is_not_overwritten(life: &RealLifecycle) {
     let (workspace, path) = (life.workspace(), "/1.0/projects/shop");
-    life.write(&workspace, &[""], "");
+    access::PROJECT.write(&workspace, "", &[], "");
     workspace.apply().success();
-    life.write(&workspace, &[r#"description = "ours""#], "");
+    access::PROJECT.write(&workspace, r#"description = "ours""#, &[], "");
     workspace.plan();
     life.server
         .tell("PATCH", path, &[], r#"{"description":"theirs"}"#);

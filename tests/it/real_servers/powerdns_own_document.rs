@@ -1,6 +1,6 @@
 //! Everything that can be made on a fresh PowerDNS, by a provider from the document that it serves.
 
-use tests::real_life::{Gone, Object, RealLife};
+use tests::real_lifecycle::{Gone, Object, RealLifecycle};
 use tests::real_provider::RealProvider;
 use tests::real_server::RealServer;
 use tests::validating_proxy::ValidatingProxy;
@@ -181,7 +181,7 @@ fn everything_on_a_fresh_powerdns_lives_through_all_steps() {
     )
     .expect("a file");
     let proxy = ValidatingProxy::start(&server, "", &document);
-    RealLife {
+    RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[

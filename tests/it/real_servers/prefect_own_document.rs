@@ -6,19 +6,19 @@ mod flows;
 mod settings;
 mod work;
 
-use tests::real_life::RealLife;
+use tests::real_lifecycle::RealLifecycle;
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 use tests::validating_proxy::ValidatingProxy;
 
 #[test]
-#[ignore = "needs Terraform and Prefect"]
+#[ignore = "needs Terraform, Prefect and the corpus"]
 fn everything_on_a_fresh_prefect_lives_through_all_steps() {
     let document = document("prefect", "openapi.json");
     let provider = RealProvider::generate("pf", &document, "prefect.mapping.yaml");
     let server = RealServer::start("prefect", &[]);
     let proxy = ValidatingProxy::start(&server, "/api", &document);
-    RealLife {
+    RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[("PF_ENDPOINT", &proxy.url())],

@@ -36,7 +36,7 @@ resource "prefect_v2_concurrency_limit" "database" {{
 #[test]
 #[ignore = "needs Terraform, Prefect and the corpus"]
 fn prefect_works_from_its_own_document_without_a_mapping() {
-    let document = build::shared("specs/prefect/schema.json");
+    let document = build::corpus("specs/prefect/schema.json");
     let folder = tempfile::tempdir().expect("a folder");
     let output = folder.path().join("terraform-provider-prefect");
     let generator = build::program("gen");

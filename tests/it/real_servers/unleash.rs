@@ -1,6 +1,6 @@
 //! Everything that can be made on a fresh Unleash, by a provider from Unleash's own document.
 
-use tests::real_life::{Gone, Object, RealLife, in_days};
+use tests::real_lifecycle::{Gone, Object, RealLifecycle, in_days};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 
@@ -389,13 +389,13 @@ const INVITE_LINK: Object = Object {
 };
 
 #[test]
-#[ignore = "needs Terraform and Unleash"]
+#[ignore = "needs Terraform, Unleash and the corpus"]
 fn everything_on_a_fresh_unleash_lives_through_all_steps() {
     let document = document("unleash", "openapi.json");
     let provider = RealProvider::generate("unleash", &document, "unleash.mapping.yaml");
     let server = RealServer::start("unleash", &[]);
     let endpoint = server.url();
-    let life = RealLife {
+    let life = RealLifecycle {
         server: &server,
         provider: &provider,
         environment: &[("UNLEASH_ENDPOINT", &endpoint), ("UNLEASH_TOKEN", TOKEN)],

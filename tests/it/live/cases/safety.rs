@@ -4,6 +4,7 @@ use super::{WIDGET, case, converge, editing, only_widget, provider};
 use crate::live::printed;
 use crate::live::shop::Shop;
 use crate::random::known_failures::STAMP_IN_KEPT_OBJECT;
+use fake_api::{FakeApi, Response};
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -153,17 +154,15 @@ fn a_singleton_gets_back_a_value_that_the_document_lacks() {
 }
 
 /// `safety/secrets.rs` has the pairs of names and values.
-#[tokio::test(flavor = "multi_thread")]
-async fn a_secret_in_a_form_response_is_masked() {
-    use axum::http::{StatusCode, header::CONTENT_TYPE};
-    let form = [(CONTENT_TYPE, "application/x-www-form-urlencoded")];
-    let created = (StatusCode::CREATED, form, "id=2&client_secret=hunter");
-    let widgets = axum::routing::get(|| async { axum::Json(Json::Array(Vec::new())) });
-    let router = axum::Router::new().route("/widgets", widgets.post(created));
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let url = format!("http://{}", listener.local_addr().unwrap());
-    tokio::spawn(async { axum::serve(listener, router).await });
-    let project = crate::live::Project::new(include_str!("cleanup-reused-id.yaml"), &url, &[]);
+#[test]
+fn a_secret_in_a_form_response_is_masked() {
+    let api = FakeApi::with_log(|request, _| match (request.method(), request.path()) {
+        ("GET", "/widgets") => Response::new(200, Json::Array(Vec::new())),
+        ("POST", "/widgets") => Response::raw(201, "id=2&client_secret=hunter")
+            .header("content-type", "application/x-www-form-urlencoded"),
+        _ => Response::empty(404),
+    });
+    let project = crate::live::Project::new(include_str!("cleanup-reused-id.yaml"), &api.url, &[]);
     let words = "--yes --timeout 2 --verbose --junit junit.xml --html page.html";
     let terminal = printed(&project.output(words, 1));
     assert!(terminal.contains("(sensitive)"), "{terminal}");

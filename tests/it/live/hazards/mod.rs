@@ -7,11 +7,12 @@ mod document;
 mod verdicts;
 pub(crate) mod world;
 
-use super::{Project, printed, serve};
+use super::{Project, printed};
 use crate::convergence::sequences::behaviour;
 use crate::convergence::sequences::server::Behaviour;
 use crate::random::known_failures::KnownLive;
 use crate::random::{check_seeds, runner};
+use fake_api::FakeApi;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
@@ -92,7 +93,7 @@ impl Trial {
             }
             response
         };
-        let url = serve(respond).url;
+        let url = FakeApi::scripted(respond).url;
         let project = Project::new(&document::of(hazards).to_string(), &url, &[]);
         project.write("overrides.yaml", OVERRIDES);
         Self {

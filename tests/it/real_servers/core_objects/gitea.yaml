@@ -21,8 +21,8 @@ objects:
     remove: {with: description = "b", has: {/description: b, /website: ""}}
     drift: PATCH /repos/home/beta {"description":"x"}
   team:
-    path: /teams/$id
-    import: $id
+    path: /teams/{id}
+    import: "{id}"
     # With `units`, the server returns `none` whatever it is.
     unread: [permission]
     always:
@@ -31,12 +31,12 @@ objects:
     create: {with: "name = \"a\"\ndescription = \"a\"", has: {/name: a, /description: a}}
     update: {with: "name = \"b\"\ndescription = \"a\"", has: {/name: b, /description: a}}
     remove: {with: name = "b", has: {/name: b, /description: ""}}
-    drift: PATCH /teams/$id {"name":"x"}
+    drift: PATCH /teams/{id} {"name":"x"}
   user:
     path: /users/ann
     delete: /admin/users/ann
     import: ann
-    unread: [password, must_change_password]
+    unread: [must_change_password, password]
     always:
       with: |
         username = "ann"
@@ -51,8 +51,8 @@ objects:
     remove: {with: full_name = "B", has: {/full_name: B, /is_admin: false}}
     drift: PATCH /admin/users/ann {"login_name":"ann","source_id":0,"full_name":"X"}
   repository_hook:
-    path: /repos/home/base/hooks/$id
-    import: home/base/$id
+    path: /repos/home/base/hooks/{id}
+    import: home/base/{id}
     always:
       with: |
         owner = "home"
@@ -64,7 +64,7 @@ objects:
     create: {with: "branch_filter = \"a\"\nactive = true", has: {/branch_filter: a, /active: true}}
     update: {with: "branch_filter = \"b\"\nactive = true", has: {/branch_filter: b, /active: true}}
     remove: {with: branch_filter = "b", has: {/branch_filter: b, /active: false}}
-    drift: PATCH /repos/home/base/hooks/$id {"branch_filter":"x","events":["push","create","delete"]}
+    drift: PATCH /repos/home/base/hooks/{id} {"branch_filter":"x","events":["push","create","delete"]}
   repository_branch_protection:
     path: /repos/home/base/branch_protections/main
     import: home/base/main

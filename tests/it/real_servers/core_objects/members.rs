@@ -76,7 +76,7 @@ fn gitea_adds_and_removes_members() {
     ));
     let mut workspace = Workspace::new();
     preview.attach(&mut workspace);
-    super::lifecycle::write_provider(&suite, &server, &workspace);
+    suite.write_provider(&server, &workspace);
     let apply = |users: &[&str]| {
         configure(&workspace, users);
         let output = workspace.apply().success().text();

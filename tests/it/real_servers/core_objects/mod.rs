@@ -3,18 +3,16 @@
 //!
 //! `SERVER.yaml` has the objects and which of them are not clean; `SERVER.mapping.yaml` is the short mapping.
 
-mod lifecycle;
 mod members;
 mod suite;
-mod terraform;
 
 use self::suite::Suite;
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tests::build;
 use tests::preview::Preview;
+use tests::real_lifecycle::Steps;
 use tests::real_server::RealServer;
 use tfsdk_testing::terraform::Workspace;
 
@@ -43,7 +41,7 @@ fn generator(command: &str, document: &Path, mapping: &Json) -> Command {
 
 fn document(server: &RealServer, suite: &Suite) -> PathBuf {
     let text = match &suite.document {
-        Some(file) => std::fs::read_to_string(build::shared(file)).expect("the corpus"),
+        Some(file) => std::fs::read_to_string(build::corpus(file)).expect("the corpus"),
         None => server.document(),
     };
     let file = server.folder().join("document.json");
@@ -106,27 +104,30 @@ fn measure(name: &str, is_mapped: bool) {
     let preview = Preview::start(&mut generator("preview", &document, &mapping));
     let mut workspace = Workspace::new();
     preview.attach(&mut workspace);
-    let faults = lifecycle::run(&suite, &server, &workspace);
+    for command in ["plan", "apply", "destroy"] {
+        workspace.env(&format!("TF_CLI_ARGS_{command}"), "-parallelism=1");
+    }
+    suite.set_up(&server);
+    suite.write_provider(&server, &workspace);
+    let (header, objects) = (server.setting("AUTH_HEADER"), suite.objects(&server));
+    let words = [("$later", "2099-01-01T00:00:00Z".to_owned())];
+    let (faults, _) = Steps::new(&server, &[&header], &objects, &words, &workspace).run();
+    let mut not_clean = Vec::new();
+    for (name, object) in suite.objects.keys().zip(&objects) {
+        let is_clean = !faults.contains_key(object.address);
+        println!(
+            "{}_{name}: {}",
+            suite.name,
+            if is_clean { "clean" } else { "not clean" }
+        );
+        not_clean.extend((!is_clean).then_some(name));
+    }
     let expected = if is_mapped {
         &suite.not_clean.mapped
     } else {
         &suite.not_clean.inferred
     };
-    report(&suite, &faults);
-    assert_eq!(
-        Vec::from_iter(faults.keys()),
-        Vec::from_iter(expected.keys()),
-        "the objects that are not clean"
-    );
-}
-
-fn report(suite: &Suite, faults: &BTreeMap<String, Vec<String>>) {
-    for name in suite.objects.keys() {
-        match faults.get(name) {
-            None => println!("{}_{name}: clean", suite.name),
-            Some(all) => println!("{}_{name}: not clean\n  {}", suite.name, all.join("\n  ")),
-        }
-    }
+    assert_eq!(not_clean, Vec::from_iter(expected.keys()), "{faults:#?}");
 }
 
 macro_rules! servers {

@@ -42,13 +42,13 @@ objects:
     remove: {with: 'data = jsonencode({ a = "2" })', has: {/data/data: {a: "2"}}}
     drift: POST /secret/data/app/epsilon {"data":{"a":"x"}}
   identity_group:
-    path: /identity/group/id/$id
-    import: $id
+    path: /identity/group/id/{id}
+    import: "{id}"
     always: {with: type = "internal", has: {/data/type: internal}}
     create: {with: "name = \"a\"\npolicies = [\"b\", \"a\"]", has: {/data/name: a}}
     update: {with: "name = \"b\"\npolicies = [\"b\", \"a\"]", has: {/data/name: b, /data/policies: [a, b]}}
     remove: {with: name = "b", has: {/data/name: b, /data/policies: []}}
-    drift: POST /identity/group/id/$id {"name":"x"}
+    drift: POST /identity/group/id/{id} {"name":"x"}
 not_clean:
   inferred:
     auth_app_role: the documented default of `token_type` is wrong, so an import plans to set it

@@ -1,7 +1,7 @@
 //! The server's settings, projects, profiles and trusted certificates.
 
 use super::NAMED;
-use tests::real_life::{Gone, Object};
+use tests::real_lifecycle::{Gone, Object};
 
 pub const ALL: &[Object] = &[
     SERVER,

@@ -1,7 +1,7 @@
 //! Instances that are empty and never started, what belongs to them, and images.
 
 use super::NAMED;
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 use tests::real_server::RealServer;
 
 pub const ALL: &[Object] = &[

@@ -1,7 +1,7 @@
 //! Networks that leave the machine's own interfaces alone, their ACLs and DNS zones.
 
 use super::NAMED;
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 
 pub const ALL: &[Object] = &[
     NETWORK,

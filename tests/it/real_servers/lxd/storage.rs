@@ -1,7 +1,7 @@
 //! Storage pools in folders, their volumes, and snapshots and backups of these.
 
 use super::NAMED;
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 
 pub const ALL: &[Object] = &[
     POOL,

@@ -1,6 +1,6 @@
 //! Blocks: types, their schemas, documents of these, and the one that stores results.
 
-use tests::real_life::{Gone, Object};
+use tests::real_lifecycle::{Gone, Object};
 
 pub const ALL: &[Object] = &[
     TYPE,

@@ -1,6 +1,6 @@
 //! Flows, their deployments and runs, and what belongs to these.
 
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 
 pub const ALL: &[Object] = &[
     FLOW,

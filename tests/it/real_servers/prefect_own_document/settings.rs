@@ -1,6 +1,6 @@
 //! Variables, saved searches and automations.
 
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 
 pub const ALL: &[Object] = &[VARIABLE, SAVED_SEARCH, AUTOMATION];
 

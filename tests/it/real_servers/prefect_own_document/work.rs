@@ -1,6 +1,6 @@
 //! Work pools, queues and concurrency limits.
 
-use tests::real_life::Object;
+use tests::real_lifecycle::Object;
 
 pub const ALL: &[Object] = &[
     POOL,

@@ -137,21 +137,14 @@ async fn an_old_argument_becomes_a_header_of_the_new_types() -> Result<(), Failu
         "arguments: {headers.X-Relay: relay_name}",
         "  extra_headers: true\n",
     ));
-    let (sender, mut received) = tokio::sync::mpsc::unbounded_channel();
-    let record = move |headers: axum::http::HeaderMap| async move {
-        let _ = sender.send(format!("{headers:?}"));
-        axum::Json(json!({"id": "w1", "name": "a"}))
-    };
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
-        .await
-        .expect("a port");
-    let url = format!("http://{}", listener.local_addr().expect("an address"));
-    tokio::spawn(axum::serve(listener, axum::Router::new().fallback(record)).into_future());
+    let api = fake_api::FakeApi::scripted(|_, _| (200, json!({"id": "w1", "name": "a"})));
     let mut core = Core::start(&project.install()).await?;
-    core.configure(json!({"endpoint": url, "relay_name": "north", "headers": {"X-Own": "kept"}}))
-        .await?;
+    core.configure(
+        json!({"endpoint": api.url, "relay_name": "north", "headers": {"X-Own": "kept"}}),
+    )
+    .await?;
     core.apply("kiosk_widget.new", json!({"name": "a"})).await?;
-    let sent = received.recv().await.expect("a request");
+    let sent = format!("{:?}", api.requests()[0].headers);
     assert_has(&sent, &["x-relay", "north", "x-own", "kept"]);
     Ok(())
 }

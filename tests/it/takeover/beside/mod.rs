@@ -7,10 +7,10 @@ mod release;
 
 use super::{Project, assert_has};
 use crate::convergence::api::{Store, document};
+use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::path::PathBuf;
 use tests::build;
-use tests::scripted::Scripted;
 
 const OLD: &str = "terraform-provider-kiosk_v2.7.0";
 
@@ -38,9 +38,9 @@ fn mapping(beside: &str, rest: &str) -> String {
 /// The widgets are on the server of the kiosk's `files_endpoint`.
 const ENDPOINT: &str = "arguments: {endpoint: [files_endpoint, env:WIDGETS_URL]}";
 
-fn widget_server() -> Scripted {
+fn widget_server() -> FakeApi {
     let mut store = Store::default();
-    crate::live::serve(move |line, body| store.respond(line, body))
+    FakeApi::scripted(move |line, body| store.respond(line, body))
 }
 
 impl Project {

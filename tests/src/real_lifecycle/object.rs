@@ -1,26 +1,30 @@
-//! What a test says of one object of a real server.
+//! A test's description of one object of a real server.
 
-/// One object: its block in each step, and how the server is told things behind Terraform's back.
-/// `{name}` in a path, a body or an import text is that attribute of the state.
+use tfsdk_testing::terraform::Workspace;
+
+/// One object: its block in each step, and the requests that change it without Terraform.
+/// `{name}` in a path, a body or an import ID is that attribute of the state.
 #[derive(Clone, Copy, Debug)]
 pub struct Object {
     /// `unleash_segment.main`
     pub address: &'static str,
     /// Attributes, one a line, that the block has in each step that does not set them itself.
     pub base: &'static str,
-    /// The block's content when it is made.
+    /// The block's content for the create.
     pub made: &'static str,
     /// Contents that change it in place, one after the other.
     pub changes: &'static [&'static str],
+    /// For `made` and each of `changes`, values that the server must then have: a JSON object with JSON Pointers as keys.
+    pub has: &'static [&'static str],
     /// A content that needs another object.
     pub replaced: Option<&'static str>,
-    /// The text that imports it.
+    /// The import ID.
     pub import: &'static str,
     /// Attributes that an import cannot know, so that the next apply sends them once more.
     pub unseen: &'static [&'static str],
-    /// A call that changes it: method, path and body. An empty path is that of `read`.
+    /// A request that changes it: method, path and body. An empty path is that of `read`.
     pub drift: Option<(&'static str, &'static str, &'static str)>,
-    /// Calls that remove it, in the same form.
+    /// Requests that delete it, in the same form.
     pub remove: &'static [(&'static str, &'static str, &'static str)],
     /// Where it is read.
     pub read: &'static str,
@@ -32,27 +36,21 @@ pub struct Object {
     pub unchanged: &'static [&'static str],
 }
 
-/// How an answer shows that an object is gone. A 404 always does.
+/// How a response shows that an object is gone. A 404 always does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gone {
     /// In no other way.
     NotFound,
+    /// Also by a 400.
+    BadRequest,
+    /// It has these values again, written as in [`Object::has`]. For settings.
+    Reset(&'static str),
     /// It has this text.
     With(&'static str),
     /// It lacks this text.
     Without(&'static str),
     /// Terraform only forgets it, and it must stay.
     Never,
-}
-
-impl Gone {
-    pub(super) fn is_shown(self, status: u16, body: &str) -> bool {
-        match (self, status) {
-            (Self::With(text), 200) => body.contains(text),
-            (Self::Without(text), 200) => !body.contains(text),
-            _ => status == 404,
-        }
-    }
 }
 
 impl Object {
@@ -62,6 +60,7 @@ impl Object {
         base: "",
         made: "",
         changes: &[],
+        has: &[],
         replaced: None,
         import: "{id}",
         unseen: &[],
@@ -90,13 +89,23 @@ impl Object {
         self.address.split('.').next().unwrap_or_default()
     }
 
-    /// Its `resource` block in the step that has `content`.
-    pub(super) fn block(&self, content: &str) -> String {
+    /// Writes its own file: the `resource` block with `content` and the placeholders replaced, and `more`.
+    pub fn write(
+        &self,
+        workspace: &Workspace,
+        content: &str,
+        words: &[(&str, String)],
+        more: &str,
+    ) {
         let (kind, label) = self.address.split_once('.').expect("TYPE.NAME");
         let is_kept = |line: &&str| attribute(line).is_some_and(|name| !sets(content, name));
         let kept: Vec<_> = self.base.lines().filter(is_kept).collect();
         let kept = kept.join("\n");
-        format!("\nresource \"{kind}\" \"{label}\" {{\n{kept}\n{content}\n}}\n")
+        let mut text = format!("resource \"{kind}\" \"{label}\" {{\n{kept}\n{content}\n}}\n{more}");
+        for (word, value) in words {
+            text = text.replace(word, value);
+        }
+        workspace.write(&format!("{}.tf", self.address), &text);
     }
 
     /// Whether any step sets attribute `name`.
