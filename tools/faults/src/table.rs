@@ -72,7 +72,7 @@ const INTRODUCTION: &str = "\
 Each cell runs a provider against a server that fails one request, then applies again with a healthy server. The fault occurs once or
 persists; the last two columns add Ctrl-C, or kill the provider, during the request. In a fault's name, `done` means that the server
 processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
-silently orphaned.
+silently orphaned. Faults with the same results share a row.
 
 `cargo run -p bench -- faults` prints this page. `UPDATE=1 cargo test -p faults -- --ignored` writes it, and a test keeps it current.
 
@@ -97,11 +97,13 @@ fn document(done: &[(Cell, Verdict)]) -> Matrix {
             "\n## {}\n\n| fault | once | persistent | and Ctrl-C | and killed |\n| --- | --- | --- | --- | --- |\n",
             operation.title()
         ));
+        // Faults with the same results share a row.
+        let mut rows: Vec<(Vec<_>, String)> = Vec::new();
         for fault in Fault::ALL
             .into_iter()
             .filter(|fault| operation.suffers(*fault))
         {
-            text.push_str(&format!("| {} |", fault.title()));
+            let mut results = String::new();
             let row = done
                 .iter()
                 .filter(|(cell, _)| cell.operation == operation && cell.fault == fault);
@@ -110,14 +112,20 @@ fn document(done: &[(Cell, Verdict)]) -> Matrix {
                     true => verdict.word.to_owned(),
                     false => format!("**WRONG: {}**", verdict.word),
                 };
-                text.push_str(&format!(" {word} |"));
+                results.push_str(&format!(" {word} |"));
                 if !verdict.wrong.is_empty() {
                     let why = verdict.wrong.join("\n  ");
                     let cell = (cell.operation, cell.fault, cell.moment);
                     wrong.push(format!("{cell:?} ({}):\n  {why}", verdict.word));
                 }
             }
-            text.push('\n');
+            match rows.iter().position(|(_, other)| *other == results) {
+                Some(index) => rows[index].0.push(fault.title()),
+                None => rows.push((vec![fault.title()], results)),
+            }
+        }
+        for (faults, results) in rows {
+            text.push_str(&format!("| {} |{results}\n", faults.join("; ")));
         }
     }
     Matrix {
