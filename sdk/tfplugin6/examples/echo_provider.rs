@@ -129,7 +129,7 @@ impl Provider for Echo {
         }))
     }
 
-    /// Misbehaves in the way that the type's name says.
+    /// Hangs or panics if the data source type is `echo_hang` or `echo_panic`.
     async fn read_data_source(
         &self,
         request: Request<read_data_source::Request>,

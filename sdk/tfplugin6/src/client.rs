@@ -24,11 +24,11 @@ pub struct Channel {
 }
 
 impl Channel {
-    /// Opens an HTTP/2 connection over a socket, a TLS stream, or the stream that
+    /// Opens an HTTP/2 connection over `carrier`: a socket, a TLS stream, or the stream that
     /// [`in_process`](crate::in_process) returns. It runs on the current tokio runtime.
     ///
     /// # Errors
-    /// When the carrier fails.
+    /// The HTTP/2 handshake fails.
     pub async fn connect<C>(carrier: C) -> Result<Self, hyper::Error>
     where
         C: AsyncRead + AsyncWrite + Send + Unpin + 'static,

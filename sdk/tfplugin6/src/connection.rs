@@ -1,4 +1,5 @@
-//! Serves one connection, over whatever carries its bytes.
+//! Serves the plugin's gRPC services on one HTTP/2 connection. Its byte stream, the carrier, is a socket, a TLS stream
+//! or an in-memory pipe.
 
 use std::sync::Arc;
 
@@ -20,7 +21,7 @@ pub(crate) const CONNECTION_WINDOW: u32 = 8 << 20;
 const CONCURRENT_STREAMS: u32 = 1000;
 const IN_PROCESS_BUFFER: usize = 256 << 10;
 
-/// What carries a connection. Boxed, so that the HTTP/2 server is compiled once and not per transport.
+/// A byte stream. Boxed, so that the HTTP/2 server is compiled once and not per transport.
 pub(crate) trait Carrier: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Carrier for T {}

@@ -1,9 +1,8 @@
-//! What the client put into the environment of the process.
+//! Reads the go-plugin environment variables that Terraform sets when it starts a provider.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-/// The variables of the handshake, as they were found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Environment {
     pub(crate) cookie: String,

@@ -7,10 +7,10 @@ use crate::error::ServeError;
 use crate::listener::Address;
 use crate::{handshake, tls};
 
-/// The line that a provider started with these environment variables prints.
+/// The handshake line that a provider started with these environment variables prints.
 ///
 /// # Errors
-/// Why the provider would end instead.
+/// The provider would fail to start.
 pub fn answer(variables: &[(&str, &[u8])]) -> Result<String, ServeError> {
     let environment = Environment::from_variables(|name| {
         let (_, value) = variables.iter().find(|(given, _)| *given == name)?;

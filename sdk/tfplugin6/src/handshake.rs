@@ -1,4 +1,5 @@
-//! The cookie, the choice of the protocol version, and the line that tells the client where to connect.
+//! The go-plugin handshake: checks the magic cookie, chooses the protocol version, and builds the line on standard
+//! output that tells Terraform where to connect.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
@@ -42,7 +43,7 @@ pub(crate) fn line(
     let certificate = certificate
         .map(|der| STANDARD_NO_PAD.encode(der))
         .unwrap_or_default();
-    // The seventh field is an answer: connections are not multiplexed.
+    // The seventh field declines multiplexing, and is sent only if the client asked for it.
     let multiplex = if environment.multiplex { "|false" } else { "" };
     format!(
         "{CORE_VERSION}|{version}|{}|{}|grpc|{certificate}{multiplex}\n",

@@ -1,7 +1,8 @@
-//! The transport between Terraform and a provider: plugin protocol 6 over go-plugin.
+//! The transport between Terraform and a provider: plugin protocol 6 over go-plugin. It covers the handshake, TLS, gRPC
+//! and logs; start reading at `serve.rs`.
 //!
-//! A provider implements [`proto::provider_server::Provider`] and its `main` returns the result of
-//! [`serve`]. Tests call the same services without a process through [`in_process`].
+//! A provider implements [`proto::provider_server::Provider`] and its `main` returns the result of [`serve`]. Tests
+//! call the same services without a process through [`in_process`].
 #![deny(missing_docs)]
 
 #[cfg(feature = "client")]

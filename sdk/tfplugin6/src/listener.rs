@@ -12,7 +12,7 @@ use crate::error::ServeError;
 #[cfg(unix)]
 mod unix;
 
-/// Where a client connects, in the words of the handshake line.
+/// The listener's network and address, as the handshake line has them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
     pub(crate) network: &'static str,

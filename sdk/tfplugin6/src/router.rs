@@ -1,4 +1,4 @@
-//! Gives each call to the service that its path names.
+//! Routes each gRPC request by its path: to the provider, or to one of go-plugin's own services.
 
 mod codec;
 pub(crate) mod provider;
@@ -46,14 +46,14 @@ impl Router {
     }
 }
 
-type Answer = Pin<Box<dyn Future<Output = Result<Response<Body>, Infallible>> + Send>>;
+type ResponseFuture = Pin<Box<dyn Future<Output = Result<Response<Body>, Infallible>> + Send>>;
 
 impl hyper::service::Service<Request<Incoming>> for Router {
     type Response = Response<Body>;
     type Error = Infallible;
-    type Future = Answer;
+    type Future = ResponseFuture;
 
-    fn call(&self, request: Request<Incoming>) -> Answer {
+    fn call(&self, request: Request<Incoming>) -> ResponseFuture {
         let request = request.map(Body::new);
         match request.uri().path().split('/').nth(1).unwrap_or_default() {
             "tfplugin6.Provider" => {

@@ -1,4 +1,5 @@
-//! The life of a provider process: handshake, connections, end.
+//! Runs a provider process: prints the handshake, accepts connections, and exits on `Shutdown` or when Terraform is
+//! gone.
 
 use std::cell::OnceCell;
 use std::io::{self, Write as _};
@@ -24,11 +25,11 @@ use crate::{panic_hook, reattach, tls};
 mod interrupt;
 mod orphan;
 
-use orphan::{Connections, Orphanage};
+use orphan::{Connections, ParentWatch};
 
 const TLS_TIMEOUT: Duration = Duration::from_secs(20);
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
-/// How often the runtime polls its tasks after `Shutdown`, so that the answer is on the wire before the process ends.
+/// How often the runtime polls its tasks after `Shutdown`, so that the response is sent before the process exits.
 const LAST_POLLS: usize = 16;
 
 /// Serves a provider until Terraform is done with it. `main` returns what this returns.
@@ -67,7 +68,7 @@ pub fn serve_handlers(
 ) -> ExitCode {
     exit_code(match options.mode {
         Mode::Debug => run(handler, options, logger),
-        // A connection that is made again must find the provider configured.
+        // A client that reconnects must find the provider still configured.
         Mode::Plugin => {
             let only = OnceCell::new();
             run(&|| Arc::clone(only.get_or_init(handler)), options, logger)
@@ -99,20 +100,20 @@ fn run(services: Services<'_>, options: &ServeOptions, logger: &Logger) -> Resul
         .enable_all()
         .build()
         .map_err(ServeError::Runtime)?;
-    let outcome = runtime.block_on(host(services, options, &environment, logger));
+    let outcome = runtime.block_on(listen_and_serve(services, options, &environment, logger));
     // Work that hangs, on this thread's tasks or on blocking threads, must not hold up the exit.
     runtime.shutdown_background();
     outcome
 }
 
-async fn host(
+async fn listen_and_serve(
     services: Services<'_>,
     options: &ServeOptions,
     environment: &Environment,
     logger: Logger,
 ) -> Result<(), ServeError> {
-    let mut interrupts = interrupt::Interrupts::taken_over().map_err(ServeError::Runtime)?;
-    let orphanage = Orphanage::new();
+    let mut interrupts = interrupt::Interrupts::install().map_err(ServeError::Runtime)?;
+    let parent_watch = ParentWatch::new();
     let debug = options.mode == Mode::Debug;
     let identity = match &environment.client_certificate {
         Some(pem) if !debug => Some(tls::Identity::for_client(pem)?),
@@ -130,17 +131,17 @@ async fn host(
     announce(&announcement).map_err(ServeError::Handshake)?;
 
     let stop = CancellationToken::new();
-    let host = Host {
+    let listen_and_serve = Server {
         services,
         acceptor: identity.map(|identity| identity.acceptor),
-        connections: orphanage.connections(),
+        connections: parent_watch.connections(),
         stop: stop.clone(),
         logger,
     };
     tokio::select! {
         () = stop.cancelled() => {}
-        () = host.accept(&listener) => {}
-        () = orphanage.orphaned(), if !debug => host.logger.at(Level::Warn).emit("Terraform has exited; stopping the provider"),
+        () = listen_and_serve.accept(&listener) => {}
+        () = parent_watch.orphaned(), if !debug => listen_and_serve.logger.at(Level::Warn).emit("Terraform has exited; stopping the provider"),
         () = interrupts.next(), if debug => {}
     }
     for _ in 0..LAST_POLLS {
@@ -155,7 +156,7 @@ fn announce(text: &str) -> io::Result<()> {
     output.flush()
 }
 
-struct Host<'a> {
+struct Server<'a> {
     services: Services<'a>,
     acceptor: Option<TlsAcceptor>,
     connections: Connections,
@@ -163,7 +164,7 @@ struct Host<'a> {
     logger: Logger,
 }
 
-impl Host<'_> {
+impl Server<'_> {
     async fn accept(&self, listener: &Listener) {
         loop {
             match listener.accept().await {
@@ -203,7 +204,7 @@ impl Host<'_> {
                     }
                 }
             };
-            // Terraform closes connections without ceremony, so an error here is nothing to report.
+            // Terraform closes connections abruptly, so an error here is normal.
             if let Err(error) = serve_carrier(router, carrier, stop).await {
                 logger
                     .at(Level::Trace)

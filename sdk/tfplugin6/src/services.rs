@@ -54,11 +54,11 @@ impl GrpcStdio for Stdio {
     }
 }
 
-/// Says that the plugin serves, for the two names by which clients ask.
+/// The gRPC health service. Reports `SERVING` for the service names `""` and `"plugin"`.
 pub(crate) struct Healthy;
 
 impl Healthy {
-    fn answer(service: &str) -> Option<HealthCheckResponse> {
+    fn status_of(service: &str) -> Option<HealthCheckResponse> {
         matches!(service, "" | "plugin").then(|| HealthCheckResponse {
             status: ServingStatus::Serving.into(),
         })
@@ -72,7 +72,7 @@ impl Health for Healthy {
         request: Request<HealthCheckRequest>,
     ) -> Result<Response<HealthCheckResponse>, Status> {
         let service = &request.get_ref().service;
-        Self::answer(service)
+        Self::status_of(service)
             .map(Response::new)
             .ok_or_else(|| Status::not_found("no service has this name"))
     }
@@ -84,7 +84,7 @@ impl Health for Healthy {
         let unknown = HealthCheckResponse {
             status: ServingStatus::ServiceUnknown.into(),
         };
-        let first = Self::answer(&request.get_ref().service).unwrap_or(unknown);
+        let first = Self::status_of(&request.get_ref().service).unwrap_or(unknown);
         // The state never changes, so the stream stays silent after its first message.
         let states = stream::StreamExt::chain(stream::iter([Ok(first)]), stream::pending());
         Ok(Response::new(Box::pin(states)))

@@ -29,7 +29,7 @@ impl Identity {
             .map_err(|_| ServeError::ClientCertificate)?;
         let (certificate, key) = self_signed(rcgen::ExtendedKeyUsagePurpose::ServerAuth)
             .map_err(|error| ServeError::ServerCertificate(error.to_string()))?;
-        // The provider is given here and never installed as the process's default: that belongs to the HTTP client.
+        // The crypto provider is not installed as the process default, which is left to the HTTP client.
         let mut config = ServerConfig::builder_with_provider(Arc::new(crate::crypto_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])
             .map(|builder| builder.with_client_cert_verifier(Arc::new(pinned::Pinned::new(client))))

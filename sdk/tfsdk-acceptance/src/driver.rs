@@ -1,4 +1,5 @@
-//! What the lifecycle needs from Terraform, real or in miniature.
+//! The Terraform commands that a lifecycle test needs, as one trait for the real binary and for the simulated core of
+//! `tfsdk_testing` (the harness).
 
 mod harness;
 mod terraform;

@@ -32,5 +32,6 @@ fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {
     Ok(result)
 }
 
-/// The tests are those of the generated types, and configure the generated provider block.
-const ALONE: (&str, &str) = (tfsdk_conventions::WITHOUT_OLD_PROVIDER, "1");
+/// The environment variable that makes a provider serve only its generated types and provider block, without the old
+/// provider that it may wrap.
+const WITHOUT_OLD_PROVIDER_ENV: (&str, &str) = (tfsdk_conventions::WITHOUT_OLD_PROVIDER, "1");

@@ -1,4 +1,5 @@
-//! The steps, and what each of them checks.
+//! Takes one resource through the steps of its test case (create, plan, update, import, drift, disappears, destroy), on
+//! a mock API or a real server, and checks the plan after each.
 
 mod data_source;
 mod remove;
@@ -13,9 +14,10 @@ use tfsdk_cases::ResourceChecks;
 use tfsdk_testing::Action;
 use tokio::time::{Instant, timeout_at};
 
+/// The mock's stored objects, by URL path.
 type Objects = BTreeMap<String, Json>;
 
-/// What is tested, and where.
+/// The test case, its additional checks, and the server.
 #[derive(Clone, Copy)]
 pub(crate) struct Subject<'a> {
     pub case: &'a Case,
@@ -24,6 +26,7 @@ pub(crate) struct Subject<'a> {
     pub mock: Option<&'a Mock>,
 }
 
+/// A step of the case, or an additional check that runs before `disappears`.
 #[derive(Clone, Copy)]
 enum Stage<'a> {
     Step(Step),
@@ -36,7 +39,8 @@ pub(crate) struct Lifecycle<'a, D: Driver> {
     mock: Option<&'a Mock>,
     driver: &'a mut D,
     config: Json,
-    /// The state after the last write. Steps replace the driver's for a while, and may not get to restore it.
+    /// The state after the last write. Steps replace the driver's state temporarily, and may fail before they restore
+    /// it.
     written: D::State,
     /// How many requests have been checked against the document, or need not be.
     checked: usize,
@@ -135,11 +139,11 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
     }
 
     async fn stage(&mut self, stage: Stage<'_>) -> Result<Verdict, Failure> {
-        let excuse = match stage {
+        let skip_reason = match stage {
             Stage::Step(step) => self.case.not_applicable.get(&step),
             Stage::Check(check, checks) => checks.not_applicable.get(&check),
         };
-        match (excuse, stage) {
+        match (skip_reason, stage) {
             (Some(reason), _) => not_applicable(reason),
             (_, Stage::Step(step)) => self.step(step).await,
             (_, Stage::Check(Check::Remove, checks)) => self.remove(&checks.remove).await,

@@ -1,4 +1,5 @@
-//! A test on a real server: its URLs, its unique names, and the objects that it refers to.
+//! Runs a resource's lifecycle test on a real server: gives its objects unique names, first creates the objects that it
+//! refers to, and destroys them all afterwards.
 
 use crate::driver::Harness;
 use crate::lifecycle::{Lifecycle, Subject};
@@ -18,14 +19,14 @@ pub(crate) async fn run(
 ) -> Result<Report, Box<dyn Error>> {
     let urls = other_urls(test.checks)?;
     let mut objects = Vec::new();
-    if let Err(reason) = order(test, test.type_name, &[], &mut objects) {
+    if let Err(reason) = add_with_dependencies(test, test.type_name, &[], &mut objects) {
         return Ok(Report::skipped(&reason));
     }
     let (Some((_, own)), parents) = (objects.pop(), objects) else {
         return Err("there is no such case".into());
     };
     let urls = urls.iter().map(|(name, url)| (*name, &**url));
-    let environment = Vec::from_iter(urls.chain([crate::ALONE]));
+    let environment = Vec::from_iter(urls.chain([crate::WITHOUT_OLD_PROVIDER_ENV]));
     let mut core = Core::start_with(binary, &environment).await?;
     core.configure(json!({})).await?;
     let mut driver = Harness {
@@ -63,7 +64,8 @@ pub(crate) async fn run(
     }
 }
 
-/// Values for the unset variables of other URLs, so that no request goes to a host of the document.
+/// Points the provider's other, unset URL variables at the test endpoint, so that no request goes to a host named in
+/// the OpenAPI document.
 fn other_urls(checks: &Checks) -> Result<Vec<(&str, String)>, String> {
     let variable = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
     let endpoint = variable(&checks.endpoint).ok_or_else(|| {
@@ -91,7 +93,7 @@ fn address(type_name: &str) -> String {
 }
 
 /// Appends the case of `type_name`, after those that it refers to. The error is why it cannot run.
-fn order<'a>(
+fn add_with_dependencies<'a>(
     test: Test<'a>,
     type_name: &str,
     referrers: &[&str],
@@ -117,10 +119,10 @@ fn order<'a>(
              `live: {{}}` in {OVERRIDES} allows it"
             )
         })?;
-    let case = named(case, live);
+    let case = with_live_values(case, live);
     for value in case.create.values().chain(case.update.values()) {
         if let Some((parent, _)) = reference(value) {
-            order(test, parent, &[referrers, &[type_name]].concat(), objects)?;
+            add_with_dependencies(test, parent, &[referrers, &[type_name]].concat(), objects)?;
         }
     }
     objects.push((name, case));
@@ -128,8 +130,8 @@ fn order<'a>(
 }
 
 /// The case with the values for a real server, and a unique prefix in its names.
-fn named(case: &Case, live: &Live) -> Case {
-    let marker = marker();
+fn with_live_values(case: &Case, live: &Live) -> Case {
+    let unique_marker = unique_marker();
     let mut case = case.clone();
     case.create.extend(live.values.clone());
     case.create.retain(|_, value| !value.is_null());
@@ -149,14 +151,14 @@ fn named(case: &Case, live: &Live) -> Case {
         }
     }
     [case.create, case.update] = [create, update].map(|mut values| {
-        replace(&mut values, UNIQUE, &marker);
+        replace(&mut values, UNIQUE, &unique_marker);
         values.as_object().cloned().unwrap_or_default()
     });
     case
 }
 
 /// The test prefix and five random characters. Few APIs limit a name to less.
-fn marker() -> String {
+fn unique_marker() -> String {
     let random = RandomState::new();
     let letters =
         (0..5).filter_map(|index| char::from_digit(random.hash_one(index) as u32 % 36, 36));

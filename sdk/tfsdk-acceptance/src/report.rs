@@ -20,7 +20,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Of a test that did not run.
+    /// The report of a test that did not run.
     pub fn skipped(reason: &str) -> Self {
         let mut report = Self::default();
         report.outcome.skipped = Some(reason.to_owned());

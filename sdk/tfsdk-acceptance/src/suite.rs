@@ -14,7 +14,7 @@ use std::time::Duration;
 use tfsdk_testing::Core;
 use tfsdk_testing::terraform::{require_terraform, terraform_binary};
 
-/// The owner's changes to the cases. The generator never writes this file.
+/// The provider developer's changes to the cases. The generator never writes this file.
 pub const OVERRIDES: &str = "tests/overrides.yaml";
 /// The failures that `gen test --record` has accepted: [`Report::signature`] by type name.
 pub const KNOWN_FAILURES: &str = "tests/known_failures.yaml";
@@ -55,7 +55,7 @@ impl<'a> Suite<'a> {
         parse(&text).unwrap_or_else(|error| panic!("{file}: {error}"))
     }
 
-    /// The cases, with the owner's changes.
+    /// The cases, with [`OVERRIDES`] applied.
     pub fn cases(&self) -> &Cases {
         self.cases.get_or_init(|| {
             let cases: Cases = self.read(CASES, |text| Ok(serde_yaml::from_str(text)?));
@@ -66,7 +66,7 @@ impl<'a> Suite<'a> {
         })
     }
 
-    /// The checks, with the owner's changes. A crate from before they existed has none.
+    /// The checks, with [`OVERRIDES`] applied. Empty if the crate has no checks file.
     pub fn checks(&self) -> &Checks {
         self.checks.get_or_init(|| {
             if !self.has(CHECKS) {
@@ -200,9 +200,10 @@ impl<'a> Suite<'a> {
             _ => Mode::DryRun,
         };
         let report = crate::block_on(async {
-            let mut core = Core::start_with(Path::new(self.binary), &[crate::ALONE])
-                .await
-                .expect("the provider starts");
+            let mut core =
+                Core::start_with(Path::new(self.binary), &[crate::WITHOUT_OLD_PROVIDER_ENV])
+                    .await
+                    .expect("the provider starts");
             sweep::run(&mut core, self.cases(), &prefix, mode).await
         });
         let report = report.expect("a runtime");

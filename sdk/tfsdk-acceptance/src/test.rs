@@ -1,4 +1,5 @@
-//! Starts the provider and its server for the test of one resource.
+//! Sets up the lifecycle test of one resource: starts the mock API and the provider, and chooses what drives it. The
+//! harness is the simulated Terraform core of `tfsdk_testing`.
 
 use crate::driver::{Harness, Terraform};
 use crate::lifecycle::{Lifecycle, Subject};
@@ -129,7 +130,9 @@ impl<'a> Test<'a> {
                 let provider = RestProvider::new(provider).extended(&self.extensions);
                 Core::direct(tfsdk::serve::service(provider)).await?
             }
-            Target::Binary(binary) => Core::start_with(binary, &[crate::ALONE]).await?,
+            Target::Binary(binary) => {
+                Core::start_with(binary, &[crate::WITHOUT_OLD_PROVIDER_ENV]).await?
+            }
             Target::Terraform(binary) => {
                 let mut driver = Terraform::new(binary, self.type_name, &block);
                 return Ok(Lifecycle::new(subject, &mut driver).run(self.limit).await);

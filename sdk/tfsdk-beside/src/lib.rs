@@ -1,7 +1,9 @@
-//! One Terraform provider from two: a new one, and the executable of the one that it replaces.
+//! Serves one Terraform provider from two: a new one, and the executable of the old one that it replaces.
 //!
 //! An RPC for a type that the new provider has goes there. Every other RPC goes to the old provider, a child process
 //! that speaks protocol 5 or 6. Messages are forwarded as bytes; only schemas and the provider block are combined.
+//! `rpc.rs` has the routing table, and `combined/` applies it. Only the feature `beside` of `tfsdk-rest` links this
+//! crate.
 //!
 //! `main` returns the result of [`serve`]. The old executable is in the folder [`FOLDER`] beside the new one.
 #![deny(missing_docs)]

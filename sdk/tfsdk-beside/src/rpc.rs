@@ -1,4 +1,5 @@
-//! The RPCs of protocol 6 that both providers may have, and what forwarding needs to know of each.
+//! The routing table: which of the two providers, new or old, gets each RPC of protocol 6. The owner of a type is the
+//! new provider if it has that type, and otherwise the old one.
 
 /// A namespace of type names. A list resource has the name of its resource, and the same owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -10,7 +11,7 @@ pub(crate) enum Kind {
     Function,
 }
 
-/// The fields of a response whose elements begin with a type name.
+/// The numbers of a response's repeated fields whose elements begin with a type name.
 pub(crate) type Entries = &'static [(u32, Kind)];
 
 #[derive(Clone, Copy, Debug)]
@@ -35,7 +36,7 @@ pub(crate) enum Route {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rpc {
     pub route: Route,
-    /// The field of the response, if it has diagnostics.
+    /// The number of the response's diagnostics field, if it has one.
     pub diagnostics: Option<u32>,
 }
 

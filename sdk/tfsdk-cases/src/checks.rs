@@ -1,4 +1,5 @@
-//! What a test does beyond its [`Case`](crate::Case): removal, data sources, and the run on a real server.
+//! The file format of `tests/checks.yaml`: what a lifecycle test checks beyond its [`Case`](crate::Case), namely
+//! argument removal, data sources, and the run on a real server. "The owner" is the provider developer.
 
 use crate::Values;
 use serde::{Deserialize, Serialize};

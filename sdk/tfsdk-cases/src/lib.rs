@@ -1,4 +1,5 @@
-//! The data that drives a test, and the owner's changes to it.
+//! The file format of a generated provider's lifecycle tests (`tests/cases.yaml`), and how the provider developer's
+//! `tests/overrides.yaml` patches it. The generator writes the cases; `tfsdk-acceptance` runs them.
 
 #![deny(missing_docs)]
 

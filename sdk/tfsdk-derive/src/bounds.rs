@@ -1,5 +1,5 @@
-//! Where clauses that make of a field that is no model one error instead of dozens: whatever is made
-//! may assume what was reported already.
+//! Generates `where` clauses for the derived impls, so that a field type without the required trait causes one compile
+//! error instead of dozens.
 
 use crate::container::Container;
 use crate::field::Field;
@@ -8,9 +8,8 @@ use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
-/// What the types of all fields must be, as a where clause. Types that are known to be right are
-/// left out, so most models have none.
-pub(crate) fn of(container: &Container) -> Option<TokenStream> {
+/// The `where` clause for the field types. Known primitive types are omitted, so most models have none.
+pub(crate) fn where_clause(container: &Container) -> Option<TokenStream> {
     let tfsdk = &container.tfsdk;
     let needed: Vec<_> = container
         .fields
@@ -27,14 +26,14 @@ fn bound(tfsdk: &TokenStream, field: &Field) -> TokenStream {
     quote_spanned!(ty.span()=> #ty: #needed)
 }
 
-/// How deep the field's type is nested: the first use of the trait that it must implement.
+/// The expression for the nesting depth of the field's type, which is also the first use of its required trait.
 pub(crate) fn depth(tfsdk: &TokenStream, field: &Field) -> TokenStream {
     let ty = field_type::innermost(&field.ty);
     let needed = needed(tfsdk, field);
     quote_spanned!(ty.span()=> <#ty as #needed>::DEPTH)
 }
 
-/// The trait, at the place of the type, so that the compiler points there.
+/// The required trait, with the span of the field's type so that errors point there.
 fn needed(tfsdk: &TokenStream, field: &Field) -> TokenStream {
     let span = field_type::innermost(&field.ty).span();
     let path = match field.block {

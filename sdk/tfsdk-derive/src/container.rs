@@ -1,12 +1,12 @@
-//! The struct: its own words and its fields.
+//! Parses the struct that derives `Model`: its `#[tfsdk(…)]` options and its fields.
 
 use crate::field::Field;
-use crate::{description, rules, words};
+use crate::{description, options};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Data, DeriveInput, Expr, Fields, Ident, LitStr, Path, Token, Visibility};
 
-/// A struct that was read and found right.
+/// A parsed struct.
 pub(crate) struct Container {
     pub(crate) name: Ident,
     pub(crate) plan: Ident,
@@ -24,7 +24,7 @@ pub(crate) struct Container {
     pub(crate) fields: Vec<Field>,
 }
 
-const WORDS: &[&str] = &[
+const OPTIONS: &[&str] = &[
     "version",
     "deprecated",
     "plan",
@@ -34,10 +34,10 @@ const WORDS: &[&str] = &[
 ];
 
 impl Container {
-    /// Reads a struct.
+    /// Parses a struct.
     ///
     /// # Errors
-    /// All that is wrong with it and its fields.
+    /// It is not a struct with named fields, or has an unknown or malformed option.
     pub(crate) fn read(input: &DeriveInput) -> syn::Result<Self> {
         let name = input.ident.clone();
         let mut container = Self {
@@ -53,9 +53,9 @@ impl Container {
             fields: Vec::new(),
             name,
         };
-        for attribute in words::own(&input.attrs) {
+        for attribute in options::tfsdk_attributes(&input.attrs) {
             attribute.parse_nested_meta(|meta| {
-                match words::name(&meta).as_str() {
+                match options::name(&meta).as_str() {
                     "version" => container.version = Some(meta.value()?.parse()?),
                     "deprecated" => container.deprecation = Some(meta.value()?.parse()?),
                     "plan" => {
@@ -74,13 +74,12 @@ impl Container {
                         let path: Path = meta.value()?.parse()?;
                         container.tfsdk = quote!(#path);
                     }
-                    _ => return Err(words::unknown(&meta, WORDS)),
+                    _ => return Err(options::unknown(&meta, OPTIONS)),
                 }
                 Ok(())
             })?;
         }
         container.fields = fields(input)?;
-        rules::check(&container)?;
         Ok(container)
     }
 

@@ -1,4 +1,4 @@
-//! Conversions between a struct and an object value.
+//! Generates `FromValue` and `IntoValue` for a model struct and for its plan and draft structs.
 
 use crate::bounds;
 use crate::container::Container;
@@ -8,21 +8,25 @@ use quote::quote;
 use syn::Ident;
 
 /// The conversions of the struct itself.
-pub(crate) fn of_stored(container: &Container) -> TokenStream {
-    conversions(container, &container.name, Stored::Known)
+pub(crate) fn for_model(container: &Container) -> TokenStream {
+    conversions(container, &container.name, Completeness::Known)
 }
 
 /// Which of the structs is converted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Stored {
-    /// Without unknown values.
+pub(crate) enum Completeness {
+    /// The model struct itself, which has no unknown values.
     Known,
     /// A plan or a draft.
     Partly,
 }
 
 /// `FromValue` and `IntoValue` for `name`, which has the fields of `container`.
-pub(crate) fn conversions(container: &Container, name: &Ident, stored: Stored) -> TokenStream {
+pub(crate) fn conversions(
+    container: &Container,
+    name: &Ident,
+    completeness: Completeness,
+) -> TokenStream {
     let tfsdk = &container.tfsdk;
     let read = container.fields.iter().map(|field| {
         let (ident, name) = (&field.ident, &field.name);
@@ -30,10 +34,10 @@ pub(crate) fn conversions(container: &Container, name: &Ident, stored: Stored) -
     });
     let written = container.fields.iter().map(|field| {
         let name = &field.name;
-        let value = written(tfsdk, field, stored);
+        let value = written(tfsdk, field, completeness);
         quote!((#name, #value))
     });
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     quote! {
         #[allow(trivial_bounds)]
         impl #tfsdk::model::FromValue for #name #bounds {
@@ -57,9 +61,9 @@ pub(crate) fn conversions(container: &Container, name: &Ident, stored: Stored) -
 }
 
 /// Write-only values never go into a plan or a state.
-fn written(tfsdk: &TokenStream, field: &Field, stored: Stored) -> TokenStream {
+fn written(tfsdk: &TokenStream, field: &Field, completeness: Completeness) -> TokenStream {
     let ident = &field.ident;
-    if field.write_only.is_some() && stored == Stored::Known {
+    if field.write_only.is_some() && completeness == Completeness::Known {
         return quote!({
             drop(self.#ident);
             #tfsdk::Value::Null

@@ -1,11 +1,11 @@
-//! One field: what its words say.
+//! Parses one field of a `Model` struct with its `#[tfsdk(…)]` options.
 
-use crate::{description, field_type, words};
+use crate::{description, field_type, options};
 use proc_macro2::Span;
 use syn::spanned::Spanned;
 use syn::{Attribute, Expr, Ident, LitInt, LitStr, Token, Type, Visibility};
 
-/// A word that stands alone, and where.
+/// The span of an option without a value, such as `required`, if it is present.
 pub(crate) type Flag = Option<Span>;
 
 /// What becomes of a computed value in an update.
@@ -28,11 +28,11 @@ pub(crate) struct Limits {
 pub(crate) struct Field {
     pub(crate) ident: Ident,
     pub(crate) visibility: Visibility,
-    /// The type, and what stands inside its `Option` if it is one.
+    /// The declared type. `inner` is the same without an outer `Option`.
     pub(crate) ty: Type,
     pub(crate) inner: Type,
     pub(crate) is_option: bool,
-    /// Doc comments and `cfg`, for the structs that are made.
+    /// Doc comments and `allow` attributes, which are copied to the plan and draft structs.
     pub(crate) passed_on: Vec<Attribute>,
     pub(crate) name: String,
     pub(crate) description: String,
@@ -51,16 +51,16 @@ pub(crate) struct Field {
     pub(crate) rules: Vec<Expr>,
     pub(crate) equality: Option<Expr>,
     pub(crate) base: Option<Expr>,
-    /// Neighbours whose change makes the computed value unknown.
+    /// Siblings whose change makes the computed value unknown.
     pub(crate) depends_on: Vec<LitStr>,
-    /// Attributes that tell the objects of a collection apart.
+    /// Attributes that identify the objects of a collection.
     pub(crate) keyed_by: Vec<LitStr>,
-    /// When a change replaces the object: in words, and the condition.
+    /// Conditions for replacement, each with its description.
     pub(crate) replace_if: Vec<(LitStr, Expr)>,
     pub(crate) known_prefix: Option<LitStr>,
 }
 
-const WORDS: &[&str] = &[
+const OPTIONS: &[&str] = &[
     "required",
     "optional",
     "computed",
@@ -90,10 +90,10 @@ const ON_UPDATE: &[&str] = &[
 ];
 
 impl Field {
-    /// Reads one field.
+    /// Parses one field.
     ///
     /// # Errors
-    /// Words that there are not.
+    /// An unknown or malformed option.
     pub(crate) fn read(source: &syn::Field) -> syn::Result<Self> {
         let Some(ident) = source.ident.clone() else {
             return Err(syn::Error::new(source.span(), "a field needs a name"));
@@ -131,15 +131,15 @@ impl Field {
             replace_if: Vec::new(),
             known_prefix: None,
         };
-        for attribute in words::own(&source.attrs) {
-            attribute.parse_nested_meta(|meta| field.word(&meta))?;
+        for attribute in options::tfsdk_attributes(&source.attrs) {
+            attribute.parse_nested_meta(|meta| field.parse_option(&meta))?;
         }
         Ok(field)
     }
 
-    fn word(&mut self, meta: &syn::meta::ParseNestedMeta<'_>) -> syn::Result<()> {
+    fn parse_option(&mut self, meta: &syn::meta::ParseNestedMeta<'_>) -> syn::Result<()> {
         let span = Some(meta.path.span());
-        match words::name(meta).as_str() {
+        match options::name(meta).as_str() {
             "required" => self.required = span,
             "optional" => self.optional = span,
             "computed" => {
@@ -171,7 +171,7 @@ impl Field {
             "rule" => self.rules.push(meta.value()?.parse()?),
             "equality" => self.equality = Some(meta.value()?.parse()?),
             "with" => self.base = Some(meta.value()?.parse()?),
-            "keyed_by" => self.keyed_by = words::texts(meta)?,
+            "keyed_by" => self.keyed_by = options::string_list(meta)?,
             "replace_if" => {
                 let inside;
                 syn::parenthesized!(inside in meta.input);
@@ -180,39 +180,39 @@ impl Field {
                 self.replace_if.push((when, inside.parse()?));
             }
             "known_prefix" => self.known_prefix = Some(meta.value()?.parse()?),
-            _ => return Err(words::unknown(meta, WORDS)),
+            _ => return Err(options::unknown(meta, OPTIONS)),
         }
         Ok(())
     }
 
     fn on_update(&mut self, meta: &syn::meta::ParseNestedMeta<'_>) -> syn::Result<()> {
-        let said = match words::name(meta).as_str() {
+        let behaviour = match options::name(meta).as_str() {
             "keeps_prior" => OnUpdate::KeepsPrior,
             "keeps_prior_non_null" => OnUpdate::KeepsPriorNonNull,
             "changes_on_update" => OnUpdate::Changes,
             "depends_on" => {
-                self.depends_on = words::texts(meta)?;
+                self.depends_on = options::string_list(meta)?;
                 OnUpdate::DependsOn
             }
-            _ => return Err(words::unknown(meta, ON_UPDATE)),
+            _ => return Err(options::unknown(meta, ON_UPDATE)),
         };
-        if self.on_update.replace(said).is_some() {
+        if self.on_update.replace(behaviour).is_some() {
             return Err(meta.error("specify only one update behaviour for a computed attribute"));
         }
         Ok(())
     }
 
-    /// Whether its value may still be unknown while a plan is carried out.
+    /// Whether the planned value may still be unknown during apply.
     pub(crate) fn unknown_in_plan(&self) -> bool {
         self.computed.is_some()
     }
 }
 
 fn limit(limits: &mut Limits, meta: &syn::meta::ParseNestedMeta<'_>) -> syn::Result<()> {
-    let place = match words::name(meta).as_str() {
+    let place = match options::name(meta).as_str() {
         "min" => &mut limits.least,
         "max" => &mut limits.most,
-        _ => return Err(words::unknown(meta, &["min", "max"])),
+        _ => return Err(options::unknown(meta, &["min", "max"])),
     };
     *place = meta.value()?.parse::<LitInt>()?.base10_parse()?;
     Ok(())
@@ -225,10 +225,9 @@ fn check_name(name: &LitStr) -> syn::Result<()> {
     Err(syn::Error::new_spanned(name, NAME_RULE))
 }
 
-/// What a name that Terraform cannot spell is told.
+/// The error message for an invalid attribute name.
 pub(crate) const NAME_RULE: &str = "an attribute name may contain only lower-case letters, digits and underscores, and cannot start with a digit";
 
-/// Whether a configuration can spell the name.
 pub(crate) fn is_attribute_name(name: &str) -> bool {
     let mut characters = name.chars();
     characters

@@ -1,4 +1,4 @@
-//! What can be seen of a field's type without knowing what its names stand for.
+//! Inspects a field's type by its syntax alone, since a macro cannot resolve names or aliases.
 
 use syn::{GenericArgument, PathArguments, Type};
 
@@ -28,8 +28,8 @@ pub(crate) fn inside<'a>(ty: &'a Type, name: &str) -> Option<&'a Type> {
     }
 }
 
-/// Whether the type is a map by something else than `String`.
-pub(crate) fn wrong_key(ty: &Type) -> Option<&Type> {
+/// The key type of a map, if it is not `String`.
+pub(crate) fn non_string_key(ty: &Type) -> Option<&Type> {
     let map = ["BTreeMap", "HashMap", "IndexMap"];
     let (name, argument) = last_name(ty)?;
     let argument = argument?;
@@ -37,10 +37,10 @@ pub(crate) fn wrong_key(ty: &Type) -> Option<&Type> {
         let is_text = last_name(argument).is_some_and(|(name, _)| name == "String");
         return (!is_text).then_some(argument);
     }
-    wrong_key(argument)
+    non_string_key(argument)
 }
 
-/// Whether `name` stands anywhere in the type.
+/// Whether `name` appears anywhere in the type.
 pub(crate) fn mentions(ty: &Type, name: &str) -> bool {
     let Type::Path(path) = ty else {
         return false;
@@ -68,7 +68,7 @@ pub(crate) fn is_primitive_number(ty: &Type) -> bool {
 }
 
 /// A part of the type that no attribute of Terraform's can have, and what to write instead.
-pub(crate) fn impossible(ty: &Type) -> Option<(&Type, &'static str)> {
+pub(crate) fn find_unsupported(ty: &Type) -> Option<(&Type, &'static str)> {
     let path = match ty {
         Type::Path(path) => path,
         Type::Reference(_) => {
@@ -103,7 +103,7 @@ pub(crate) fn impossible(ty: &Type) -> Option<(&Type, &'static str)> {
     match &last.arguments {
         PathArguments::AngleBracketed(list) => {
             list.args.iter().find_map(|argument| match argument {
-                GenericArgument::Type(ty) => impossible(ty),
+                GenericArgument::Type(ty) => find_unsupported(ty),
                 _ => None,
             })
         }
@@ -111,7 +111,7 @@ pub(crate) fn impossible(ty: &Type) -> Option<(&Type, &'static str)> {
     }
 }
 
-/// Whether the type, or that of its elements, is one of a single value and so no block.
+/// Whether the type or its element type is a scalar, and so cannot be a block.
 pub(crate) fn is_plain(ty: &Type) -> bool {
     let plain = ["bool", "String", "Number", "Value"];
     if is_primitive_number(ty) {
@@ -125,7 +125,7 @@ pub(crate) fn is_plain(ty: &Type) -> bool {
     }
 }
 
-/// What stands inside all options and collections.
+/// The type inside all `Option`s and collections.
 pub(crate) fn innermost(ty: &Type) -> &Type {
     let Type::Path(path) = ty else {
         return ty;

@@ -9,10 +9,10 @@ mod conversions;
 mod description;
 mod field;
 mod field_type;
+mod options;
 mod rules;
 mod schema;
 mod views;
-mod words;
 
 #[cfg(test)]
 mod tests;
@@ -75,8 +75,9 @@ pub fn model(input: TokenStream) -> TokenStream {
 fn expand(input: proc_macro2::TokenStream) -> proc_macro2::TokenStream {
     let outcome = syn::parse2(input).and_then(|input| {
         let container = container::Container::read(&input)?;
+        rules::check(&container)?;
         let mut made = schema::implementations(&container);
-        made.extend(conversions::of_stored(&container));
+        made.extend(conversions::for_model(&container));
         made.extend(views::plan(&container));
         made.extend(views::draft(&container));
         Ok(made)

@@ -1,4 +1,4 @@
-//! What does not go together.
+//! Reports compile errors for a `Model` struct whose `#[tfsdk(…)]` options contradict each other or the field's type.
 
 use crate::container::Container;
 use crate::field::{Field, NAME_RULE, is_attribute_name};
@@ -88,11 +88,11 @@ fn text(ty: &syn::Type) -> String {
 }
 
 fn check_type(faults: &mut Faults, field: &Field) {
-    if let Some(key) = field_type::wrong_key(&field.ty) {
+    if let Some(key) = field_type::non_string_key(&field.ty) {
         faults.add(key.span(), "Terraform map keys are strings: write `String`");
         return;
     }
-    if let Some((part, instead)) = field_type::impossible(&field.ty) {
+    if let Some((part, instead)) = field_type::find_unsupported(&field.ty) {
         faults.add(part.span(), instead);
     }
     if let Some(inner) = field_type::inside(&field.inner, "Maybe") {

@@ -1,4 +1,5 @@
-//! The schema: `Model`, and `AttributeType` for structs that can be nested attributes.
+//! Generates the `Model` and `AttributeType` impls, which build a struct's schema from its fields and their
+//! `#[tfsdk(…)]` options.
 
 use crate::bounds;
 use crate::container::Container;
@@ -9,7 +10,6 @@ use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
 use syn::{Expr, ExprLit, Lit};
 
-/// The implementations.
 pub(crate) fn implementations(container: &Container) -> TokenStream {
     let Container {
         name,
@@ -53,7 +53,7 @@ pub(crate) fn implementations(container: &Container) -> TokenStream {
     } else {
         quote!(<Self as #tfsdk::model::Model>::DEPTH)
     };
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     quote! {
         #(#uses)*
         #[allow(trivial_bounds)]
@@ -134,7 +134,7 @@ fn attribute(tfsdk: &TokenStream, field: &Field) -> TokenStream {
         quote!(.default_value(#value))
     });
     let never_null = (field.computed.is_some() && !field.is_option).then(|| quote!(.never_null()));
-    let on_update = field.on_update.map(|said| match said {
+    let on_update = field.on_update.map(|behaviour| match behaviour {
         OnUpdate::KeepsPrior => quote!(.keeps_prior_value()),
         OnUpdate::KeepsPriorNonNull => quote!(.keeps_prior_non_null()),
         OnUpdate::Changes => quote!(.changes_on_update()),

@@ -1,18 +1,19 @@
-//! The two structs that the macro declares: for plans, and for all that may be incomplete.
+//! Generates the two companion structs of a model `Drink`: `DrinkPlan`, whose computed fields may be unknown, and
+//! `DrinkDraft`, in which any field may be null or unknown.
 
 use crate::bounds;
 use crate::container::Container;
-use crate::conversions::{Stored, conversions};
+use crate::conversions::{Completeness, conversions};
 use crate::field::Field;
 use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::Ident;
 use syn::spanned::Spanned;
 
-/// The struct for plans that are carried out.
+/// Generates the plan struct.
 pub(crate) fn plan(container: &Container) -> TokenStream {
     if container.is_its_plan {
-        return plans_are_values(container);
+        return assert_same_plan_types(container);
     }
     let doc = format!(
         "The planned state of a [`{}`]. Computed attributes may be unknown.",
@@ -25,8 +26,8 @@ pub(crate) fn plan(container: &Container) -> TokenStream {
     view(container, &container.plan, &doc, types)
 }
 
-/// Lets the compiler check that the types of all fields are the same in a plan.
-fn plans_are_values(container: &Container) -> TokenStream {
+/// For `plan = Self`: makes the compiler check that each field has the same type in a plan.
+fn assert_same_plan_types(container: &Container) -> TokenStream {
     let fields = container.fields.iter().map(|field| {
         let (ty, planned) = (&field.ty, plan_type(&container.tfsdk, field));
         quote_spanned!(ty.span()=> const _: fn(#ty) -> #planned = |same| same;)
@@ -34,7 +35,7 @@ fn plans_are_values(container: &Container) -> TokenStream {
     quote!(#(#fields)*)
 }
 
-/// The struct in which everything may be missing.
+/// Generates the draft struct.
 pub(crate) fn draft(container: &Container) -> TokenStream {
     let doc = format!(
         "A [`{}`] in which anything may be null or unknown: a configuration or a plan before apply, or an incomplete state.",
@@ -46,7 +47,7 @@ pub(crate) fn draft(container: &Container) -> TokenStream {
         .map(|field| draft_type(&container.tfsdk, field));
     let declared = view(container, &container.draft, &doc, types);
     let (name, idents) = (&container.draft, container.fields.iter().map(|f| &f.ident));
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     quote! {
         #declared
         #[allow(trivial_bounds)]
@@ -98,10 +99,10 @@ fn view(
         let (ident, visibility, passed_on) = (&field.ident, &field.visibility, &field.passed_on);
         quote!(#(#passed_on)* #visibility #ident: #ty)
     });
-    let converted = conversions(container, name, Stored::Partly);
+    let converted = conversions(container, name, Completeness::Partly);
     let copied = copied(container, name);
     let debug = debug(container, name);
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     quote! {
         #[doc = #doc]
         #[allow(dead_code, missing_docs, trivial_bounds)]
@@ -114,7 +115,7 @@ fn view(
 
 /// `Clone` and `PartialEq`. The standard derives would repeat each error about a field's type.
 fn copied(container: &Container, name: &Ident) -> TokenStream {
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     let idents: Vec<_> = container.fields.iter().map(|field| &field.ident).collect();
     quote! {
         #[allow(trivial_bounds)]
@@ -144,7 +145,7 @@ fn debug(container: &Container, name: &Ident) -> TokenStream {
             quote!(.field(#name, &self.#ident))
         }
     });
-    let bounds = bounds::of(container);
+    let bounds = bounds::where_clause(container);
     quote! {
         #[allow(trivial_bounds)]
         impl ::std::fmt::Debug for #name #bounds {

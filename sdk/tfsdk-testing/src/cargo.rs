@@ -26,7 +26,7 @@ pub fn command() -> Command {
 /// # Panics
 /// When it does not build, with the compiler's output.
 pub fn example(name: &str) -> PathBuf {
-    built(&["--example", name], &format!("examples/{name}"))
+    build_once(&["--example", name], &format!("examples/{name}"))
 }
 
 /// The same for the binary `name`.
@@ -34,23 +34,26 @@ pub fn example(name: &str) -> PathBuf {
 /// # Panics
 /// When it does not build, with the compiler's output.
 pub fn binary(name: &str) -> PathBuf {
-    built(&["--bin", name, "--examples"], name)
+    build_once(&["--bin", name, "--examples"], name)
 }
 
 /// With `--workspace` and an example, Cargo resolves features as for `cargo test --workspace`, whose
 /// libraries are then used as they are.
-fn built(targets: &[&str], file: &str) -> PathBuf {
+fn build_once(targets: &[&str], file: &str) -> PathBuf {
     static BUILT: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
-    let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
-    if !built.contains(file) {
+    let mut build_once = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
+    if !build_once.contains(file) {
         let output = command()
             .args(["build", "--quiet", "--workspace"])
             .args(targets)
             .output()
             .expect("cargo runs");
-        let words = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success(), "`{file}` does not build:\n{words}");
-        built.insert(file.to_owned());
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.success(),
+            "`{file}` does not build:\n{stderr}"
+        );
+        build_once.insert(file.to_owned());
     }
     let test = std::env::current_exe().expect("this program has a path");
     let profile = test.ancestors().nth(2).expect("a target folder");

@@ -1,4 +1,5 @@
-//! The known values that a plan changes.
+//! Summarises a resource's plan as its action and the known values that change, for a plan of the simulated core (the
+//! harness) or of the real Terraform.
 
 use crate::value::{Value, to_json};
 use crate::{Action, Plan};

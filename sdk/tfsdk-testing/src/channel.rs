@@ -1,4 +1,5 @@
-//! The client's end of an HTTP/2 connection, and a server's end inside the same process.
+//! The gRPC transport from the simulated Terraform core to a provider: HTTP/2 over any stream, or direct calls in this
+//! process.
 
 use hyper::body::Incoming;
 use hyper::client::conn::http2;

@@ -1,5 +1,5 @@
-//! The state that Terraform proposes to a provider: configuration where there is some, prior
-//! values where the provider decides.
+//! Computes the `proposed_new_state` of a plan request as Terraform does: the config, with prior values for the
+//! computed attributes that it omits.
 
 use crate::schema::{Attribute, Block, BlockNesting, Kind, Nested, NestedBlock, Nesting};
 use crate::value::{Value, in_set};
@@ -16,7 +16,7 @@ pub fn proposed(block: &Block, prior: &Value, config: &Value) -> Value {
     Contents::Block(block).merge(prior, config)
 }
 
-/// What an object holds: the members of a block, or those of a nested attribute.
+/// The schema of an object: a block, or a nested attribute.
 #[derive(Clone, Copy)]
 enum Contents<'a> {
     Block(&'a Block),
@@ -95,27 +95,28 @@ impl Contents<'_> {
         let merged = elements.iter().map(|element| {
             let partner = unused
                 .iter()
-                .position(|prior| self.could_become(prior, element))
+                .position(|prior| self.could_match(prior, element))
                 .map(|position| unused.remove(position));
-            // A block without a partner takes computed values from nothing.
+            // An element without a match has no prior computed values.
             self.merge(&partner.unwrap_or(Value::Null), element)
         });
         Value::set(merged.collect())
     }
 
-    /// Whether `prior` may have been made from `config`.
-    fn could_become(self, prior: &Value, config: &Value) -> bool {
+    /// Whether `prior` could have resulted from `config`: they differ only in computed attributes that the config
+    /// omits.
+    fn could_match(self, prior: &Value, config: &Value) -> bool {
         if prior.same(config) {
             return true;
         }
-        // What is null or unknown as a whole has no members to compare with those of an object.
+        // A null or unknown value has no attributes to compare.
         match (prior, config) {
             (Value::Object(_), Value::Object(_)) => {}
             (Value::Null, _) => return self.attributes().is_empty(),
             _ => return false,
         }
         let attributes_fit = self.attributes().iter().all(|(name, attribute)| {
-            attribute_could_become(attribute, prior.member(name), config.member(name))
+            attribute_could_match(attribute, prior.member(name), config.member(name))
         });
         let Self::Block(block) = self else {
             return attributes_fit;
@@ -123,22 +124,22 @@ impl Contents<'_> {
         attributes_fit
             && block.blocks.iter().all(|(name, nested)| {
                 let (prior, config) = (prior.member(name), config.member(name));
-                blocks_could_become(nested, prior, config)
+                blocks_could_match(nested, prior, config)
             })
     }
 
-    fn elements_could_become(self, prior: &Value, config: &Value) -> bool {
+    fn elements_could_match(self, prior: &Value, config: &Value) -> bool {
         match (prior, config) {
             (Value::List(prior), Value::List(config)) => {
                 prior.len() <= config.len()
                     && prior
                         .iter()
                         .zip(config)
-                        .all(|(p, c)| self.could_become(p, c))
+                        .all(|(p, c)| self.could_match(p, c))
             }
             (Value::Map(prior), Value::Map(config)) => prior
                 .iter()
-                .all(|(key, p)| config.get(key).is_some_and(|c| self.could_become(p, c))),
+                .all(|(key, p)| config.get(key).is_some_and(|c| self.could_match(p, c))),
             _ => false,
         }
     }
@@ -148,7 +149,7 @@ fn merge_attribute(attribute: &Attribute, prior: &Value, config: &Value) -> Valu
     if attribute.computed && config.is_null() {
         // A prior value with parts that only a configuration can set was configured, and has
         // been removed since.
-        return if holds_configured(attribute, prior) {
+        return if attribute.optional && has_configured_part(attribute, prior) {
             config.clone()
         } else {
             prior.clone()
@@ -169,28 +170,15 @@ fn merge_attribute(attribute: &Attribute, prior: &Value, config: &Value) -> Valu
     }
 }
 
-fn holds_configured(attribute: &Attribute, value: &Value) -> bool {
-    let Kind::Nested(nested) = &attribute.kind else {
-        return false;
-    };
-    attribute.optional
-        && nested.objects(value).iter().any(|(_, object)| {
-            nested.attributes.iter().any(|(name, inner)| {
-                let value = object.member(name);
-                // Nested attributes below a computed one count as well.
-                !value.is_null() && (!inner.computed || has_plain_member(inner, value))
-            })
-        })
-}
-
-fn has_plain_member(attribute: &Attribute, value: &Value) -> bool {
+/// Whether the value has a non-null attribute that is not computed, at any depth.
+fn has_configured_part(attribute: &Attribute, value: &Value) -> bool {
     let Kind::Nested(nested) = &attribute.kind else {
         return false;
     };
     nested.objects(value).iter().any(|(_, object)| {
         nested.attributes.iter().any(|(name, inner)| {
             let value = object.member(name);
-            !value.is_null() && (!inner.computed || has_plain_member(inner, value))
+            !value.is_null() && (!inner.computed || has_configured_part(inner, value))
         })
     })
 }
@@ -209,7 +197,7 @@ fn merge_blocks(nested: &NestedBlock, prior: &Value, config: &Value) -> Value {
     }
 }
 
-fn attribute_could_become(attribute: &Attribute, prior: &Value, config: &Value) -> bool {
+fn attribute_could_match(attribute: &Attribute, prior: &Value, config: &Value) -> bool {
     if prior.same(config) {
         return true;
     }
@@ -217,9 +205,9 @@ fn attribute_could_become(attribute: &Attribute, prior: &Value, config: &Value) 
         Kind::Nested(nested) if !prior.is_null() => {
             let contents = Contents::Object(nested);
             match nested.nesting {
-                Nesting::Single => contents.could_become(prior, config),
+                Nesting::Single => contents.could_match(prior, config),
                 Nesting::Set => false,
-                Nesting::List | Nesting::Map => contents.elements_could_become(prior, config),
+                Nesting::List | Nesting::Map => contents.elements_could_match(prior, config),
             }
         }
         Kind::Nested(_) => true,
@@ -227,14 +215,14 @@ fn attribute_could_become(attribute: &Attribute, prior: &Value, config: &Value) 
     }
 }
 
-fn blocks_could_become(nested: &NestedBlock, prior: &Value, config: &Value) -> bool {
+fn blocks_could_match(nested: &NestedBlock, prior: &Value, config: &Value) -> bool {
     if prior.same(config) {
         return true;
     }
     let contents = Contents::Block(&nested.block);
     match nested.nesting {
-        BlockNesting::Single | BlockNesting::Group => contents.could_become(prior, config),
+        BlockNesting::Single | BlockNesting::Group => contents.could_match(prior, config),
         BlockNesting::Set => false,
-        BlockNesting::List | BlockNesting::Map => contents.elements_could_become(prior, config),
+        BlockNesting::List | BlockNesting::Map => contents.elements_could_match(prior, config),
     }
 }

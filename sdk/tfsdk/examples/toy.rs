@@ -24,13 +24,13 @@ struct Toy;
 
 impl Toy {
     fn new() -> Self {
-        falls_at("new");
+        panic_if_requested("new");
         Self
     }
 }
 
-/// Tests choose where the provider panics.
-fn falls_at(place: &str) {
+/// Panics if the test has named this place in `TOY_FALLS_AT`.
+fn panic_if_requested(place: &str) {
     assert!(
         std::env::var("TOY_FALLS_AT").as_deref() != Ok(place),
         "the toy fell at {place}"
@@ -50,12 +50,12 @@ impl Provider for Toy {
     }
 
     fn schema(&self) -> Schema {
-        falls_at("schema");
+        panic_if_requested("schema");
         Schema::new(Block::new().attribute("endpoint", Attribute::string()))
     }
 
     fn functions(&self) -> Vec<Box<dyn Function>> {
-        falls_at("functions");
+        panic_if_requested("functions");
         Vec::new()
     }
 
@@ -69,7 +69,7 @@ impl Provider for Toy {
     }
 
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<()>>> {
-        falls_at("resource_types");
+        panic_if_requested("resource_types");
         vec![Box::new(Shelf)]
     }
 
@@ -201,9 +201,9 @@ fn filled(value: &Value, revision: i64) -> Value {
 
 const WORK: Duration = Duration::from_millis(1500);
 
-/// Waits for the answer that tells of the shelf, where its name asks for that. `unhurried` ones do
-/// not hear that Terraform asks to stop; `careful` ones hear it, but wait for the answer.
-async fn call(context: &Context, shelf: &Value, diagnostics: &mut Diagnostics) {
+/// Simulates the create request; the shelf's name selects the behaviour. `unhurried` ignores a stop, `careful` waits
+/// for the response and then fails, and `trips` panics on a stop.
+async fn simulate_request(context: &Context, shelf: &Value, diagnostics: &mut Diagnostics) {
     match shelf.attribute("name").and_then(Value::as_str) {
         Some("unhurried") => tokio::time::sleep(WORK).await,
         Some("careful") => {
@@ -220,8 +220,8 @@ async fn call(context: &Context, shelf: &Value, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Works as long as the shelf's name asks for. `slow` shelves are left half done when Terraform
-/// asks to stop; `stubborn` ones are finished all the same.
+/// Simulates a long operation; the shelf's name selects the behaviour. On a stop, `slow` fails half done, `stubborn`
+/// finishes, and `falls` panics.
 async fn work(context: &Context, shelf: &Value, diagnostics: &mut Diagnostics) {
     let work = tokio::time::sleep(WORK);
     match shelf.attribute("name").and_then(Value::as_str) {
@@ -241,7 +241,7 @@ async fn work(context: &Context, shelf: &Value, diagnostics: &mut Diagnostics) {
 #[async_trait]
 impl Resource for ShelfInstance {
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        call(request.context, request.plan, &mut response.diagnostics).await;
+        simulate_request(request.context, request.plan, &mut response.diagnostics).await;
         response.created(filled(request.plan, 1));
         let text = |name| request.config.attribute(name).and_then(Value::as_str);
         tracing::info!(

@@ -1,4 +1,5 @@
-//! For the SDK's own crates; not part of the API.
+//! Builds a `BTreeMap` from an iterator with less machine code than `collect`. For the SDK's own crates; not part of
+//! the API.
 
 use std::collections::BTreeMap;
 

@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 #[derive(Clone, Debug, Default)]
 pub struct Context {
     cancellation: CancellationToken,
-    /// What ends it before its own time is up.
+    /// The parent token: cancelled by a stop, but not by this operation's timeout.
     outer: CancellationToken,
     logger: Logger,
     provider_meta: Option<Arc<Value>>,
@@ -49,7 +49,7 @@ impl Context {
         &self.logger
     }
 
-    /// What ends the call.
+    /// The token that cancels this operation.
     pub(crate) fn cancellation(&self) -> &CancellationToken {
         &self.cancellation
     }
@@ -89,13 +89,13 @@ impl Context {
         self.overrun().is_some()
     }
 
-    /// The limit that has cancelled the operation, if it was one.
+    /// The timeout, if it is what cancelled the operation.
     pub(crate) fn overrun(&self) -> Option<&Limit> {
         let overdue = self.cancellation.is_cancelled() && !self.outer.is_cancelled();
         self.limit.as_ref().filter(|_| overdue)
     }
 
-    /// Completes when the operation's time is up; never, where it has no limit.
+    /// Completes at the deadline, or never if there is none.
     pub(crate) async fn time_up(&self) {
         match self.deadline {
             Some(deadline) => tokio::time::sleep_until(deadline).await,
@@ -144,7 +144,7 @@ impl Context {
         Some(deadline.saturating_duration_since(Instant::now()))
     }
 
-    /// The same for an operation that starts now and has this limit.
+    /// A child context for an operation that starts now, with `limit` as its timeout.
     pub(crate) fn within(&self, limit: Option<&Limit>) -> Self {
         let mut context = self.clone();
         context.outer = self.cancellation.clone();

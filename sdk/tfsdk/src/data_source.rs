@@ -1,4 +1,4 @@
-//! Data sources: lookups that change nothing.
+//! The traits, requests and responses with which a provider implements a data source.
 
 use crate::deferral::Deferred;
 use crate::schema::Schema;
@@ -49,11 +49,11 @@ pub trait DataSource: Send + Sync {
         WithoutProvider::Unreadable
     }
 
-    /// Reads. The configuration is wholly known, with defaults filled in, and has been validated.
+    /// Reads the data source. The configuration is wholly known, with defaults filled in, and has been validated.
     ///
-    /// Called while Terraform plans, or while it applies where the configuration, or something
-    /// that the block depends on, is not known before. `response.state` holds the configuration
-    /// when called; every computed attribute must get a known value or stay null.
+    /// Called during the plan, or during apply if the configuration or a dependency of the block is not known earlier.
+    /// `response.state` holds the configuration when called; every computed attribute must get a known value or stay
+    /// null.
     async fn read(&self, request: ReadDataSourceRequest<'_>, response: &mut ReadDataSourceResponse);
 }
 

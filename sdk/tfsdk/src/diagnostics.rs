@@ -22,8 +22,8 @@ pub struct Diagnostic {
     pub summary: String,
     /// What is wrong and what to do about it.
     pub detail: String,
-    /// The attribute that it is about. The engine spells it out in the detail as well, because
-    /// Terraform shows no more than the resource's line for nested attributes.
+    /// The attribute concerned. The engine repeats it in the detail, because for nested attributes Terraform points
+    /// only at the resource's line.
     pub path: Option<AttributePath>,
 }
 
@@ -170,8 +170,8 @@ impl fmt::Debug for Diagnostics {
     }
 }
 
-/// `text` with a visible sign for each character that a terminal would act upon: control
-/// characters, but for line ends and tabs, and those that turn the direction of writing.
+/// Escapes the characters that a terminal would act on: control characters other than line ends and tabs, and
+/// bidirectional overrides.
 pub(crate) fn visible(text: String) -> String {
     if !text.chars().any(acts_on_terminal) {
         return text;

@@ -75,14 +75,14 @@ impl IdentitySchema {
         )
     }
 
-    /// Whether a plan leaves none of the identity's attributes open.
-    pub(crate) fn knows(&self, plan: &Value) -> bool {
+    /// Whether none of the identity's attributes is unknown in the plan.
+    pub(crate) fn is_known_in(&self, plan: &Value) -> bool {
         let open = |name: &Text| plan.attribute(name).is_some_and(Value::is_unknown);
         !self.attributes.keys().any(open)
     }
 
-    /// The identity that a state shows: its attributes of the same names. `None` when the state
-    /// lacks one that is required for import, or has it with another type.
+    /// Derives the identity from the state's attributes of the same names. `None` if one that is required for import is
+    /// missing, one has another type, or all are null.
     pub(crate) fn of_state(&self, state: &Value) -> Option<Value> {
         let mut members = BTreeMap::new();
         for (name, attribute) in &self.attributes {
@@ -125,7 +125,7 @@ pub struct IdentityAttribute {
     pub description: Text,
 }
 
-/// Starting points. Each makes an attribute that an import has to give.
+/// Constructors. Each attribute is required for import by default.
 impl IdentityAttribute {
     /// `string`
     pub fn string() -> Self {

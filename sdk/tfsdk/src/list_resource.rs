@@ -107,7 +107,7 @@ pub struct ListResults {
 }
 
 impl ListResults {
-    /// Room for a few objects, so that an author runs ahead of a slow client, but not far.
+    /// A small buffer lets the provider run a little ahead of a slow client.
     pub(crate) fn new() -> (Self, mpsc::Receiver<ListItem>) {
         let (sender, receiver) = mpsc::channel(32);
         (Self { sender }, receiver)
@@ -122,7 +122,7 @@ impl ListResults {
         }
     }
 
-    /// Reports messages that are about no single object. An error among them ends the list.
+    /// Reports diagnostics that concern no single object. An error among them ends the list.
     pub async fn report(&mut self, diagnostics: Diagnostics) -> ControlFlow<()> {
         self.push(ListItem {
             diagnostics,

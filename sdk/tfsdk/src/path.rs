@@ -102,7 +102,7 @@ impl AttributePath {
         self.steps.pop()
     }
 
-    /// This path seen from the value around it.
+    /// Prepends a step.
     pub(crate) fn under(mut self, step: Step) -> Self {
         self.steps.insert(0, step);
         self

@@ -23,7 +23,7 @@ impl PrivateState {
     /// The JSON text under `key`; `None` when nothing was ever stored there.
     ///
     /// # Errors
-    /// A key that is empty or is not an author's own (starts with `.`).
+    /// The key is empty or reserved (starts with `.`).
     pub fn get_key(&self, key: &str) -> Result<Option<&[u8]>, Diagnostics> {
         check_key(key)?;
         Ok(self.entries.get(key).map(Vec::as_slice))

@@ -1,4 +1,5 @@
-//! The provider: its configuration and what it offers.
+//! The `Provider` trait, a provider developer's entry point: the `provider` block's schema, `configure`, and the lists
+//! of resource types, data sources and so on.
 
 use crate::action::ActionType;
 use crate::data_source::DataSourceType;
@@ -108,7 +109,7 @@ pub trait Provider: Send + Sync + 'static {
     }
 }
 
-/// A provider configuration to be checked.
+/// A request to validate the provider's configuration.
 #[derive(Debug)]
 pub struct ValidateProviderRequest<'a> {
     /// The request context.
@@ -117,7 +118,7 @@ pub struct ValidateProviderRequest<'a> {
     pub config: &'a Value,
 }
 
-/// A provider configuration to be used.
+/// A request to configure the provider.
 #[derive(Debug)]
 pub struct ConfigureRequest<'a> {
     /// The request context.

@@ -31,8 +31,7 @@ pub trait StateStore: Send + Sync {
         Diagnostics::new()
     }
 
-    /// Makes the store ready. Without a store in the response, and when an error is reported,
-    /// the run stops.
+    /// Configures the store. The run stops if the response has an error or no `states`.
     async fn configure(
         &self,
         request: ConfigureStateStoreRequest<'_>,
@@ -74,7 +73,7 @@ pub struct ValidateStateStoreRequest<'a> {
     pub config: &'a Value,
 }
 
-/// A store to be made ready.
+/// A request to configure a store.
 #[derive(Debug)]
 pub struct ConfigureStateStoreRequest<'a> {
     /// The request context.
@@ -85,13 +84,12 @@ pub struct ConfigureStateStoreRequest<'a> {
     pub chunk_size: usize,
 }
 
-/// A store that is ready.
+/// The result of configuring a store.
 #[derive(Default)]
 pub struct ConfigureStateStoreResponse {
     /// The store; to be set.
     pub states: Option<Arc<dyn States>>,
-    /// The size of chunks in bytes. Holds what Terraform would like, within what messages can
-    /// carry; may be made smaller.
+    /// The chunk size in bytes. Initially Terraform's, capped at the message limit; may be lowered.
     pub chunk_size: usize,
     /// Errors and warnings.
     pub diagnostics: Diagnostics,

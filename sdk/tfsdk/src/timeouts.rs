@@ -87,7 +87,7 @@ fn members(
     })
 }
 
-/// A limit of nothing would let nothing happen.
+/// Rejects a timeout that is zero or negative.
 #[derive(Debug)]
 struct AboveZero;
 
@@ -132,15 +132,15 @@ impl Validator for AboveZero {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeouts {
     members: BTreeMap<String, Maybe<DurationText>>,
-    /// There could be some, but none are given.
+    /// The schema has `timeouts`, but the config omits it.
     left_out: bool,
 }
 
 impl Timeouts {
-    /// Those under [`NAME`] in a configuration, plan or state; none when there is no such member.
+    /// Reads the member [`NAME`] of a configuration, plan or state. Empty if there is no such member.
     ///
     /// # Errors
-    /// The member is something else.
+    /// The member is not an object of durations.
     pub fn of(object: &Value) -> Result<Self, ValueError> {
         let found: Maybe<Self> = member(object, NAME)?;
         let left_out = object.attribute(NAME).is_some();

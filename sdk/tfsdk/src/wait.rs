@@ -51,7 +51,7 @@ pub enum WaitError {
 }
 
 impl WaitError {
-    /// Why waiting ended when `context` did.
+    /// The error for a cancelled `context`: its operation timed out, or Terraform asked to stop.
     pub(crate) fn cancelled(context: &Context, what: &str, last: Option<String>) -> Self {
         let what = what.to_owned();
         match context.overrun() {
@@ -173,8 +173,7 @@ impl Wait {
     /// Polls until the operation is done, and returns the last result.
     ///
     /// # Errors
-    /// Time ran out, that of the wait or of the whole operation; Terraform asked to stop; or a
-    /// question failed.
+    /// The wait or the whole operation timed out, Terraform asked to stop, or a poll failed.
     pub async fn until<T, E, F>(
         self,
         context: &Context,
@@ -186,7 +185,7 @@ impl Wait {
     {
         let mut last = None;
         let outcome = {
-            let asking = self.ask_again(&mut ask, &mut last);
+            let asking = self.poll_repeatedly(&mut ask, &mut last);
             tokio::select! {
                 biased;
                 () = context.cancelled() => None,
@@ -253,7 +252,7 @@ impl Wait {
         self.until(context, ask).await
     }
 
-    async fn ask_again<T, E, F>(
+    async fn poll_repeatedly<T, E, F>(
         &self,
         ask: &mut impl FnMut() -> F,
         last: &mut Option<String>,
@@ -284,15 +283,15 @@ impl Wait {
                     asked = Some(pause);
                 }
             }
-            sleep(self.spread_out(asked.unwrap_or(pause))).await;
+            sleep(self.with_jitter(asked.unwrap_or(pause))).await;
             pause = pause.saturating_add(pause / 2).min(self.longest_pause);
         }
     }
-    fn spread_out(&self, pause: Duration) -> Duration {
+    fn with_jitter(&self, pause: Duration) -> Duration {
         if !self.spread {
             return pause;
         }
-        // Its keys are random, which is all that is needed here.
+        // `RandomState` is random enough for jitter, and needs no dependency.
         let random = RandomState::new().build_hasher().finish() % 1000;
         let random = u32::try_from(random).unwrap_or_default();
         pause.saturating_add(pause / 5 * random / 1000)

@@ -1,4 +1,4 @@
-//! A Unix socket with a name of its own, removed when it is dropped.
+//! Listens on a Unix socket with a unique name, and removes its file on drop.
 
 use std::fs;
 use std::io;
@@ -53,7 +53,8 @@ impl SocketFile {
         }
     }
 
-    /// A client that names a directory or a group may run as another user; otherwise nobody else has to connect.
+    /// Limits access to the owner, or to the requested group. In a requested directory the mode is left alone, since
+    /// the client may run as another user.
     fn restrict(&self, environment: &Environment) -> Result<(), ServeError> {
         let failed = |source| ServeError::Socket {
             path: self.path.clone(),
@@ -82,7 +83,7 @@ impl SocketFile {
 
 impl Drop for SocketFile {
     fn drop(&mut self) {
-        // Nobody is left to tell when this fails.
+        // The process is exiting, so a failure cannot be reported.
         let _ = fs::remove_file(&self.path);
     }
 }

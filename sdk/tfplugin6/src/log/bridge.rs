@@ -1,4 +1,4 @@
-//! What code says through `tracing`, in Terraform's log.
+//! Forwards `tracing` events to the [`Logger`], so that they appear in Terraform's log.
 
 use std::error::Error;
 use std::fmt;
@@ -18,9 +18,8 @@ use super::{Level, Logger, plain_key};
 /// them inherit their fields.
 pub const CALL: &str = "tfsdk::call";
 
-/// Crates below the provider that tell of every frame and every wake-up. Each is heard only when
-/// `TF_LOG_PROVIDER_<NAME>_<CRATE>` asks for it.
-const CHATTY: &[&str] = &[
+/// Libraries that log every frame and wake-up. Each is silent unless `TF_LOG_PROVIDER_<NAME>_<CRATE>` is set.
+const NOISY_CRATES: &[&str] = &[
     "h2",
     "hyper",
     "hyper_util",
@@ -36,7 +35,7 @@ const CHATTY: &[&str] = &[
     "want",
 ];
 
-/// How many causes of an error are told.
+/// The most causes of an error that are logged.
 const CAUSES: usize = 20;
 
 impl Logger {
@@ -53,30 +52,32 @@ impl Logger {
         }
     }
 
-    /// The same as a layer, for programs that build a subscriber of their own; `None` when nothing is logged.
+    /// The layer that [`Logger::listen_to_tracing`] installs, for programs that build their own subscriber; `None` when
+    /// nothing is logged.
     #[must_use]
     pub fn tracing_layer(&self) -> Option<TracingLayer> {
         TracingLayer::new(self)
     }
 
+    /// The logger for a `tracing` target, with the module name and level of the target's crate.
     fn of_target(&self, target: &str) -> Self {
         let part = first_segment(target);
         let Some(levels) = &self.levels else {
             let mut logger = self.clone();
-            if CHATTY.contains(&part) {
+            if NOISY_CRATES.contains(&part) {
                 logger.threshold = None;
             }
             return logger;
         };
         let mut logger = self.clone();
-        // The provider's own crate, by the names that such crates have, is no part of it.
+        // The provider's own crate logs as the provider, not as a subsystem.
         let own = part.strip_prefix("terraform_provider_").unwrap_or(part);
         if own.replace('_', "-") != self.module.replace('_', "-") {
             logger.module = format!("{}.{part}", self.module).into();
         }
         logger.threshold = match levels.library(part) {
             Some(threshold) => threshold,
-            None if CHATTY.contains(&part) => None,
+            None if NOISY_CRATES.contains(&part) => None,
             None => self.threshold,
         };
         logger
@@ -149,7 +150,7 @@ where
     }
 
     fn on_record(&self, id: &Id, values: &Record<'_>, context: Context<'_, S>) {
-        // Taken down before the span is locked: code that prints a value may log or panic itself.
+        // Record before locking the span: a `Debug` implementation may itself log or panic.
         let mut added = Fields::default();
         values.record(&mut added);
         if let Some(span) = context.span(id)

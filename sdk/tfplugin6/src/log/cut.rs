@@ -1,13 +1,14 @@
-//! Keeps lines as short as Terraform reads them: it splits longer ones, and takes the parts for plain text.
+//! Truncates a log entry to the line length that Terraform reads. Terraform splits longer lines and treats the parts as
+//! plain text.
 
 use serde_json::{Map, Value};
 
-/// Below the 64 KiB of Terraform's reader, as what is counted here may grow by escapes once more.
+/// Below Terraform's limit of 64 KiB, with room for further escaping.
 pub(super) const LINE: usize = 60 << 10;
 const TEXT: usize = 8 << 10;
 const MESSAGE: usize = 16 << 10;
 
-/// The entry as one line.
+/// Serialises an entry. If it is too long, shortens its strings, and then drops its fields.
 pub(super) fn line(mut entry: Map<String, Value>) -> String {
     let line = Value::Object(entry.clone()).to_string();
     if line.len() <= LINE {

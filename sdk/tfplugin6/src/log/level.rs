@@ -1,4 +1,4 @@
-//! Levels, and which of them the environment asks for.
+//! Log levels, and how the `TF_LOG*` environment variables set them for the provider, its subsystems and the SDK.
 
 use std::collections::BTreeMap;
 
@@ -28,9 +28,9 @@ impl Level {
         }
     }
 
-    /// Like Terraform, an unknown word and `JSON` mean everything.
-    fn of_word(word: &str) -> Option<Self> {
-        match word.to_uppercase().as_str() {
+    /// Parses a level. As in Terraform, `JSON` and unknown values mean `Trace`.
+    fn parse(value: &str) -> Option<Self> {
+        match value.to_uppercase().as_str() {
             "OFF" => None,
             "DEBUG" => Some(Self::Debug),
             "INFO" => Some(Self::Info),
@@ -41,10 +41,10 @@ impl Level {
     }
 }
 
-/// What the environment says about the log of one provider.
+/// The `TF_LOG*` variables, for one provider.
 #[derive(Debug)]
 pub(super) struct Levels {
-    /// `TF_LOG_PROVIDER_KIOSK`.
+    /// The provider's own variable, such as `TF_LOG_PROVIDER_KIOSK`.
     own: String,
     variables: BTreeMap<String, String>,
 }
@@ -57,7 +57,7 @@ impl Levels {
         Self {
             own: format!("TF_LOG_PROVIDER_{}", constant_case(provider_name)),
             variables: variables
-                .filter(|(name, word)| name.starts_with("TF_LOG") && !word.is_empty())
+                .filter(|(name, value)| name.starts_with("TF_LOG") && !value.is_empty())
                 .collect(),
         }
     }
@@ -68,39 +68,39 @@ impl Levels {
             .flatten()
     }
 
-    /// A part of the provider's own code.
+    /// The level of a subsystem, which defaults to the provider's.
     pub(super) fn subsystem(&self, name: &str) -> Option<Level> {
         self.library(name).unwrap_or_else(|| self.provider())
     }
 
-    /// A part of the SDK, such as `sdk.proto`.
+    /// The level of an SDK module, such as `sdk.proto`.
     pub(super) fn sdk(&self, module: &str) -> Option<Level> {
         let name = format!("TF_LOG_{}", constant_case(module));
         self.first(&[&name, "TF_LOG_SDK"])
             .unwrap_or_else(|| self.provider())
     }
 
-    /// What is asked for by its own name only; the outer `None` is that it is not.
+    /// The level in `TF_LOG_PROVIDER_<PROVIDER>_<NAME>`: `None` if that is unset, `Some(None)` if it is `OFF`.
     pub(super) fn library(&self, name: &str) -> Option<Option<Level>> {
         self.first(&[&format!("{}_{}", self.own, constant_case(name))])
     }
 
-    /// The least level that any part may have.
+    /// The most verbose level of any module.
     pub(super) fn least(&self) -> Option<Level> {
         let parts = format!("{}_", self.own);
-        let words = self.variables.iter();
-        let named = words.filter(|(name, _)| name.starts_with(&parts) || is_sdk(name));
-        let named = named.filter_map(|(_, word)| Level::of_word(word));
+        let variables = self.variables.iter();
+        let named = variables.filter(|(name, _)| name.starts_with(&parts) || is_sdk(name));
+        let named = named.filter_map(|(_, value)| Level::parse(value));
         named.chain(self.provider()).min()
     }
 
     fn first(&self, names: &[&str]) -> Option<Option<Level>> {
-        let word = names.iter().find_map(|name| self.variables.get(*name))?;
-        Some(Level::of_word(word))
+        let value = names.iter().find_map(|name| self.variables.get(*name))?;
+        Some(Level::parse(value))
     }
 }
 
-/// One variable below `TF_LOG_SDK` is no level, but a folder.
+/// Excludes `TF_LOG_SDK_PROTO_DATA_DIR`, which is not a level.
 fn is_sdk(name: &str) -> bool {
     name.starts_with("TF_LOG_SDK") && !name.ends_with("_DIR")
 }

@@ -1,4 +1,4 @@
-//! What never reaches the log: secrets by their text, by the name of their field, and by their form.
+//! Masks secrets in log entries, by value, by field name and by pattern, and omits unwanted entries.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ pub(super) const MASK: &str = "***";
 /// known words would spell the secret.
 const SHORT: usize = 4;
 
-/// All that is masked, and the entries that are left out.
+/// The masking and omission rules, shared by all clones of a logger.
 #[derive(Default)]
 pub(super) struct Masks(RwLock<Rules>);
 
@@ -30,7 +30,7 @@ struct Rules {
 }
 
 impl Masks {
-    /// The text itself, and the text as it stands inside a JSON document that is logged as text.
+    /// Masks the secret and its JSON-escaped form.
     pub(super) fn add_secret(&self, secret: &str) {
         if secret.is_empty() {
             return;
@@ -61,7 +61,7 @@ impl Masks {
         self.change(|rules| rules.omitted_fields.insert(name.to_lowercase()));
     }
 
-    /// Whether an entry is to be left out. Its message is looked at as it was said.
+    /// Whether to omit an entry, judged by its unmasked message.
     pub(super) fn omits(&self, message: &str, fields: &Map<String, Value>) -> bool {
         let rules = self.rules();
         let by_message = |pattern: &Regex| pattern.find(message).is_some();
@@ -94,11 +94,11 @@ impl Rules {
         let mut text = text.to_owned();
         for (_, secret) in &self.secrets {
             if text.contains(secret.as_str()) {
-                text = without_secret(secret, &text);
+                text = mask_secret(secret, &text);
             }
         }
         for pattern in &self.patterns {
-            text = without(pattern, text);
+            text = mask_matches(pattern, text);
         }
         text
     }
@@ -133,7 +133,7 @@ impl Rules {
     }
 }
 
-fn without_secret(secret: &str, text: &str) -> String {
+fn mask_secret(secret: &str, text: &str) -> String {
     let is_word = |letter: char| letter.is_ascii_alphanumeric();
     if secret.len() >= SHORT || !secret.chars().all(is_word) {
         return text.replace(secret, MASK);
@@ -162,7 +162,7 @@ fn ends_with_escape(text: &str) -> bool {
     )
 }
 
-fn without(pattern: &Regex, text: String) -> String {
+fn mask_matches(pattern: &Regex, text: String) -> String {
     let mut masked = String::new();
     let mut end = 0;
     for found in pattern

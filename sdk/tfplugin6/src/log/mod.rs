@@ -34,10 +34,10 @@ pub struct Logger {
     /// The least level that is written; `None` writes nothing.
     threshold: Option<Level>,
     module: Arc<str>,
-    /// What the environment says; none where the threshold is all there is.
+    /// The levels from the `TF_LOG*` variables; `None` for a logger with a fixed threshold.
     levels: Option<Arc<Levels>>,
-    /// Whether any part of the provider writes anything.
-    heard: bool,
+    /// Whether any module or subsystem logs at all.
+    enabled: bool,
     masks: Arc<Masks>,
     /// Fields of every entry.
     fields: Arc<Map<String, Value>>,
@@ -69,7 +69,7 @@ impl Logger {
             threshold,
             module: "provider".into(),
             levels: None,
-            heard: threshold.is_some(),
+            enabled: threshold.is_some(),
             masks: Arc::default(),
             fields: Arc::default(),
         }
@@ -95,7 +95,7 @@ impl Logger {
     ) -> Self {
         Self {
             module: provider_name.into(),
-            heard: levels.least().is_some(),
+            enabled: levels.least().is_some(),
             levels: Some(Arc::new(levels)),
             ..Self::new(output, None)
         }
@@ -193,7 +193,7 @@ impl Logger {
     /// Whether all logging is off, including subsystems with their own level.
     #[must_use]
     pub fn is_silent(&self) -> bool {
-        !self.heard
+        !self.enabled
     }
 
     /// Begins an entry. When the level is not written, everything done to the entry does nothing.
@@ -218,7 +218,7 @@ impl Logger {
             "@timestamp".into(),
             timestamp::text(SystemTime::now()).into(),
         );
-        // Cut last: half a secret would not be found.
+        // Truncate after masking: half a secret would not be recognised.
         let mut line = cut::line(fields);
         line.push('\n');
         // A whole line in one write; a log that cannot be written is no reason to fail.

@@ -1,4 +1,4 @@
-//! Points in time as Terraform's log reader wants them: exactly six decimals of a second.
+//! Formats log timestamps as Terraform requires: RFC 3339 with exactly six fractional digits.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -1,6 +1,7 @@
-//! The calls of the provider's service.
+//! Dispatches each RPC of `tfplugin6.Provider` to its trait method.
 //!
-//! The generated `ProviderServer` compiles tonic's whole machinery once for each call. Here they share one.
+//! Replaces the generated `ProviderServer`, which instantiates tonic's generics for each RPC. Here all RPCs share one
+//! type-erased codec, for a smaller binary.
 
 use std::sync::Arc;
 use std::task::{Context, Poll};

@@ -1,9 +1,9 @@
-//! Ctrl-C: Terraform's business, except in debug mode.
+//! Catches Ctrl-C, so that Terraform decides when the provider stops. Only debug mode acts on it.
 
 use std::io;
 
-/// Takes interrupts away from the system. A terminal sends Ctrl-C to the whole process group; a provider that died of
-/// it would lose the objects that it is creating. Terraform says `StopProvider` and `Shutdown` when it is time.
+/// The interrupt handler. A terminal sends Ctrl-C to the whole process group; a provider that died of it would lose the
+/// objects that it is creating. Terraform sends `StopProvider` and `Shutdown` instead.
 ///
 /// A handler rather than "ignore", because ignored signals are inherited by programs that the provider starts.
 pub(super) struct Interrupts {
@@ -14,7 +14,7 @@ pub(super) struct Interrupts {
 }
 
 impl Interrupts {
-    pub(super) fn taken_over() -> io::Result<Self> {
+    pub(super) fn install() -> io::Result<Self> {
         #[cfg(unix)]
         let signal = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::interrupt())?;
         #[cfg(windows)]

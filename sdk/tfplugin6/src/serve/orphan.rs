@@ -1,4 +1,4 @@
-//! Ends a provider whose Terraform was killed.
+//! Detects that the parent Terraform process was killed, so that the provider can exit.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -25,13 +25,13 @@ impl Drop for OpenConnection {
     }
 }
 
-/// Knows the parent that the process was born with.
-pub(super) struct Orphanage {
+/// Remembers the parent process at startup.
+pub(super) struct ParentWatch {
     parent: Option<u32>,
     connections: Connections,
 }
 
-impl Orphanage {
+impl ParentWatch {
     pub(super) fn new() -> Self {
         Self {
             parent: parent(),
@@ -55,7 +55,7 @@ impl Orphanage {
     }
 }
 
-/// On Windows a child keeps the number of a dead parent, so there is nothing to compare.
+/// `None` on Windows, where a child keeps the ID of a dead parent.
 fn parent() -> Option<u32> {
     #[cfg(unix)]
     return Some(std::os::unix::process::parent_id());

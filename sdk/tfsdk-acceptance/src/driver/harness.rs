@@ -1,4 +1,4 @@
-//! The driver that needs nothing but Rust.
+//! Drives a lifecycle test with the simulated Terraform core of `tfsdk_testing`, so that no Terraform binary is needed.
 
 use super::{Driver, Plan};
 use crate::{Cause, Failure};

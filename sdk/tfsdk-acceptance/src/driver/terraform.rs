@@ -21,7 +21,10 @@ pub(crate) struct Terraform {
 impl Terraform {
     pub fn new(binary: &Path, type_name: &str, block: &Json) -> Self {
         let mut workspace = Workspace::with_override(PROVIDER, binary);
-        workspace.env(crate::ALONE.0, crate::ALONE.1);
+        workspace.env(
+            crate::WITHOUT_OLD_PROVIDER_ENV.0,
+            crate::WITHOUT_OLD_PROVIDER_ENV.1,
+        );
         let source = format!("{HOST}/test/{PROVIDER}");
         let provider = json!({
             "terraform": {"required_providers": {PROVIDER: {"source": source}}},

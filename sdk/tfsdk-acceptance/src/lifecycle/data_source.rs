@@ -39,7 +39,7 @@ fn is_listed(state: &Json, lookup: &Lookup, list: &Json) -> bool {
     elements.any(|element| {
         let mut key = lookup.key.iter();
         key.all(|key| match attribute(element, key) {
-            // The document does not promise that elements have it.
+            // The OpenAPI document does not guarantee the key in list elements.
             Json::Null => true,
             listed => text(listed) == text(attribute(state, key)),
         })
@@ -61,7 +61,7 @@ fn difference(case: &Case, path: &str, configured: &Json, found: &Json) -> Optio
     let is_same = match (configured, found) {
         _ if configured.is_null() || case.is_not_imported(path) => true,
         (Json::Object(members), Json::Object(returned)) => {
-            // A data source has no attribute for what is never returned.
+            // Attributes that the data source lacks, such as secrets, are skipped.
             return members.iter().find_map(|(name, member)| {
                 let path = format!("{path}.{name}");
                 difference(

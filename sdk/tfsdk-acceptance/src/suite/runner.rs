@@ -62,8 +62,8 @@ impl Suite<'static> {
         let mut trials = Vec::new();
         let is_live = std::env::var("TF_ACC").is_ok_and(|value| value == "1");
         for (name, case) in &self.cases().resources {
-            let is_excused = self.excuse(name).is_some();
-            trials.push(options.trial(name, is_excused, || self.with_harness(name)));
+            let is_ignored = self.ignore_reason(name).is_some();
+            trials.push(options.trial(name, is_ignored, || self.with_harness(name)));
             if case.terraform || self.wants_terraform(name) {
                 trials.push(self.terraform_trial(name, &options));
             }
@@ -82,7 +82,7 @@ impl Suite<'static> {
     }
 
     /// Why the case is not expected to pass.
-    fn excuse(&self, type_name: &str) -> Option<String> {
+    fn ignore_reason(&self, type_name: &str) -> Option<String> {
         match &self.cases().resources[type_name].skip {
             Some(reason) => Some(format!("SKIPPED: {reason}")),
             None => Some(format!("KNOWN FAILURE: {}", self.known_failure(type_name)?)),
@@ -90,15 +90,15 @@ impl Suite<'static> {
     }
 
     fn terraform_trial(&'static self, type_name: &'static str, options: &Options) -> Trial {
-        let excuse = match self.wants_terraform(type_name) {
-            true => self.excuse(type_name),
+        let ignore_reason = match self.wants_terraform(type_name) {
+            true => self.ignore_reason(type_name),
             false => Some("LIFECYCLE_TERRAFORM is `none`".to_owned()),
         };
         let (is_missing, is_forced) = (terraform_binary().is_none(), options.runs_ignored());
         let name = format!("{type_name}::terraform");
-        options.trial(&name, is_missing || excuse.is_some(), move || {
-            if excuse.is_some() {
-                return excuse;
+        options.trial(&name, is_missing || ignore_reason.is_some(), move || {
+            if ignore_reason.is_some() {
+                return ignore_reason;
             }
             if is_missing && !is_forced {
                 return Some("needs Terraform".to_owned());

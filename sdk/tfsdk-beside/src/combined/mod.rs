@@ -1,4 +1,5 @@
-//! The handler that sends each RPC to one provider or to both.
+//! Routes each RPC to the new provider (in this process), to the old one that it replaces (a child process), or to
+//! both. Messages stay protobuf bytes, and are edited by field number.
 
 mod new;
 mod types;
@@ -19,6 +20,7 @@ use tokio::sync::OnceCell;
 use tonic::body::Body;
 use tonic::{Code, Status};
 
+// Protobuf field numbers.
 const TYPE_NAME: u32 = 1;
 const MOVE_SOURCE: u32 = 2;
 const MOVE_TARGET: u32 = 5;
@@ -67,7 +69,8 @@ impl From<CallError> for Failure {
 }
 
 impl Failure {
-    /// `field` is that of the response's diagnostics. Terraform keeps the prior state if a failed apply returns none.
+    /// `field` is the number of the response's diagnostics field. Terraform keeps the prior state if a failed apply
+    /// returns none.
     fn into_response(self, field: Option<u32>) -> Response<Body> {
         match (self, field) {
             (Self::Status(status), _) => status.into_http(),
@@ -223,7 +226,7 @@ impl Combined {
         Ok(joined)
     }
 
-    /// Terraform itself plans the destroy for a provider that lacks the capability, and so does this.
+    /// Plans with the old provider. If that lacks `plan_destroy`, a destroy is planned here, as Terraform would do.
     async fn old_plan(&self, name: &str, request: &Bytes) -> Result<Bytes, Failure> {
         let proposed = wire::content(wire::content(request, PLAN_PROPOSED_STATE)?, 1)?;
         let ask = async || Ok::<_, Failure>(plans_destroy(&self.old.schema().await?)?);

@@ -1,5 +1,5 @@
-//! The new provider, which is configured when one of its types is first used. A provider block that only the old
-//! provider understands, such as one with another kind of login, so keeps working for the old types.
+//! Calls the new provider, and configures it only when one of its types is first used. A provider block that only the
+//! old provider understands, such as one with another kind of login, then still works for the old types.
 
 use super::types::Types;
 use super::{Failure, with_diagnostics};
@@ -25,7 +25,7 @@ pub(super) struct NewProvider {
 
 struct Configuration {
     request: Vec<u8>,
-    /// Explains the arguments that diagnostics name and the provider block lacks.
+    /// Appended to diagnostics: says which old arguments the new provider's arguments come from.
     origins: String,
     diagnostics: OnceCell<Vec<Diagnostic>>,
     has_warned: AtomicBool,
@@ -89,7 +89,7 @@ impl NewProvider {
         Ok(with_diagnostics(&self.call(name, request).await?, field, &warnings).into())
     }
 
-    /// Terraform validates a list or an action first, which has shown the warnings.
+    /// Drops the configuration's warnings: validating the list or action has already shown them.
     pub(super) async fn configured_stream(
         &self,
         name: &str,

@@ -1,11 +1,11 @@
-//! The types that the new provider serves.
+//! The type names that the new provider serves, which decide whether an RPC goes to it or to the old provider.
 
 use crate::rpc::{self, Entries, Kind};
 use crate::wire;
 use std::collections::{BTreeMap, BTreeSet};
 use tonic::Status;
 
-/// The key of a map's entry, and the name in metadata.
+/// The field number of the type name, both in a schema map entry and in a metadata entry.
 const NAME: u32 = 1;
 
 pub(super) struct Types(BTreeMap<Kind, BTreeSet<Vec<u8>>>);

@@ -1,14 +1,16 @@
-//! Why the old provider does not respond.
+//! Errors of the old provider's child process, and their diagnostics.
 
-use super::process::PATIENCE;
 use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
 use tfplugin6::proto::Diagnostic;
 use tfplugin6::proto::diagnostic::Severity;
 
+/// The seconds that the process has to start, to return its schema, or to respond to a health check.
+pub(super) const TIMEOUT_SECONDS: u32 = 30;
+
 /// A failure of the old provider's process.
 #[derive(Clone, Debug, thiserror::Error)]
-#[error("the old provider `{}` {}", .path.display(), harmless(&.cause.to_string()))]
+#[error("the old provider `{}` {}", .path.display(), sanitize(&.cause.to_string()))]
 pub struct Fault {
     path: PathBuf,
     cause: Cause,
@@ -22,7 +24,7 @@ pub(super) enum Cause {
     NotStarted(String),
     #[error("did not return its schema: {0}")]
     NoSchema(String),
-    #[error("has not responded for {PATIENCE} seconds")]
+    #[error("has not responded for {TIMEOUT_SECONDS} seconds")]
     Hung,
     #[error("ended unexpectedly ({0})")]
     Exited(ExitStatus),
@@ -32,8 +34,8 @@ pub(super) enum Cause {
     Stopped,
 }
 
-/// The text may be the output of any program.
-fn harmless(text: &str) -> String {
+/// Removes control characters and limits the length: the text may be any program's output.
+fn sanitize(text: &str) -> String {
     let sign = |sign: char| if sign.is_control() { ' ' } else { sign };
     text.trim().chars().take(600).map(sign).collect()
 }

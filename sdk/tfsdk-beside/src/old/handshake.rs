@@ -1,4 +1,4 @@
-//! The line by which a plugin says where it listens, and the connection to there.
+//! Parses the go-plugin handshake line that the old provider prints, and connects to the address in it.
 
 use super::protocol::Protocol;
 use base64::Engine as _;

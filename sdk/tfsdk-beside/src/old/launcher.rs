@@ -10,7 +10,7 @@ use std::process::{Command, ExitCode, ExitStatus, Stdio};
 const FLAG: &str = "--launch-old-provider";
 
 pub(crate) fn own_path() -> PathBuf {
-    // Linux tells the former through `/proc`, which a chroot may lack.
+    // On Linux `current_exe` reads `/proc`, which a chroot may lack.
     let first_argument = || std::env::args_os().next().unwrap_or_default().into();
     std::env::current_exe().unwrap_or_else(|_| first_argument())
 }

@@ -1,4 +1,4 @@
-//! The old provider: a child process that speaks protocol 6 whatever its own version.
+//! Calls the old provider, a child process. Callers use protocol 6, which is translated if the process speaks 5.
 
 mod fault;
 mod handshake;
@@ -30,7 +30,7 @@ use tonic::body::Body;
 use tonic::{Code, Status};
 
 /// How long the exit status may follow a broken connection.
-const LAST_WORDS: Duration = Duration::from_secs(2);
+const EXIT_WAIT: Duration = Duration::from_secs(2);
 
 /// An old provider's executable. Its process ends when this is dropped, or when the program ends in any way.
 ///
@@ -44,7 +44,7 @@ pub struct OldProvider {
     stop: CancellationToken,
 }
 
-/// All that an old provider says of its types.
+/// The schemas of an old provider.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Schemas {
@@ -55,7 +55,7 @@ pub struct Schemas {
 }
 
 pub(crate) enum CallError {
-    /// The old provider's own.
+    /// A gRPC error that the old provider returned.
     Status(Status),
     Fault(Fault),
 }
@@ -110,7 +110,7 @@ impl OldProvider {
             let text = format!("{}: {}", error.summary, error.detail);
             return Err(CallError::Status(Status::unknown(text)));
         }
-        let identities = match self.promptly(rpc::IDENTITY_SCHEMAS).await {
+        let identities = match self.call_with_timeout(rpc::IDENTITY_SCHEMAS).await {
             Err(CallError::Status(status)) if status.code() == Code::Unimplemented => Bytes::new(),
             other => other?,
         };
@@ -120,13 +120,13 @@ impl OldProvider {
     }
 
     pub(crate) async fn schema(&self) -> Result<Bytes, CallError> {
-        self.promptly(rpc::SCHEMA).await
+        self.call_with_timeout(rpc::SCHEMA).await
     }
 
-    /// For an RPC that waits for no server.
-    async fn promptly(&self, name: &str) -> Result<Bytes, CallError> {
+    /// Calls an RPC that should return quickly, and fails if it hangs.
+    async fn call_with_timeout(&self, name: &str) -> Result<Bytes, CallError> {
         self.connection().await?;
-        let response = process::patiently(self.call(name, &[])).await;
+        let response = process::with_timeout(self.call(name, &[])).await;
         response.ok_or_else(|| CallError::Fault(self.fault(Cause::Hung)))?
     }
 
@@ -138,7 +138,7 @@ impl OldProvider {
             let response = grpc::unary(response).await?;
             connection.protocol.upgraded(name, response)
         };
-        self.diagnosed(call.await).await
+        self.explain_error(call.await).await
     }
 
     /// Passes both bodies on as they arrive.
@@ -151,7 +151,7 @@ impl OldProvider {
         let response = connection
             .send(&connection.protocol.path(name), request)
             .await;
-        let response = self.diagnosed(response).await?;
+        let response = self.explain_error(response).await?;
         // Such a response has no body, which a wrapper would hide.
         if Status::from_header_map(response.headers()).is_some() {
             return Ok(response);
@@ -163,7 +163,7 @@ impl OldProvider {
                 Ok::<_, Status>(match frame {
                     Ok(frame) => frame,
                     Err(_) => {
-                        let fault = ending(state).await.unwrap_or(disconnected);
+                        let fault = exit_fault(state).await.unwrap_or(disconnected);
                         Frame::trailers(grpc::trailers(&Status::unknown(fault.to_string())))
                     }
                 })
@@ -176,7 +176,7 @@ impl OldProvider {
     pub(crate) async fn stop(&self) {
         self.stop.cancel();
         if self.state.get().is_some() || self.early.lock().is_ok_and(|early| early.is_some()) {
-            ending(self.state()).await;
+            exit_fault(self.state()).await;
         }
     }
 
@@ -201,11 +201,11 @@ impl OldProvider {
         }
     }
 
-    /// A status with a source is an error of the transport, not one that the old provider has sent.
-    async fn diagnosed<T>(&self, outcome: Result<T, Status>) -> Result<T, CallError> {
+    /// Turns a transport error (a status with a source) into the reason why the process ended.
+    async fn explain_error<T>(&self, outcome: Result<T, Status>) -> Result<T, CallError> {
         match outcome {
             Err(status) if std::error::Error::source(&status).is_some() => {
-                let fault = ending(self.state()).await;
+                let fault = exit_fault(self.state()).await;
                 Err(CallError::Fault(
                     fault.unwrap_or_else(|| self.fault(Cause::Disconnected)),
                 ))
@@ -225,10 +225,10 @@ impl Drop for OldProvider {
     }
 }
 
-/// Why the process has ended, if it does so soon.
-async fn ending(mut state: watch::Receiver<State>) -> Option<Fault> {
+/// Why the process ended, if it ends within [`EXIT_WAIT`].
+async fn exit_fault(mut state: watch::Receiver<State>) -> Option<Fault> {
     let ended = state.wait_for(|state| matches!(state, State::Ended(_)));
-    match &*tokio::time::timeout(LAST_WORDS, ended).await.ok()?.ok()? {
+    match &*tokio::time::timeout(EXIT_WAIT, ended).await.ok()?.ok()? {
         State::Ended(fault) => Some(fault.clone()),
         _ => None,
     }

@@ -1,6 +1,7 @@
-//! The task that owns the old process: it starts it, watches it, and ends it.
+//! Starts the old provider's child process, connects to it, checks its health, and stops it. One task owns the process
+//! and publishes its [`State`].
 
-use super::fault::{Cause, Fault};
+use super::fault::{Cause, Fault, TIMEOUT_SECONDS};
 use super::handshake::Handshake;
 use super::launcher;
 use super::protocol::Protocol;
@@ -22,8 +23,6 @@ use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Service as _;
 
-/// The seconds that the process has to start, to return its schema, or to respond to a health check.
-pub(super) const PATIENCE: u32 = 30;
 const HEALTH_INTERVAL: Duration = Duration::from_secs(2);
 /// Less than the two seconds after which Terraform kills this process.
 const SHUTDOWN: Duration = Duration::from_millis(1500);
@@ -69,7 +68,7 @@ impl Connection {
         let check = || self.send("/grpc.health.v1.Health/Check", grpc::body(&[]));
         loop {
             sleep(HEALTH_INTERVAL).await;
-            if patiently(check()).await.is_none() {
+            if with_timeout(check()).await.is_none() {
                 return;
             }
         }
@@ -94,10 +93,11 @@ impl Connection {
     }
 }
 
-/// `None` after [`PATIENCE`]. It counts seconds one by one, so that Ctrl-Z or a sleeping machine does not use it up.
-pub(super) async fn patiently<T>(work: impl Future<Output = T>) -> Option<T> {
+/// Runs `work`, or returns `None` after [`TIMEOUT_SECONDS`]. Counts seconds one by one, so that Ctrl-Z or a sleeping
+/// machine does not use them up.
+pub(super) async fn with_timeout<T>(work: impl Future<Output = T>) -> Option<T> {
     let mut work = std::pin::pin!(work);
-    for _ in 0..PATIENCE {
+    for _ in 0..TIMEOUT_SECONDS {
         if let Ok(done) = timeout(Duration::from_secs(1), &mut work).await {
             return Some(done);
         }
@@ -120,10 +120,10 @@ pub(super) fn watch(
                     .stderr
                     .take()
                     .and_then(|pipe| ChildStderr::from_std(pipe).ok());
-                let output = output.map(|pipe| tokio::spawn(beginning(pipe)));
+                let output = output.map(|pipe| tokio::spawn(read_head(pipe)));
                 let cause = process.run(identity, &state, &stop).await;
                 process.end().await;
-                explained(cause, output).await
+                with_output(cause, output).await
             }
             Err(cause) => cause,
         };
@@ -144,8 +144,9 @@ fn not_started(error: io::Error) -> Cause {
     Cause::NotStarted(error.to_string())
 }
 
-/// A provider that did not start has received no configuration, so its output has no secret.
-async fn explained(cause: Cause, output: Option<JoinHandle<String>>) -> Cause {
+/// Adds the process's output to the error of a failed start. It has received no configuration yet, so the output has no
+/// secret.
+async fn with_output(cause: Cause, output: Option<JoinHandle<String>>) -> Cause {
     match (cause, output) {
         (Cause::NotStarted(reason), Some(output)) => match timeout(LAUNCHER_EXIT, output).await {
             Ok(Ok(output)) if !output.is_empty() => {
@@ -157,8 +158,8 @@ async fn explained(cause: Cause, output: Option<JoinHandle<String>>) -> Cause {
     }
 }
 
-/// Reads to the end, so that the writer never blocks.
-async fn beginning(mut output: impl AsyncRead + Unpin) -> String {
+/// Returns the first [`LONGEST_OUTPUT`] bytes and discards the rest, so that the writer never blocks.
+async fn read_head(mut output: impl AsyncRead + Unpin) -> String {
     let mut kept = Vec::new();
     let _ = (&mut output)
         .take(LONGEST_OUTPUT)
@@ -212,7 +213,7 @@ impl Process {
             sleep(LAUNCHER_EXIT).await;
         };
         let connection = tokio::select! {
-            connected = patiently(self.connect(identity)) => connected.unwrap_or(Err(Cause::Hung)),
+            connected = with_timeout(self.connect(identity)) => connected.unwrap_or(Err(Cause::Hung)),
             () = given_up => Err(Cause::Stopped),
         };
         let connection = match connection {
@@ -245,7 +246,7 @@ impl Process {
             .read_until(b'\n', &mut line)
             .await
             .map_err(not_started)?;
-        tokio::spawn(beginning(output));
+        tokio::spawn(read_head(output));
         let line = String::from_utf8_lossy(&line);
         if line.is_empty() {
             let status = self.exit(WHILE_ENDING).await.map_err(not_started)?;
@@ -266,7 +267,7 @@ impl Process {
 
     /// Makes sure that the process is gone.
     async fn end(mut self) {
-        // A launcher that has stayed must do the killing, or the old provider would outlive it.
+        // Closing stdin makes a supervising launcher kill the old provider, which would otherwise outlive it.
         drop(self.child.stdin.take());
         if timeout(LAUNCHER_EXIT, self.exit(WHILE_ENDING))
             .await
@@ -280,16 +281,16 @@ impl Process {
 
 #[cfg(test)]
 mod tests {
-    use super::{Duration, PATIENCE, patiently, sleep};
+    use super::{Duration, TIMEOUT_SECONDS, sleep, with_timeout};
 
     #[tokio::test(start_paused = true)]
     async fn a_suspended_machine_does_not_use_up_the_patience() {
-        let long = Duration::from_secs(u64::from(PATIENCE) + 1);
-        assert_eq!(patiently(sleep(long)).await, None);
+        let long = Duration::from_secs(u64::from(TIMEOUT_SECONDS) + 1);
+        assert_eq!(with_timeout(sleep(long)).await, None);
         let after_waking = async {
             tokio::time::advance(long).await;
             sleep(Duration::from_secs(2)).await;
         };
-        assert_eq!(patiently(after_waking).await, Some(()));
+        assert_eq!(with_timeout(after_waking).await, Some(()));
     }
 }

@@ -1,4 +1,5 @@
-//! Protocol 5 as protocol 6. Their messages have the same bytes, except for three field numbers.
+//! Translates between protocol 6 and an old provider's protocol 5. They differ only in some RPC names and three field
+//! numbers.
 
 use crate::{rpc, wire};
 use bytes::Bytes;

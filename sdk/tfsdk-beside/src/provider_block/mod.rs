@@ -1,4 +1,7 @@
-//! The one provider block, and the configuration that each provider gets from it.
+//! Splits the one `provider` block between the old provider and the new one that wraps it.
+//!
+//! The block has the old provider's arguments, plus those that only the new one has. The new one's other arguments are
+//! derived from old arguments or environment variables: `endpoint` from `{address}/v1`, for example.
 
 mod source;
 #[cfg(test)]
@@ -31,7 +34,7 @@ struct Derived {
     ty: Type,
     is_secret: bool,
     sources: Vec<Source<'static>>,
-    /// Of a map of strings, by key.
+    /// For a map of strings, the sources of individual keys.
     entries: Vec<(&'static str, Vec<Source<'static>>)>,
 }
 
@@ -68,7 +71,7 @@ impl Derived {
     }
 
     /// The sources before the first that has a value, and the placeholders of that one.
-    fn choice(
+    fn chosen_source(
         &self,
         config: &Members,
         environment: Environment<'_>,
@@ -128,7 +131,7 @@ impl ProviderBlock {
         Self { added, derived }
     }
 
-    /// What is merged into the schema of the old block.
+    /// The added arguments, as a schema to merge into the old provider's.
     pub(crate) fn additions(&self) -> proto::Schema {
         let block = schema::Block {
             attributes: self.added.clone(),
@@ -156,12 +159,17 @@ impl ProviderBlock {
 
     /// An error for each argument that would ignore a configured part of a template. The old provider may have a
     /// default for the missing part, and ours would send its credentials to another server. A credential may stay unset.
-    fn incomplete(&self, config: &Members, environment: Environment<'_>) -> Vec<proto::Diagnostic> {
+    fn check_incomplete(
+        &self,
+        config: &Members,
+        environment: Environment<'_>,
+    ) -> Vec<proto::Diagnostic> {
         // Once the endpoint is set, no other URL has a default host.
         let endpoint = self.derived.iter().find(|one| one.name == ENDPOINT);
-        let in_endpoint = endpoint.map_or_else(Vec::new, |one| one.choice(config, environment).1);
+        let in_endpoint =
+            endpoint.map_or_else(Vec::new, |one| one.chosen_source(config, environment).1);
         let fault = |argument: &Derived| {
-            let (passed, used) = argument.choice(config, environment);
+            let (passed, used) = argument.chosen_source(config, environment);
             let faults = passed.iter().filter_map(|source| {
                 let (set, missing) = source.partition(config, environment);
                 let mut set = set.into_iter();
@@ -196,7 +204,7 @@ impl ProviderBlock {
         })
     }
 
-    /// The same for the new provider, and the errors that keep it from being configured.
+    /// Rewrites `request` for the new provider. Also returns the errors that prevent configuring it.
     pub(crate) fn new_request(
         &self,
         request: &[u8],
@@ -204,7 +212,7 @@ impl ProviderBlock {
     ) -> Result<(Vec<u8>, Vec<proto::Diagnostic>), Status> {
         let mut errors = Vec::new();
         let request = rewritten(request, field, |members| {
-            errors = self.incomplete(members, &environment);
+            errors = self.check_incomplete(members, &environment);
             let derived = self
                 .derived
                 .iter()

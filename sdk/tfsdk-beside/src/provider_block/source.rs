@@ -1,4 +1,5 @@
-//! Where an argument of the new provider gets its value.
+//! Parses and evaluates the templates, such as `{address}/v1`, that derive an argument of the new provider from the old
+//! provider's arguments or from environment variables.
 
 use rmpv::Value;
 use std::fmt;

@@ -19,7 +19,7 @@ fn errors(arguments: Arguments, values: &[(&str, &str)]) -> String {
         let found = values.iter().find(|(own, _)| *own == name);
         found.map(|(_, value)| (*value).to_owned())
     };
-    let errors = block.incomplete(&config, &environment);
+    let errors = block.check_incomplete(&config, &environment);
     errors.into_iter().map(|one| one.detail).collect()
 }
 

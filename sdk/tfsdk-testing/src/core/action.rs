@@ -1,6 +1,6 @@
-//! Actions: things that a provider does without keeping anything.
+//! Invokes an action as Terraform would, and checks its stream of events.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::Rule;
 use serde_json::Value as Json;
@@ -29,16 +29,16 @@ impl Core {
             config: dynamic(&config, &ty),
         };
         let response = self.client.validate_action_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::plan_action::Request {
             action_type: action_type.to_owned(),
             config: dynamic(&config, &ty),
             client_capabilities: self.capabilities(),
         };
         let response = self.client.plan_action(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        let deferral = answer.deferral(response.deferred.as_ref(), self.deferrals);
-        answer.finish()?;
+        let mut verdict = Verdict::new(&response.diagnostics);
+        let deferral = verdict.deferral(response.deferred.as_ref(), self.deferrals);
+        verdict.finish()?;
         if let Some(reason) = deferral {
             return Err(Failure::Refused(format!(
                 "the action is deferred: {reason:?}"
@@ -54,32 +54,32 @@ impl Core {
             client_capabilities: self.capabilities(),
         };
         let mut stream = self.client.invoke_action(request).await?.into_inner();
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         let mut progress = Vec::new();
         let mut completed = false;
         while let Some(event) = stream.message().await? {
             if completed {
                 let detail = "an event followed the completion event";
-                answer.breach(Rule::ActionCompletes, "", detail);
+                verdict.violate(Rule::ActionCompletes, "", detail);
             }
             match event.r#type {
                 Some(Event::Progress(said)) => progress.push(said.message),
                 Some(Event::Completed(end)) => {
                     completed = true;
-                    answer.absorb(Answer::new(&end.diagnostics));
+                    verdict.absorb(Verdict::new(&end.diagnostics));
                 }
                 None => {
                     let detail =
                         "an event is neither progress nor completion; Terraform would crash";
-                    answer.breach(Rule::ActionEvent, "", detail);
+                    verdict.violate(Rule::ActionEvent, "", detail);
                 }
             }
         }
         if !completed {
             let detail = "the events end without a completion";
-            answer.breach(Rule::ActionCompletes, "", detail);
+            verdict.violate(Rule::ActionCompletes, "", detail);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(progress)
     }
 }

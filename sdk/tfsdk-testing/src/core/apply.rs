@@ -1,8 +1,8 @@
-//! Carrying out a plan, and what is stored afterwards.
+//! Applies a plan or destroys an object as Terraform would, checks the provider's result, and stores it.
 
-use super::answer::{Answer, dynamic};
 use super::identity::Expected;
 use super::target::Target;
+use super::verdict::{Verdict, dynamic};
 use super::{Action, Core, Failure, Instance, Message, Plan};
 use crate::rules::{Rule, compatible, no_unknowns, write_only_null};
 use crate::value::{Value, to_json};
@@ -10,7 +10,7 @@ use bytes::Bytes;
 use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
-/// One change as it goes to the provider.
+/// The inputs of one `ApplyResourceChange`.
 struct Change<'a> {
     target: &'a Target,
     prior: &'a Value,
@@ -63,8 +63,8 @@ impl Core {
         let again = self
             .plan_change(&target, &prior, &config, prior_private)
             .await?;
-        let mut answer = Answer::default();
-        let found = &mut answer.violations;
+        let mut verdict = Verdict::default();
+        let found = &mut verdict.violations;
         compatible(
             Rule::PlanFinal,
             &target.schema.block,
@@ -72,12 +72,16 @@ impl Core {
             &again.state,
             found,
         );
-        let replaces_again =
-            super::replace::replaced_paths(&again.replace_paths, &prior, &again.state, &mut answer);
+        let replaces_again = super::replace::replaced_paths(
+            &again.replace_paths,
+            &prior,
+            &again.state,
+            &mut verdict,
+        );
         if let Some(path) = replaces_again.first() {
-            answer.breach(Rule::PlanActionKept, path, "now replaces the object");
+            verdict.violate(Rule::PlanActionKept, path, "now replaces the object");
         }
-        answer.finish()?;
+        verdict.finish()?;
         if plan.action == Action::Update && again.state == prior {
             return Ok(again.warnings);
         }
@@ -157,23 +161,23 @@ impl Core {
             .apply_resource_change(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
+        let mut verdict = Verdict::new(&response.diagnostics);
         if response.legacy_type_system {
-            answer.breach(Rule::LegacyTypeSystem, "", "it is switched on");
+            verdict.violate(Rule::LegacyTypeSystem, "", "it is switched on");
         }
-        let new = answer.value(response.new_state.as_ref(), &ty);
+        let new = verdict.value(response.new_state.as_ref(), &ty);
         let deletes = change.planned.is_null();
-        let failed = answer.has_errors();
-        let found = &mut answer.violations;
+        let failed = verdict.has_errors();
+        let found = &mut verdict.violations;
         write_only_null(block, &new, found);
-        // Terraform looks no further when it finds a write-only value.
-        let looks_on = found.is_empty();
+        // Terraform skips the other checks once it finds a write-only value.
+        let write_only_is_null = found.is_empty();
         no_unknowns(Rule::ApplyKnown, &new, found);
         match (deletes, failed) {
             (true, false) if !new.is_null() => {
-                answer.breach(Rule::ApplyDeleteNull, "", format!("is {new}"));
+                verdict.violate(Rule::ApplyDeleteNull, "", format!("is {new}"));
             }
-            (false, false) if looks_on => {
+            (false, false) if write_only_is_null => {
                 compatible(Rule::ApplyConsistent, block, change.planned, &new, found);
             }
             _ => {}
@@ -187,15 +191,15 @@ impl Core {
             };
             identity = self.check_identity(
                 target,
-                &mut answer,
+                &mut verdict,
                 response.new_identity.as_ref(),
                 change.identity.as_ref(),
                 expected,
             );
         }
-        let wrong = failed || !answer.violations.is_empty();
+        let wrong = failed || !verdict.violations.is_empty();
         // An object with a write-only value is not stored at all, whatever was there before.
-        if (deletes && !failed) || (!deletes && !looks_on) {
+        if (deletes && !failed) || (!deletes && !write_only_is_null) {
             self.instances.remove(&target.address);
             self.identities.remove(&target.address);
         } else if !deletes && !new.is_null() {
@@ -210,6 +214,6 @@ impl Core {
             let identity = identity.or(change.identity);
             self.store_identity(target, identity.as_ref());
         }
-        answer.finish()
+        verdict.finish()
     }
 }

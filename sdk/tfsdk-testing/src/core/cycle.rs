@@ -1,4 +1,4 @@
-//! The whole life of one object in one call.
+//! A ready-made lifecycle test of one resource: apply, refresh, plan again, import and destroy.
 
 use super::{Core, Failure, Plan, Refreshed};
 use crate::rules::{Rule, Violation};
@@ -53,7 +53,7 @@ impl fmt::Display for CycleFailure {
     }
 }
 
-/// As `Display`: `unwrap` in a test shows what a person can read.
+/// As `Display`, so that `unwrap` in a test prints a readable message.
 impl fmt::Debug for CycleFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{self}")
@@ -142,11 +142,15 @@ impl Cycle {
                 .map_err(at(name("validate")))?;
             let planned = core.plan(address, config.clone()).await;
             let plan = planned.map_err(at(name("plan")))?;
-            self.between(core).await.map_err(at(name("restart")))?;
+            self.restart_provider(core)
+                .await
+                .map_err(at(name("restart")))?;
             core.apply_plan(&plan, config.clone())
                 .await
                 .map_err(at(name("apply")))?;
-            self.between(core).await.map_err(at(name("restart")))?;
+            self.restart_provider(core)
+                .await
+                .map_err(at(name("restart")))?;
             read_back(core, address)
                 .await
                 .map_err(at(name("read back")))?;
@@ -159,11 +163,13 @@ impl Cycle {
             .await
             .map_err(at(name("read the state of another release")))?;
         self.import(core).await.map_err(at(name("import")))?;
-        self.between(core).await.map_err(at(name("restart")))?;
+        self.restart_provider(core)
+            .await
+            .map_err(at(name("restart")))?;
         self.destroy(core).await.map_err(at(name("destroy")))
     }
 
-    async fn between(&self, core: &mut Core) -> Result<(), Failure> {
+    async fn restart_provider(&self, core: &mut Core) -> Result<(), Failure> {
         if self.restarts {
             core.restart().await?;
         }
@@ -172,14 +178,14 @@ impl Cycle {
 
     async fn import(&self, core: &mut Core) -> Result<(), Failure> {
         let address = self.address.as_str();
-        let Some(made) = core.state(address).cloned() else {
+        let Some(created) = core.state(address).cloned() else {
             return Err(Failure::Refused(format!("{address} is not in the state")));
         };
         let identity = core.identity(address);
         let id = match &self.import {
             Import::None => return Ok(()),
             Import::Id(id) => Some(id.clone()),
-            Import::Attribute(pointer) => match made.get(pointer) {
+            Import::Attribute(pointer) => match created.get(pointer) {
                 Json::String(id) => Some(id),
                 other => Some(other.to_string()),
             },
@@ -196,10 +202,10 @@ impl Cycle {
         let imported = core.state(address).map(|instance| instance.json());
         let mut found = Vec::new();
         let imported = imported.unwrap_or(Json::Null);
-        differences(&made.json(), &imported, "", &mut found);
+        differences(&created.json(), &imported, "", &mut found);
         found.retain(|(pointer, _)| !self.ignored.iter().any(|i| is_below(pointer, i)));
         if found.is_empty() {
-            core.restore(address, made, identity);
+            core.restore(address, created, identity);
             return Ok(());
         }
         let violations = found.into_iter().map(|(pointer, detail)| {

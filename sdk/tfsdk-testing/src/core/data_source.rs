@@ -1,6 +1,6 @@
-//! Reading a data source.
+//! Reads a data source as Terraform would, and checks the result.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::{Value, to_json};
@@ -33,7 +33,7 @@ impl Core {
             config: dynamic(&config, &ty),
         };
         let response = self.client.validate_data_resource_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::read_data_source::Request {
             type_name: type_name.to_owned(),
             config: dynamic(&config, &ty),
@@ -41,22 +41,22 @@ impl Core {
             ..Default::default()
         };
         let response = self.client.read_data_source(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
-            answer.finish()?;
+        let mut verdict = Verdict::new(&response.diagnostics);
+        if let Some(reason) = verdict.deferral(response.deferred.as_ref(), self.deferrals) {
+            verdict.finish()?;
             return Err(Failure::Refused(format!(
                 "the read is deferred: {reason:?}"
             )));
         }
-        let value = answer.value(response.state.as_ref(), &ty);
-        if !answer.has_errors() && answer.violations.is_empty() {
+        let value = verdict.value(response.state.as_ref(), &ty);
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if value == Value::Null {
-                answer.breach(Rule::DataPresent, "", "the object is null");
+                verdict.violate(Rule::DataPresent, "", "the object is null");
             }
-            no_unknowns(Rule::DataKnown, &value, &mut answer.violations);
-            write_only_null(&schema.block, &value, &mut answer.violations);
+            no_unknowns(Rule::DataKnown, &value, &mut verdict.violations);
+            write_only_null(&schema.block, &value, &mut verdict.violations);
         }
-        answer.finish()?;
+        verdict.finish()?;
         serde_json::from_str(&to_json(&value)).map_err(|error| Failure::Refused(error.to_string()))
     }
 }

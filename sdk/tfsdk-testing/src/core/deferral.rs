@@ -1,4 +1,4 @@
-//! Work that a provider puts off until more is known.
+//! Deferred operations: whether the simulated Terraform allows them, and the reasons that a provider may give.
 
 use super::Core;
 

@@ -1,6 +1,6 @@
 //! Ephemeral resources: opened, renewed and closed, never stored.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::{Rule, Violation, plan_valid};
 use crate::value::Value;
@@ -43,7 +43,7 @@ impl Core {
             .client
             .validate_ephemeral_resource_config(request)
             .await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         if let Some(path) = config.first_unknown() {
             let why = format!("it cannot be opened while `{path}` is unknown");
             return Err(Failure::Refused(why));
@@ -58,15 +58,15 @@ impl Core {
             .open_ephemeral_resource(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
-            answer.finish()?;
+        let mut verdict = Verdict::new(&response.diagnostics);
+        if let Some(reason) = verdict.deferral(response.deferred.as_ref(), self.deferrals) {
+            verdict.finish()?;
             return Err(Failure::Refused(format!("opening is deferred: {reason:?}")));
         }
-        let value = answer.value(response.result.as_ref(), &ty);
-        if !answer.has_errors() && answer.violations.is_empty() {
+        let value = verdict.value(response.result.as_ref(), &ty);
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if value.is_null() {
-                answer.breach(Rule::EphemeralPresent, "", "it was opened without a value");
+                verdict.violate(Rule::EphemeralPresent, "", "it was opened without a value");
             } else {
                 let mut found = Vec::new();
                 plan_valid(&schema.block, &Value::Null, &config, &value, &mut found);
@@ -74,10 +74,10 @@ impl Core {
                     rule: Rule::EphemeralMatchesConfig,
                     ..violation
                 });
-                answer.violations.extend(renamed);
+                verdict.violations.extend(renamed);
             }
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(Opened {
             value,
             renew_at: response.renew_at.map(|time| time.seconds),
@@ -101,7 +101,7 @@ impl Core {
             .renew_ephemeral_resource(request)
             .await?
             .into_inner();
-        Answer::new(&response.diagnostics).finish()?;
+        Verdict::new(&response.diagnostics).finish()?;
         opened.renew_at = response.renew_at.map(|time| time.seconds);
         opened.renewed_private = response.private;
         Ok(())
@@ -122,6 +122,6 @@ impl Core {
             .close_ephemeral_resource(request)
             .await?
             .into_inner();
-        Answer::new(&response.diagnostics).finish().map(|_| ())
+        Verdict::new(&response.diagnostics).finish().map(|_| ())
     }
 }

@@ -1,4 +1,4 @@
-//! Why a step did not work.
+//! The errors of the simulated Terraform core, and the provider's diagnostics.
 
 use crate::rules::{Rule, Violation};
 use std::fmt;
@@ -69,7 +69,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// As `Display`: `unwrap` in a test shows what a person can read.
+/// As `Display`, so that `unwrap` in a test prints a readable message.
 impl fmt::Debug for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{self}")
@@ -92,7 +92,7 @@ impl From<tonic::Status> for Failure {
     }
 }
 
-/// Reads the messages of an answer.
+/// Converts a response's diagnostics. An invalid severity is a violation.
 pub(super) fn messages(from: &[wire::Diagnostic], found: &mut Vec<Violation>) -> Vec<Message> {
     let read = |diagnostic: &wire::Diagnostic| {
         if !matches!(diagnostic.severity, 1 | 2) {
@@ -109,7 +109,7 @@ pub(super) fn messages(from: &[wire::Diagnostic], found: &mut Vec<Violation>) ->
     from.iter().map(read).collect()
 }
 
-/// A path in words.
+/// Formats a path: `owner.emails[0]`.
 pub(super) fn path(path: &wire::AttributePath) -> String {
     use wire::attribute_path::step::Selector;
     let mut text = String::new();

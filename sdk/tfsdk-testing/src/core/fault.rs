@@ -1,4 +1,4 @@
-//! What goes wrong while a provider works: signals, stops, a process that dies.
+//! Injects faults while a provider works: kills or interrupts its process, or calls `StopProvider`.
 
 use super::{Core, Failure, Plan};
 use rustix::process::{Pid, Signal, kill_process_group};

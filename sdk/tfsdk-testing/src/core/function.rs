@@ -1,6 +1,6 @@
-//! Calling functions.
+//! Calls a provider function as Terraform would, and checks that it is pure.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure, Message};
 use crate::rules::Rule;
 use crate::schema::Function;
@@ -23,12 +23,12 @@ impl Core {
         };
         let first = self.call_once(name, &function, &values).await?;
         let second = self.call_once(name, &function, &values).await?;
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         if first != second {
             let detail = format!("{name} returned {first}, and then {second}");
-            answer.breach(Rule::FunctionPure, "", detail);
+            verdict.violate(Rule::FunctionPure, "", detail);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(first)
     }
 
@@ -46,10 +46,10 @@ impl Core {
             arguments: arguments.collect(),
         };
         let response = self.client.call_function(request).await?.into_inner();
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         let Some(error) = response.error else {
-            let value = answer.value(response.result.as_ref(), &function.result);
-            answer.finish()?;
+            let value = verdict.value(response.result.as_ref(), &function.result);
+            verdict.finish()?;
             return Ok(value);
         };
         let mut path = String::new();
@@ -61,17 +61,17 @@ impl Core {
                 Some(parameter) => path.clone_from(&parameter.name),
                 None => {
                     let detail = format!("argument {position} of {} is wrong", values.len());
-                    answer.breach(Rule::FunctionArgument, "", detail);
+                    verdict.violate(Rule::FunctionArgument, "", detail);
                 }
             }
         }
-        answer.messages.push(Message {
+        verdict.messages.push(Message {
             is_error: true,
             summary: error.text,
             detail: String::new(),
             path,
         });
-        answer.finish().map(|_| Value::Null)
+        verdict.finish().map(|_| Value::Null)
     }
 }
 

@@ -1,6 +1,6 @@
-//! Configurations that the provider writes for objects in the state.
+//! Calls `GenerateResourceConfig` for a stored object, and checks that the config sets only configurable attributes.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::{Rule, Violation};
 use crate::schema::{Attribute, Kind};
@@ -35,20 +35,20 @@ impl Core {
             .generate_resource_config(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        let config = answer.value(response.config.as_ref(), &block.ty());
-        if !answer.has_errors() && answer.violations.is_empty() {
+        let mut verdict = Verdict::new(&response.diagnostics);
+        let config = verdict.value(response.config.as_ref(), &block.ty());
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if config.is_null() {
-                answer.breach(Rule::GeneratedConfig, "", "no configuration was returned");
+                verdict.violate(Rule::GeneratedConfig, "", "no configuration was returned");
             }
-            settable(&block.attributes, &config, "", &mut answer.violations);
+            check_settable(&block.attributes, &config, "", &mut verdict.violations);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(config)
     }
 }
 
-fn settable(
+fn check_settable(
     attributes: &BTreeMap<String, Attribute>,
     config: &Value,
     path: &str,
@@ -62,7 +62,7 @@ fn settable(
             found.push(Violation::new(Rule::GeneratedConfig, &path, detail));
         } else if let Kind::Nested(nested) = &attribute.kind {
             for (step, object) in nested.objects(value) {
-                settable(&nested.attributes, object, &format!("{path}{step}"), found);
+                check_settable(&nested.attributes, object, &format!("{path}{step}"), found);
             }
         }
     }

@@ -1,7 +1,7 @@
-//! What identifies objects beside their state.
+//! Stores, upgrades and checks resource identities in the simulated Terraform core.
 
-use super::answer::{Answer, dynamic};
 use super::target::{Target, canonical};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::Rule;
 use crate::schema::IdentitySchema;
@@ -16,10 +16,10 @@ pub(super) struct StoredIdentity {
     json: String,
 }
 
-/// What an identity in an answer has to be.
+/// What a response's identity must be.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Expected {
-    /// It may be missing, and unknown: the object is still to be made.
+    /// It may be missing or unknown, as in the plan of a create.
     Planned,
     /// It has to be there and known.
     Complete,
@@ -71,42 +71,42 @@ impl Core {
         };
         let response = self.client.upgrade_resource_identity(request).await?;
         let response = response.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
+        let mut verdict = Verdict::new(&response.diagnostics);
         let data = response
             .upgraded_identity
             .and_then(|data| data.identity_data);
-        let value = identity_value(&mut answer, data.as_ref(), &schema);
-        if !answer.has_errors() && answer.violations.is_empty() {
+        let value = identity_value(&mut verdict, data.as_ref(), &schema);
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if value.is_null() && was_stored {
-                answer.breach(
+                verdict.violate(
                     Rule::IdentityUpgraded,
                     "",
                     "the upgraded identity is missing",
                 );
             } else if let Some(path) = value.first_unknown() {
-                answer.breach(Rule::IdentityKnown, &path, "is unknown after an upgrade");
+                verdict.violate(Rule::IdentityKnown, &path, "is unknown after an upgrade");
             }
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(Some(value).filter(|value| !value.is_null()))
     }
 
-    /// Checks an identity that came with an answer.
+    /// Decodes and checks the identity of a response.
     pub(super) fn check_identity(
         &self,
         target: &Target,
-        answer: &mut Answer,
+        verdict: &mut Verdict,
         data: Option<&wire::ResourceIdentityData>,
         prior: Option<&Value>,
         expected: Expected,
     ) -> Option<Value> {
         let schema = self.identity_schema(target)?;
         let data = data.and_then(|data| data.identity_data.as_ref());
-        let value = identity_value(answer, data, schema);
+        let value = identity_value(verdict, data, schema);
         if value.is_null() {
             if expected == Expected::Complete {
                 let detail = format!("{} has no identity", target.address);
-                answer.breach(Rule::IdentityPresent, "", detail);
+                verdict.violate(Rule::IdentityPresent, "", detail);
             }
             return None;
         }
@@ -114,13 +114,13 @@ impl Core {
         if let Some(path) = unknown
             && (expected == Expected::Complete || prior.is_some())
         {
-            answer.breach(Rule::IdentityKnown, &path, "is unknown");
+            verdict.violate(Rule::IdentityKnown, &path, "is unknown");
         } else if let Some(prior) = prior
             && !self.identities_change
             && !keeps(prior, &value)
         {
             let detail = format!("was {prior}, but now {value}");
-            answer.breach(Rule::IdentityStable, "", detail);
+            verdict.violate(Rule::IdentityStable, "", detail);
         }
         Some(value)
     }
@@ -170,11 +170,11 @@ impl Core {
 }
 
 fn identity_value(
-    answer: &mut Answer,
+    verdict: &mut Verdict,
     data: Option<&wire::DynamicValue>,
     schema: &IdentitySchema,
 ) -> Value {
-    answer.value_by(Rule::IdentityFits, data, &schema.ty())
+    verdict.value_by(Rule::IdentityFits, data, &schema.ty())
 }
 
 /// Whether `now` has all that was known before. Parts that were null may have been filled in.

@@ -1,8 +1,8 @@
 //! Importing an object that exists already.
 
-use super::answer::Answer;
 use super::identity::Expected;
 use super::target::Target;
+use super::verdict::Verdict;
 use super::{Core, Failure, Instance};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::to_json;
@@ -64,12 +64,12 @@ impl Core {
             .import_resource_state(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        if answer.has_errors() {
-            return answer.finish().map(|_| ());
+        let mut verdict = Verdict::new(&response.diagnostics);
+        if verdict.has_errors() {
+            return verdict.finish().map(|_| ());
         }
-        if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
-            answer.finish()?;
+        if let Some(reason) = verdict.deferral(response.deferred.as_ref(), self.deferrals) {
+            verdict.finish()?;
             return Err(Failure::Refused(format!(
                 "the import is deferred: {reason:?}"
             )));
@@ -80,24 +80,24 @@ impl Core {
                 None => "nothing was imported".to_owned(),
                 Some(other) => format!("an object of type {:?} was imported", other.type_name),
             };
-            answer.breach(Rule::ImportOne, "", detail);
-            return answer.finish().map(|_| ());
+            verdict.violate(Rule::ImportOne, "", detail);
+            return verdict.finish().map(|_| ());
         };
         let block = &target.schema.block;
-        let value = answer.value(imported.state.as_ref(), &block.ty());
-        if value.is_null() && answer.violations.is_empty() {
-            answer.breach(Rule::ImportOne, "", "the imported object is null");
+        let value = verdict.value(imported.state.as_ref(), &block.ty());
+        if value.is_null() && verdict.violations.is_empty() {
+            verdict.violate(Rule::ImportOne, "", "the imported object is null");
         }
-        no_unknowns(Rule::ImportKnown, &value, &mut answer.violations);
-        write_only_null(block, &value, &mut answer.violations);
+        no_unknowns(Rule::ImportKnown, &value, &mut verdict.violations);
+        write_only_null(block, &value, &mut verdict.violations);
         let identity = self.check_identity(
             &target,
-            &mut answer,
+            &mut verdict,
             imported.identity.as_ref(),
             None,
             Expected::Complete,
         );
-        answer.finish()?;
+        verdict.finish()?;
         let private = imported.private.clone();
         let read = self.read(&target, &value, private, identity).await?;
         if read.state.is_null() {

@@ -1,7 +1,7 @@
-//! Listing what exists.
+//! Runs a list resource as `terraform query` would, and checks each result.
 
-use super::answer::{Answer, dynamic};
 use super::identity::Expected;
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure, Message};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::Value;
@@ -76,7 +76,7 @@ impl Core {
             ),
         };
         let response = self.client.validate_list_resource_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::list_resource::Request {
             type_name: type_name.to_owned(),
             config: dynamic(&config, &ty),
@@ -84,32 +84,32 @@ impl Core {
             limit,
         };
         let mut stream = self.client.list_resource(request).await?.into_inner();
-        let mut all = Answer::default();
+        let mut all = Verdict::default();
         while let Some(event) = stream.message().await? {
-            let mut answer = Answer::new(&event.diagnostic);
-            if answer.has_errors() {
+            let mut verdict = Verdict::new(&event.diagnostic);
+            if verdict.has_errors() {
                 // An error ends the listing.
-                all.absorb(answer);
+                all.absorb(verdict);
                 break;
             }
             let is_only_a_warning = !event.diagnostic.is_empty()
                 && event.identity.is_none()
                 && event.resource_object.is_none();
             if is_only_a_warning {
-                all.absorb(answer);
+                all.absorb(verdict);
                 continue;
             }
             if listed.len() as i64 >= limit {
-                answer.breach(
+                verdict.violate(
                     Rule::ListLimit,
                     "",
                     format!("more than {limit} objects were returned"),
                 );
-                all.absorb(answer);
+                all.absorb(verdict);
                 break;
             }
             let identity = event.identity.as_ref();
-            let mut checked = Answer::default();
+            let mut checked = Verdict::default();
             let identity =
                 self.check_identity(&target, &mut checked, identity, None, Expected::Complete);
             // A missing identity of a listed object has a rule of its own.
@@ -118,20 +118,20 @@ impl Core {
                     violation.rule = Rule::ListIdentity;
                     violation.detail = format!("{:?} has no identity", event.display_name);
                 }
-                answer.violations.push(violation);
+                verdict.violations.push(violation);
             }
             let object = event.resource_object.as_ref();
             if include && object.is_none() {
                 let detail = format!("{:?} was returned without its object", event.display_name);
-                answer.breach(Rule::ListObject, "", detail);
+                verdict.violate(Rule::ListObject, "", detail);
             }
             let block = &target.schema.block;
-            let object = object.map(|object| answer.value(Some(object), &block.ty()));
+            let object = object.map(|object| verdict.value(Some(object), &block.ty()));
             if let Some(object) = &object {
-                no_unknowns(Rule::ReadKnown, object, &mut answer.violations);
-                write_only_null(block, object, &mut answer.violations);
+                no_unknowns(Rule::ReadKnown, object, &mut verdict.violations);
+                write_only_null(block, object, &mut verdict.violations);
             }
-            all.absorb(answer);
+            all.absorb(verdict);
             listed.push(Listed {
                 identity: identity.unwrap_or(Value::Null),
                 display_name: event.display_name,

@@ -1,7 +1,8 @@
-//! The core: takes configurations through Terraform's steps and keeps the state.
+//! A simulated Terraform core: sends a provider the RPCs of validate, plan, apply, refresh, import and destroy, keeps
+//! the state, and checks each response against the `rules`. Each submodule adds the methods of one operation to
+//! [`Core`].
 
 mod action;
-mod answer;
 mod apply;
 mod cycle;
 mod data_source;
@@ -23,6 +24,7 @@ mod replace;
 mod state;
 mod state_store;
 mod target;
+mod verdict;
 
 pub use cycle::{Cycle, CycleFailure};
 pub(crate) use cycle::{differences, is_below, unchanged};
@@ -39,16 +41,16 @@ pub use state::Instance;
 pub use state_store::Store;
 
 use crate::channel::{Channel, MESSAGE_LIMIT};
-use crate::process::{Process, Program, by_hand};
+use crate::process::{Process, Program, check_run_by_hand};
 use crate::schema::{self, Schema, Schemas};
 use crate::value::Value;
-use answer::{Answer, dynamic};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::path::Path;
 use target::canonical;
 use tfplugin6::proto as wire;
 use tokio::net::UnixStream;
+use verdict::{Verdict, dynamic};
 use wire::provider_client::ProviderClient;
 use wire::provider_server::Provider;
 
@@ -92,7 +94,7 @@ impl Core {
         let channel = Channel::in_process(service)
             .await
             .map_err(Failure::Connection)?;
-        Self::over(channel, None).await
+        Self::with_channel(channel, None).await
     }
 
     /// As [`Core::attach`], but faster, because messages are not sent over HTTP/2.
@@ -100,7 +102,7 @@ impl Core {
     /// # Errors
     /// Schemas that break rules.
     pub async fn direct(service: impl Provider) -> Result<Self, Failure> {
-        Self::over(Channel::direct(service), None).await
+        Self::with_channel(Channel::direct(service), None).await
     }
 
     /// Starts the provider `binary` as Terraform does, and checks its schemas.
@@ -117,7 +119,7 @@ impl Core {
     /// As for [`Core::start`].
     pub async fn start_with(binary: &Path, environment: &[(&str, &str)]) -> Result<Self, Failure> {
         let (process, channel) = Process::start(Program::new(binary, environment)).await?;
-        Self::over(channel, Some(process)).await
+        Self::with_channel(channel, Some(process)).await
     }
 
     /// Connects to a provider that was started with `--debug` and listens on `socket`, as Terraform
@@ -131,7 +133,7 @@ impl Core {
         let channel = Channel::connect(stream)
             .await
             .map_err(Failure::Connection)?;
-        Self::over(channel, None).await
+        Self::with_channel(channel, None).await
     }
 
     /// Runs the provider `binary` directly, as a user who does not know that it is a plugin would.
@@ -139,34 +141,34 @@ impl Core {
     /// # Errors
     /// A binary that does not start, or that does not explain that it is a plugin.
     pub async fn probe_by_hand(binary: &Path) -> Result<(), Failure> {
-        by_hand(Program::new(binary, &[])).await
+        check_run_by_hand(Program::new(binary, &[])).await
     }
 
-    async fn over(channel: Channel, process: Option<Process>) -> Result<Self, Failure> {
+    async fn with_channel(channel: Channel, process: Option<Process>) -> Result<Self, Failure> {
         let mut client = client(channel);
         let request = wire::get_provider_schema::Request {};
         let response = client.get_provider_schema(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        // It could not say what it has, so there is nothing to be judged.
-        if answer.has_errors() {
-            return Err(Failure::Errors(answer.messages));
+        let mut verdict = Verdict::new(&response.diagnostics);
+        // Without schemas there is nothing to check.
+        if verdict.has_errors() {
+            return Err(Failure::Errors(verdict.messages));
         }
-        let mut schemas = schema::decode(&response, &mut answer.violations);
+        let mut schemas = schema::decode(&response, &mut verdict.violations);
         let request = wire::get_resource_identity_schemas::Request {};
         match client.get_resource_identity_schemas(request).await {
             Ok(response) => {
                 let response = response.into_inner();
-                let mut identities = Answer::new(&response.diagnostics);
+                let mut identities = Verdict::new(&response.diagnostics);
                 schemas.identities =
                     schema::decode_identities(&response, &mut identities.violations);
-                answer.absorb(identities);
+                verdict.absorb(identities);
             }
-            // Only this tells Terraform that the provider has none.
+            // Terraform reads only this status as "no identities".
             Err(status) if status.code() == tonic::Code::Unimplemented => {}
             Err(status) => return Err(status.into()),
         }
-        schema::check(&schemas, &mut answer.violations);
-        answer.finish()?;
+        schema::check(&schemas, &mut verdict.violations);
+        verdict.finish()?;
         Ok(Self {
             client,
             schemas,
@@ -195,14 +197,14 @@ impl Core {
             config: dynamic(&config, &ty),
         };
         let response = self.client.validate_provider_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::configure_provider::Request {
             terraform_version: TERRAFORM_VERSION.to_owned(),
             config: dynamic(&config, &ty),
             client_capabilities: self.capabilities(),
         };
         let response = self.client.configure_provider(request).await?.into_inner();
-        let warnings = Answer::new(&response.diagnostics).finish()?;
+        let warnings = Verdict::new(&response.diagnostics).finish()?;
         self.configured = true;
         Ok(warnings)
     }

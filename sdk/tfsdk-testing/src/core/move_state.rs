@@ -1,7 +1,7 @@
-//! Objects that come from other resource types and other providers.
+//! Moves an object from another resource type or provider, as a `moved` block would, and checks the result.
 
-use super::answer::Answer;
 use super::identity::Expected;
+use super::verdict::Verdict;
 use super::{Core, Failure, Instance};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::{Value, to_json};
@@ -35,21 +35,21 @@ impl Core {
             let why = "the provider does not announce support for moving state";
             return Err(Failure::Refused(why.to_owned()));
         }
-        let (mut answer, response) = self.ask_to_move(&target.type_name, from).await?;
+        let (mut verdict, response) = self.ask_to_move(&target.type_name, from).await?;
         let block = &target.schema.block;
-        let value = answer.value(response.target_state.as_ref(), &block.ty());
+        let value = verdict.value(response.target_state.as_ref(), &block.ty());
         let mut identity = None;
-        if !answer.has_errors() && answer.violations.is_empty() {
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if value.is_null() {
                 let detail = "is null: Terraform would silently create it again";
-                answer.breach(Rule::MoveKept, "", detail);
+                verdict.violate(Rule::MoveKept, "", detail);
             }
-            no_unknowns(Rule::MoveKnown, &value, &mut answer.violations);
-            write_only_null(block, &value, &mut answer.violations);
+            no_unknowns(Rule::MoveKnown, &value, &mut verdict.violations);
+            write_only_null(block, &value, &mut verdict.violations);
             let data = response.target_identity.as_ref();
-            identity = self.check_identity(&target, &mut answer, data, None, Expected::Planned);
+            identity = self.check_identity(&target, &mut verdict, data, None, Expected::Planned);
         }
-        answer.finish()?;
+        verdict.finish()?;
         let stored = Instance {
             schema_version: target.schema.version,
             attributes: to_json(&value),
@@ -72,24 +72,24 @@ impl Core {
     ) -> Result<(), Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;
-        let (mut answer, response) = self.ask_to_move(&target.type_name, from).await?;
-        if answer.has_errors() && answer.violations.is_empty() {
+        let (mut verdict, response) = self.ask_to_move(&target.type_name, from).await?;
+        if verdict.has_errors() && verdict.violations.is_empty() {
             return Ok(());
         }
-        let value = answer.value(response.target_state.as_ref(), &target.schema.block.ty());
+        let value = verdict.value(response.target_state.as_ref(), &target.schema.block.ty());
         let detail = match value {
             Value::Null => "the provider returned neither a state nor an error".to_owned(),
             value => format!("it was accepted as {value}"),
         };
-        answer.breach(Rule::MoveRefused, "", detail);
-        answer.finish().map(|_| ())
+        verdict.violate(Rule::MoveRefused, "", detail);
+        verdict.finish().map(|_| ())
     }
 
     async fn ask_to_move(
         &mut self,
         type_name: &str,
         from: &Source,
-    ) -> Result<(Answer, wire::move_resource_state::Response), Failure> {
+    ) -> Result<(Verdict, wire::move_resource_state::Response), Failure> {
         let request = wire::move_resource_state::Request {
             source_provider_address: from.provider.clone(),
             source_type_name: from.type_name.clone(),
@@ -103,6 +103,6 @@ impl Core {
             ..Default::default()
         };
         let response = self.client.move_resource_state(request).await?.into_inner();
-        Ok((Answer::new(&response.diagnostics), response))
+        Ok((Verdict::new(&response.diagnostics), response))
     }
 }

@@ -1,9 +1,9 @@
-//! Planning one resource.
+//! Validates and plans one resource as Terraform would, checks the provider's plan, and derives the action.
 
-use super::answer::{Answer, dynamic};
 use super::identity::Expected;
 use super::replace::replaced_paths;
 use super::target::Target;
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Deferral, Failure, Message};
 use crate::proposed::proposed;
 use crate::rules::{Rule, plan_valid, write_only_null};
@@ -83,7 +83,7 @@ impl Plan {
     }
 }
 
-/// One answer of `PlanResourceChange`.
+/// A checked response of `PlanResourceChange`.
 pub(super) struct Planned {
     pub state: Value,
     pub private: Bytes,
@@ -117,7 +117,7 @@ impl Core {
             client_capabilities,
         };
         let response = self.client.validate_resource_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()
+        Verdict::new(&response.into_inner().diagnostics).finish()
     }
 
     /// Refreshes the object at `address` and plans the change to `config`.
@@ -152,10 +152,10 @@ impl Core {
         let mut planned = self
             .plan_change(&target, &prior, &config, prior_private)
             .await?;
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         let replace_paths =
-            replaced_paths(&planned.replace_paths, &prior, &planned.state, &mut answer);
-        answer.finish()?;
+            replaced_paths(&planned.replace_paths, &prior, &planned.state, &mut verdict);
+        verdict.finish()?;
         let action = if tainted {
             Action::Replace
         } else if prior.is_null() {
@@ -172,7 +172,7 @@ impl Core {
             planned = self
                 .plan_change(&target, &Value::Null, &config, private)
                 .await?;
-            // Terraform shows only those of the first plan.
+            // Terraform shows only the warnings of the first plan.
             planned.warnings = warnings;
         }
         Ok(Plan {
@@ -217,34 +217,34 @@ impl Core {
             .plan_resource_change(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        if answer.has_errors() {
+        let mut verdict = Verdict::new(&response.diagnostics);
+        if verdict.has_errors() {
             // Terraform does not look at the state that comes with an error.
-            answer.finish()?;
+            verdict.finish()?;
             return Err(Failure::Refused("the plan failed".to_owned()));
         }
         if response.legacy_type_system {
-            answer.breach(Rule::LegacyTypeSystem, "", "it is switched on");
+            verdict.violate(Rule::LegacyTypeSystem, "", "it is switched on");
         }
-        let deferral = answer.deferral(response.deferred.as_ref(), self.deferrals);
-        let planned = answer.value(response.planned_state.as_ref(), &ty);
+        let deferral = verdict.deferral(response.deferred.as_ref(), self.deferrals);
+        let planned = verdict.value(response.planned_state.as_ref(), &ty);
         let mut identity = None;
-        if answer.violations.is_empty() {
-            let found = &mut answer.violations;
+        if verdict.violations.is_empty() {
+            let found = &mut verdict.violations;
             write_only_null(block, &planned, found);
             if config.is_null() {
                 if !planned.is_null() {
-                    answer.breach(Rule::PlanDestroyNull, "", format!("planned as {planned}"));
+                    verdict.violate(Rule::PlanDestroyNull, "", format!("planned as {planned}"));
                 }
             } else {
                 plan_valid(block, prior, config, &planned, found);
                 let kept = prior_private.is_empty() || !response.planned_private.is_empty();
                 if !kept && !prior.is_null() {
-                    answer.breach(Rule::PlanPrivateKept, "", "the plan has dropped it");
+                    verdict.violate(Rule::PlanPrivateKept, "", "the plan has dropped it");
                 }
                 identity = self.check_identity(
                     target,
-                    &mut answer,
+                    &mut verdict,
                     response.planned_identity.as_ref(),
                     prior_identity.as_ref(),
                     Expected::Planned,
@@ -255,7 +255,7 @@ impl Core {
             state: planned,
             private: response.planned_private,
             replace_paths: response.requires_replace,
-            warnings: answer.finish()?,
+            warnings: verdict.finish()?,
             deferral,
             identity,
         })

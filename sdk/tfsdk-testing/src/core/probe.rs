@@ -1,6 +1,7 @@
-//! Questions that Terraform asks rarely, or whose wrong answers it does not notice.
+//! Probes: extra checks of provider behaviour that Terraform rarely exercises or does not verify, such as a state from
+//! another release, an old client, or the state after a failure.
 
-use super::answer::Answer;
+use super::verdict::Verdict;
 use super::{Core, Failure, Refreshed};
 use crate::rules::Rule;
 use crate::value::to_json;
@@ -20,10 +21,10 @@ impl Core {
             return Err(Failure::Refused(format!("{address} is not in the state")));
         };
         let value = self.stored_value(&target, &instance).await?;
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         if to_json(&value) != instance.attributes {
             let detail = format!("{} was read as {value}", instance.attributes);
-            answer.breach(Rule::UpgradeSame, "", detail);
+            verdict.violate(Rule::UpgradeSame, "", detail);
         }
         let parsed = ExactJson::parse(&instance.attributes);
         let mut json = parsed.map_err(|error| Failure::Refused(error.to_string()))?;
@@ -39,11 +40,11 @@ impl Core {
             Ok(same) if same == value => {}
             Ok(other) => {
                 let detail = format!("{} was read as {other}", stored.attributes);
-                answer.breach(Rule::UpgradeLenient, "", detail);
+                verdict.violate(Rule::UpgradeLenient, "", detail);
             }
-            Err(failure) => answer.breach(Rule::UpgradeLenient, "", failure.to_string()),
+            Err(failure) => verdict.violate(Rule::UpgradeLenient, "", failure.to_string()),
         }
-        answer.finish().map(|_| ())
+        verdict.finish().map(|_| ())
     }
 
     /// Validates a configuration with write-only values as a client that would store them.
@@ -59,11 +60,11 @@ impl Core {
             Err(Failure::Errors(_)) => Ok(()),
             Err(other) => Err(other),
             Ok(_) => {
-                let mut answer = Answer::default();
+                let mut verdict = Verdict::default();
                 let detail =
                     "a write-only value was accepted from a client without write-only support";
-                answer.breach(Rule::WriteOnlyOldClient, "", detail);
-                answer.finish().map(|_| ())
+                verdict.violate(Rule::WriteOnlyOldClient, "", detail);
+                verdict.finish().map(|_| ())
             }
         }
     }
@@ -75,13 +76,13 @@ impl Core {
     /// The rules that the provider broke when it failed.
     pub async fn probe_failure(&mut self, address: &str, exists: Existence) -> Result<(), Failure> {
         let target = self.target(address)?;
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         let Some(stored) = self.instances.get(&target.address).cloned() else {
             if exists == Existence::Present {
                 let detail = format!("{address} was created, but is not in the state");
-                answer.breach(Rule::FailureRecorded, "", detail);
+                verdict.violate(Rule::FailureRecorded, "", detail);
             }
-            return answer.finish().map(|_| ());
+            return verdict.finish().map(|_| ());
         };
         let before = self.stored_value(&target, &stored).await?;
         if self.refresh(address).await? == Refreshed::Changed {
@@ -93,9 +94,9 @@ impl Core {
                 "the state had {}, but a read returns {found}",
                 to_json(&before)
             );
-            answer.breach(Rule::FailureTruthful, "", detail);
+            verdict.violate(Rule::FailureTruthful, "", detail);
         }
-        answer.finish().map(|_| ())
+        verdict.finish().map(|_| ())
     }
 }
 

@@ -1,4 +1,4 @@
-//! The life of a state in a store, as Terraform lives it.
+//! Tests a provider's state store by taking one state through the operations that Terraform uses.
 
 use super::state_store::Store;
 use super::{Core, Failure};
@@ -17,10 +17,10 @@ impl Core {
         }
         let lock = self.lock_state(store, state_id, "plan").await?;
         let second = self.lock_state(store, state_id, "apply").await;
-        refused(second, "a locked state was locked again")?;
+        expect_error(second, "a locked state was locked again")?;
         let other = format!("not {lock}");
         let opened = self.unlock_state(store, state_id, &other).await;
-        refused(opened, "the state was unlocked with the wrong lock ID")?;
+        expect_error(opened, "the state was unlocked with the wrong lock ID")?;
         let several = b"0123456789".repeat(store.chunk_size / 4 + 1);
         for state in [&b"{}"[..], &several] {
             self.write_state(store, state_id, state).await?;
@@ -83,8 +83,8 @@ fn breach(rule: Rule, detail: impl Into<String>) -> Result<(), Failure> {
     Err(Failure::Violations(vec![Violation::new(rule, "", detail)]))
 }
 
-/// What must fail with an error of the provider.
-fn refused<T>(outcome: Result<T, Failure>, detail: &str) -> Result<(), Failure> {
+/// Expects a lock operation to fail with a provider error.
+fn expect_error<T>(outcome: Result<T, Failure>, detail: &str) -> Result<(), Failure> {
     match outcome {
         Err(Failure::Errors(_)) => Ok(()),
         Err(other) => Err(other),

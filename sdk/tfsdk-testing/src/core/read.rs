@@ -1,8 +1,8 @@
-//! Reading what is stored and what is really there.
+//! Upgrades a stored state and refreshes it as Terraform would, and checks the provider's responses.
 
-use super::answer::{Answer, dynamic};
 use super::identity::Expected;
 use super::target::Target;
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure, Instance};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::{Value, to_json};
@@ -19,7 +19,7 @@ pub enum Refreshed {
     Gone,
 }
 
-/// What a read gave.
+/// A checked response of `ReadResource`.
 pub(super) struct ReadObject {
     pub state: Value,
     pub private: bytes::Bytes,
@@ -98,36 +98,36 @@ impl Core {
             ..Default::default()
         };
         let response = self.client.read_resource(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        let deferral = answer.deferral(response.deferred.as_ref(), self.deferrals);
-        if deferral.is_some() && !answer.has_errors() {
-            // What is stored stays until the read can be made.
-            answer.finish()?;
+        let mut verdict = Verdict::new(&response.diagnostics);
+        let deferral = verdict.deferral(response.deferred.as_ref(), self.deferrals);
+        if deferral.is_some() && !verdict.has_errors() {
+            // A deferred read keeps the prior state.
+            verdict.finish()?;
             return Ok(ReadObject {
                 state: prior.clone(),
                 private,
                 identity,
             });
         }
-        let value = answer.value(response.new_state.as_ref(), &ty);
+        let value = verdict.value(response.new_state.as_ref(), &ty);
         let mut new_identity = None;
-        if !answer.has_errors() {
-            no_unknowns(Rule::ReadKnown, &value, &mut answer.violations);
-            write_only_null(block, &value, &mut answer.violations);
+        if !verdict.has_errors() {
+            no_unknowns(Rule::ReadKnown, &value, &mut verdict.violations);
+            write_only_null(block, &value, &mut verdict.violations);
             if !private.is_empty() && response.private.is_empty() && !value.is_null() {
-                answer.breach(Rule::ReadPrivateKept, "", "the read has dropped it");
+                verdict.violate(Rule::ReadPrivateKept, "", "the read has dropped it");
             }
             if !value.is_null() {
                 new_identity = self.check_identity(
                     target,
-                    &mut answer,
+                    &mut verdict,
                     response.new_identity.as_ref(),
                     identity.as_ref(),
                     Expected::Complete,
                 );
             }
         }
-        self.read_warnings = answer.finish()?;
+        self.read_warnings = verdict.finish()?;
         Ok(ReadObject {
             state: value,
             private: response.private,
@@ -162,17 +162,17 @@ impl Core {
             .upgrade_resource_state(request)
             .await?
             .into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        let value = answer.value(response.upgraded_state.as_ref(), &schema.block.ty());
-        if !answer.has_errors() && answer.violations.is_empty() {
+        let mut verdict = Verdict::new(&response.diagnostics);
+        let value = verdict.value(response.upgraded_state.as_ref(), &schema.block.ty());
+        if !verdict.has_errors() && verdict.violations.is_empty() {
             if value.is_null() {
                 let detail = "is null: Terraform would silently create it again";
-                answer.breach(Rule::UpgradeKept, "", detail);
+                verdict.violate(Rule::UpgradeKept, "", detail);
             }
-            no_unknowns(Rule::UpgradeKnown, &value, &mut answer.violations);
-            write_only_null(&schema.block, &value, &mut answer.violations);
+            no_unknowns(Rule::UpgradeKnown, &value, &mut verdict.violations);
+            write_only_null(&schema.block, &value, &mut verdict.violations);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(value)
     }
 }

@@ -1,19 +1,19 @@
-//! Which of the paths that the provider names really replace the object.
+//! Decides which of a plan's `requires_replace` paths force replacement: as in Terraform, only those whose value
+//! changes.
 
-use super::answer::Answer;
 use super::failure::path;
+use super::verdict::Verdict;
 use crate::rules::Rule;
 use crate::value::Value;
 use tfplugin6::proto as wire;
 use wire::attribute_path::step::Selector;
 
-/// The paths whose value changes. A path that is in neither object is a breach; on create no
-/// path counts.
+/// The paths whose value changes. A path that is in neither object is a violation. Empty for a create.
 pub(super) fn replaced_paths(
     paths: &[wire::AttributePath],
     prior: &Value,
     planned: &Value,
-    answer: &mut Answer,
+    verdict: &mut Verdict,
 ) -> Vec<String> {
     if prior.is_null() {
         return Vec::new();
@@ -24,7 +24,7 @@ pub(super) fn replaced_paths(
         match (find(prior, candidate), find(planned, candidate)) {
             (None, None) => {
                 let detail = "neither the prior nor the planned object has it";
-                answer.breach(Rule::PlanReplacePath, &text, detail);
+                verdict.violate(Rule::PlanReplacePath, &text, detail);
             }
             (before, after) => {
                 let before = before.unwrap_or(&Value::Null);

@@ -1,4 +1,4 @@
-//! What is kept of a resource between steps, as in a state file.
+//! A resource instance in the simulated Terraform state.
 
 use bytes::Bytes;
 use serde_json::Value as Json;

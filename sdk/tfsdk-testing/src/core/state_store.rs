@@ -1,6 +1,6 @@
-//! State stores: where Terraform keeps its own state.
+//! Calls a provider's state store RPCs as Terraform would, and checks chunks, locks and lists.
 
-use super::answer::{Answer, dynamic};
+use super::verdict::{Verdict, dynamic};
 use super::{Core, Failure};
 use crate::rules::Rule;
 use futures_util::stream;
@@ -38,7 +38,7 @@ impl Core {
             config: dynamic(&config, &ty),
         };
         let response = self.client.validate_state_store_config(request).await?;
-        Answer::new(&response.into_inner().diagnostics).finish()?;
+        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let asked = i64::try_from(chunk_size).unwrap_or(i64::MAX);
         let request = wire::configure_state_store::Request {
             type_name: type_name.to_owned(),
@@ -47,14 +47,14 @@ impl Core {
         };
         let response = self.client.configure_state_store(request).await?;
         let response = response.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
+        let mut verdict = Verdict::new(&response.diagnostics);
         let agreed = response.capabilities.map_or(0, |store| store.chunk_size);
-        if !answer.has_errors() && !(1..=asked).contains(&agreed) {
+        if !verdict.has_errors() && !(1..=asked).contains(&agreed) {
             let detail =
                 format!("chunks of {asked} bytes were requested, but the provider chose {agreed}");
-            answer.breach(Rule::StoreChunkSize, "", detail);
+            verdict.violate(Rule::StoreChunkSize, "", detail);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(Store {
             type_name: type_name.to_owned(),
             chunk_size: usize::try_from(agreed).unwrap_or(usize::MAX),
@@ -75,11 +75,11 @@ impl Core {
             state_id: state_id.to_owned(),
         };
         let mut stream = self.client.read_state_bytes(request).await?.into_inner();
-        let mut answer = Answer::default();
+        let mut verdict = Verdict::default();
         let mut state = Vec::new();
         let mut total = 0;
         while let Some(chunk) = stream.message().await? {
-            answer.absorb(Answer::new(&chunk.diagnostics));
+            verdict.absorb(Verdict::new(&chunk.diagnostics));
             if chunk.bytes.is_empty() {
                 continue;
             }
@@ -87,14 +87,14 @@ impl Core {
             let wrong = wrong_chunk(&chunk, state.len(), store.chunk_size);
             state.extend_from_slice(&chunk.bytes);
             if let Some(detail) = wrong {
-                answer.breach(Rule::StoreChunks, "", detail);
+                verdict.violate(Rule::StoreChunks, "", detail);
             }
         }
-        if !answer.has_errors() && length(state.len()) != total {
+        if !verdict.has_errors() && length(state.len()) != total {
             let detail = format!("received {} of {total} bytes", state.len());
-            answer.breach(Rule::StoreChunks, "", detail);
+            verdict.violate(Rule::StoreChunks, "", detail);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok((!state.is_empty()).then_some(state))
     }
 
@@ -129,8 +129,8 @@ impl Core {
             })
             .collect();
         let response = self.client.write_state_bytes(stream::iter(chunks)).await?;
-        let answer = Answer::new(&response.into_inner().diagnostics);
-        answer.finish().map(|_| ())
+        let verdict = Verdict::new(&response.into_inner().diagnostics);
+        verdict.finish().map(|_| ())
     }
 
     /// Locks a state for an operation. Returns the lock ID.
@@ -149,11 +149,11 @@ impl Core {
             operation: operation.to_owned(),
         };
         let response = self.client.lock_state(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
-        if !answer.has_errors() && response.lock_id.is_empty() {
-            answer.breach(Rule::StoreLock, "", "the lock has no ID");
+        let mut verdict = Verdict::new(&response.diagnostics);
+        if !verdict.has_errors() && response.lock_id.is_empty() {
+            verdict.violate(Rule::StoreLock, "", "the lock has no ID");
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(response.lock_id)
     }
 
@@ -173,7 +173,7 @@ impl Core {
             lock_id: lock_id.to_owned(),
         };
         let response = self.client.unlock_state(request).await?.into_inner();
-        Answer::new(&response.diagnostics).finish().map(|_| ())
+        Verdict::new(&response.diagnostics).finish().map(|_| ())
     }
 
     /// The ids of all states.
@@ -184,15 +184,15 @@ impl Core {
         let type_name = store.type_name.clone();
         let request = wire::get_states::Request { type_name };
         let response = self.client.get_states(request).await?.into_inner();
-        let mut answer = Answer::new(&response.diagnostics);
+        let mut verdict = Verdict::new(&response.diagnostics);
         let mut once = response.state_id.clone();
         once.sort();
         once.dedup();
         if once.len() != response.state_id.len() {
             let detail = format!("{:?} lists a state twice", response.state_id);
-            answer.breach(Rule::StoreListed, "", detail);
+            verdict.violate(Rule::StoreListed, "", detail);
         }
-        answer.finish()?;
+        verdict.finish()?;
         Ok(response.state_id)
     }
 
@@ -206,7 +206,7 @@ impl Core {
             state_id: state_id.to_owned(),
         };
         let response = self.client.delete_state(request).await?.into_inner();
-        Answer::new(&response.diagnostics).finish().map(|_| ())
+        Verdict::new(&response.diagnostics).finish().map(|_| ())
     }
 }
 

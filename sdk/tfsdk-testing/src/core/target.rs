@@ -1,4 +1,4 @@
-//! The resource that a call is about.
+//! Resolves a resource address, such as `kiosk_drink.tea`, to its type and schema.
 
 use super::{Core, Failure};
 use crate::schema::Schema;
@@ -33,7 +33,7 @@ impl Core {
     }
 }
 
-/// The address as Terraform prints it; what is no address stays as it is.
+/// The address as Terraform prints it. An invalid one is returned unchanged.
 pub(super) fn canonical(address: &str) -> String {
     Address::parse(address).map_or_else(|_| address.to_owned(), |parsed| parsed.to_string())
 }

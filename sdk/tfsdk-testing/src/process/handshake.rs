@@ -1,10 +1,9 @@
-//! The one line that a plugin prints.
+//! Parses and checks the go-plugin handshake line that a provider prints at startup.
 
 use crate::rules::{Rule, Violation};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 
-/// What the line says.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Handshake {
     pub network: String,

@@ -16,12 +16,12 @@ use tokio::process::{Child, Command};
 use tokio::time::timeout;
 use tonic::codegen::http::uri::PathAndQuery;
 
-/// Terraform's cookie: what tells a plugin that a plugin host starts it.
+/// The go-plugin magic cookie, by which a provider knows that Terraform started it.
 const COOKIE: &str = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
 const START: Duration = Duration::from_secs(60);
 const STOP: Duration = Duration::from_secs(2);
 
-/// What is started, and with which further environment variables.
+/// A provider binary, with additional environment variables.
 #[derive(Clone, Debug)]
 pub(crate) struct Program {
     binary: PathBuf,
@@ -37,7 +37,7 @@ impl Program {
         }
     }
 
-    /// The environment of a plugin, but for what only Terraform sets.
+    /// The command with a plugin's environment, except the cookie and the client certificate.
     fn command(&self) -> Command {
         let mut command = Command::new(&self.binary);
         command
@@ -121,7 +121,7 @@ impl Process {
     /// # Errors
     /// A provider that does not end in order.
     pub(crate) async fn shut_down(mut self) -> Result<(), Failure> {
-        // The answer may be lost when the process ends at once.
+        // The response may be lost if the process exits at once.
         let mut grpc = tonic::client::Grpc::new(self.channel.clone());
         if grpc.ready().await.is_ok() {
             let path = PathAndQuery::from_static("/plugin.GRPCController/Shutdown");
@@ -138,11 +138,11 @@ impl Process {
     }
 }
 
-/// Starts the provider as a person would, without Terraform's cookie.
+/// Checks that the provider, started without the cookie, explains itself and exits with 1.
 ///
 /// # Errors
-/// A binary that does not start, or that takes the person for Terraform.
-pub(crate) async fn by_hand(program: Program) -> Result<(), Failure> {
+/// The binary does not start, or behaves otherwise.
+pub(crate) async fn check_run_by_hand(program: Program) -> Result<(), Failure> {
     let child = program
         .command()
         .env_remove("TF_PLUGIN_MAGIC_COOKIE")

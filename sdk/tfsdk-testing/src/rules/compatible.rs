@@ -1,4 +1,5 @@
-//! Whether an object is what was planned: after apply, and for the plan made at apply.
+//! Checks that an object is consistent with its plan, as Terraform does for the result of an apply and for the final
+//! plan made during apply.
 
 use super::{Rule, Violation};
 use crate::schema::{Block, BlockNesting};
@@ -92,7 +93,7 @@ impl Check<'_> {
         }
     }
 
-    /// The pairs with the same key; the others are breaches.
+    /// Pairs the entries with the same key, and reports the others.
     fn keys(
         &mut self,
         planned: &Value,

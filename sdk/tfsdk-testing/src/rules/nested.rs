@@ -10,7 +10,7 @@ pub struct Pair<'a> {
     pub planned: &'a Value,
 }
 
-/// Pairs lists by index and maps by key; an error tells what has no partner.
+/// Pairs lists by index and maps by key. Fails if the config and the plan differ in length or keys.
 pub fn pairs<'a>(
     prior: &'a Value,
     config: &'a Value,

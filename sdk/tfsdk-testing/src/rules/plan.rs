@@ -1,4 +1,4 @@
-//! What a plan may be, given the configuration and the prior state.
+//! Checks a provider's planned state against the config and the prior state, as Terraform does.
 
 use super::nested::pairs;
 use super::{Rule, Violation};
@@ -24,7 +24,7 @@ impl<'a> Triple<'a> {
     }
 }
 
-/// Checks `planned` against plan rules 1 to 6.
+/// Checks `planned` against plan rules 1 to 6 in the table of [`rules`](crate::rules).
 pub fn plan_valid(
     block: &Block,
     prior: &Value,
@@ -40,7 +40,7 @@ pub fn plan_valid(
     block_valid(block, triple, "", found);
 }
 
-fn existence(triple: Triple<'_>, path: &str, found: &mut Vec<Violation>) -> bool {
+fn check_existence(triple: Triple<'_>, path: &str, found: &mut Vec<Violation>) -> bool {
     let detail = match (triple.config.is_null(), triple.planned.is_null()) {
         (false, true) => "planned as absent, but configured",
         (true, false) => "planned, but not configured",
@@ -51,7 +51,7 @@ fn existence(triple: Triple<'_>, path: &str, found: &mut Vec<Violation>) -> bool
 }
 
 fn block_valid(block: &Block, triple: Triple<'_>, path: &str, found: &mut Vec<Violation>) {
-    if !existence(triple, path, found) {
+    if !check_existence(triple, path, found) {
         return;
     }
     if triple.planned.is_unknown() {
@@ -129,7 +129,7 @@ fn attribute_valid(
         config,
         planned,
     } = triple;
-    // Write-only values stand in the configuration and are null in the plan by their own rule.
+    // Write-only values are checked by their own rule.
     if attribute.write_only || planned.same(config) {
         return;
     }
@@ -164,7 +164,7 @@ fn attribute_valid(
 }
 
 fn nested_valid(nested: &Nested, triple: Triple<'_>, path: &str, found: &mut Vec<Violation>) {
-    if !existence(triple, path, found) {
+    if !check_existence(triple, path, found) {
         return;
     }
     if triple.planned.is_unknown() {
@@ -187,7 +187,7 @@ fn nested_valid(nested: &Nested, triple: Triple<'_>, path: &str, found: &mut Vec
                     config: pair.config,
                     planned: pair.planned,
                 };
-                if existence(triple, &path, found) {
+                if check_existence(triple, &path, found) {
                     attributes_valid(&nested.attributes, triple, &path, found);
                 }
             }

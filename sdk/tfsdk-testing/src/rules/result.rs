@@ -1,4 +1,4 @@
-//! Rules for every object that is stored.
+//! Checks that a state has no unknown and no write-only values.
 
 use super::{Rule, Violation};
 use crate::schema::{Attribute, Block, BlockNesting, Kind};

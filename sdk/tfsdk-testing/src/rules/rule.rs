@@ -1,4 +1,4 @@
-//! The rules' names.
+//! Names and describes each protocol rule that a provider can violate.
 
 use std::fmt;
 

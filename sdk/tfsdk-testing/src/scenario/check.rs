@@ -1,4 +1,4 @@
-//! What is expected of a step.
+//! Checks the expectations of a scenario step against its plan and the resulting state.
 
 use super::Check;
 use crate::core::{Instance, Plan, Refreshed};
@@ -15,7 +15,7 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    /// Whether the expectation is met; what was found instead.
+    /// Fails with what was found if the expectation is not met.
     pub fn meets(&self, check: &Check<'_>) -> Result<(), String> {
         match check {
             Check::Action(action) => {

@@ -1,4 +1,4 @@
-//! Going through the steps.
+//! Runs a scenario's steps on the simulated Terraform core, and stops at the first unmet expectation.
 
 use super::check::Outcome;
 use super::{Kind, Step};
@@ -26,7 +26,7 @@ impl fmt::Display for StepFailure {
     }
 }
 
-/// As `Display`: `unwrap` in a test shows what a person can read.
+/// As `Display`, so that `unwrap` in a test prints a readable message.
 impl fmt::Debug for StepFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{self}")
@@ -57,7 +57,7 @@ pub async fn run(core: &mut Core, steps: Vec<Step<'_>>) -> Result<(), StepFailur
             leaves_changes,
         } = step;
         let mut outcome = Outcome::default();
-        let done = act(core, &address, kind, &ignored, leaves_changes, &mut outcome).await;
+        let done = run_step(core, &address, kind, &ignored, leaves_changes, &mut outcome).await;
         match (done, &fails) {
             (Ok(()), None) => {}
             (Ok(()), Some(text)) => {
@@ -84,7 +84,7 @@ pub async fn run(core: &mut Core, steps: Vec<Step<'_>>) -> Result<(), StepFailur
     Ok(())
 }
 
-async fn act(
+async fn run_step(
     core: &mut Core,
     address: &str,
     kind: Kind<'_>,
@@ -101,7 +101,7 @@ async fn act(
             if let Some(plan) = &outcome.plan {
                 core.apply_plan(plan, config.clone()).await?;
             }
-            settled(&core.plan(address, config).await?, leaves_changes)?;
+            check_next_plan(&core.plan(address, config).await?, leaves_changes)?;
         }
         Kind::Refresh => outcome.refreshed = Some(core.refresh(address).await?),
         Kind::Import(id) => import(core, address, &id, ignored).await?,
@@ -114,7 +114,7 @@ async fn act(
     Ok(())
 }
 
-fn settled(again: &Plan, leaves_changes: bool) -> Result<(), Failure> {
+fn check_next_plan(again: &Plan, leaves_changes: bool) -> Result<(), Failure> {
     match (unchanged(again), leaves_changes) {
         (Ok(()), true) => {
             let why = "the plan after the apply was expected to have changes, but is empty";

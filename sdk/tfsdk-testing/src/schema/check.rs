@@ -1,4 +1,4 @@
-//! The rules that schemas follow. One breach makes a whole provider unusable.
+//! Checks a provider's schemas against Terraform's rules. One violation makes the whole provider unusable.
 
 use super::{Attribute, Block, BlockNesting, Kind, Nesting, Schema, Schemas};
 use crate::rules::{Rule, Violation};

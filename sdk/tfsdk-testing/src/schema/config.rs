@@ -86,7 +86,7 @@ fn read_attributes(
     let mut object = BTreeMap::new();
     for (name, attribute) in attributes {
         let json = members.get(name).unwrap_or(&Json::Null);
-        // An explicit null counts as given; what it means is for the provider to say.
+        // An explicit null counts as set; the provider decides whether it is valid.
         if attribute.required && !members.contains_key(name) {
             return Err(format!("{name}: Missing required argument"));
         }
@@ -99,7 +99,7 @@ fn read_attributes(
 fn read_attribute(attribute: &Attribute, json: &Json) -> Result<Value, String> {
     let Kind::Nested(nested) = &attribute.kind else {
         let ty = attribute.ty();
-        return from_json(&fitted(json, &ty)?, &ty);
+        return from_json(&convert_objects(json, &ty)?, &ty);
     };
     if let Some(marked) = crate::value::marked(json) {
         return marked;
@@ -134,25 +134,25 @@ fn read_attribute(attribute: &Attribute, json: &Json) -> Result<Value, String> {
     }
 }
 
-/// The value with the objects that Terraform makes of those given: all attributes have to be there,
-/// and others are dropped.
-fn fitted(json: &Json, ty: &Type) -> Result<Json, String> {
+/// Converts objects to their type as Terraform does: every attribute is required, and extra ones are dropped.
+fn convert_objects(json: &Json, ty: &Type) -> Result<Json, String> {
     match (json, ty) {
         (Json::Array(items), Type::List(of) | Type::Set(of)) => {
-            items.iter().map(|item| fitted(item, of)).collect()
+            items.iter().map(|item| convert_objects(item, of)).collect()
         }
         (Json::Object(members), _) if crate::value::marked(json).is_some() => {
             Ok(Json::Object(members.clone()))
         }
         (Json::Object(members), Type::Map(of)) => {
-            let each = |(key, item): (&String, &Json)| Ok((key.clone(), fitted(item, of)?));
+            let each =
+                |(key, item): (&String, &Json)| Ok((key.clone(), convert_objects(item, of)?));
             let all: Result<_, String> = members.iter().map(each).collect();
             all.map(Json::Object)
         }
         (Json::Object(members), Type::Object(of)) => {
             let each = |(name, ty): (&String, &Type)| match members.get(name) {
                 None => Err(format!(".{name}: the attribute is required")),
-                Some(item) => Ok((name.clone(), fitted(item, ty)?)),
+                Some(item) => Ok((name.clone(), convert_objects(item, ty)?)),
             };
             let all: Result<_, String> = of.iter().map(each).collect();
             all.map(Json::Object)

@@ -1,4 +1,4 @@
-//! Schemas from the wire.
+//! Decodes a provider's schema responses, and reports malformed schemas as rule violations.
 
 use super::function::{self, Function};
 use super::identity::{self, IdentitySchema};
@@ -37,7 +37,7 @@ pub struct Schemas {
     pub generates_config: bool,
 }
 
-/// The longest answer to `GetProviderSchema` that Terraform reads.
+/// The largest `GetProviderSchema` response that Terraform accepts.
 const LONGEST: usize = 64 << 20;
 
 /// Decodes the response of `GetProviderSchema`. Anything invalid is a violation.
@@ -45,11 +45,11 @@ pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violatio
     let each = |schemas: &BTreeMap<String, wire::Schema>, found: &mut Vec<Violation>| {
         schemas
             .iter()
-            .map(|(name, message)| (name.clone(), one(name, message, found)))
+            .map(|(name, message)| (name.clone(), decode_schema(name, message, found)))
             .collect()
     };
     let provider = match &response.provider {
-        Some(message) => one("provider", message, found),
+        Some(message) => decode_schema("provider", message, found),
         None => {
             let detail = "the provider has no schema of its own";
             found.push(Violation::new(Rule::SchemaIncomplete, "provider", detail));
@@ -68,7 +68,7 @@ pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violatio
     let actions = response.action_schemas.iter();
     let actions = actions.map(|(name, message)| {
         let schema = message.schema.clone().unwrap_or_default();
-        (name.clone(), one(name, &schema, found))
+        (name.clone(), decode_schema(name, &schema, found))
     });
     let actions = actions.collect();
     let capabilities = response.server_capabilities.unwrap_or_default();
@@ -98,7 +98,7 @@ pub fn decode_identities(
         .collect()
 }
 
-fn one(name: &str, message: &wire::Schema, found: &mut Vec<Violation>) -> Schema {
+fn decode_schema(name: &str, message: &wire::Schema, found: &mut Vec<Violation>) -> Schema {
     let block = match &message.block {
         Some(message) => block(name, message, found),
         None => {
@@ -164,7 +164,7 @@ fn block(path: &str, message: &schema::Block, found: &mut Vec<Violation>) -> Blo
     Block { attributes, blocks }
 }
 
-/// A block that only the provider writes.
+/// Checks the rules of a computed block.
 fn computed_block(path: &str, nested: &schema::NestedBlock, found: &mut Vec<Violation>) {
     use schema::nested_block::NestingMode;
     let Some(block) = nested.block.as_ref().filter(|block| block.computed) else {

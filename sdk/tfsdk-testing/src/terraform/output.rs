@@ -1,4 +1,4 @@
-//! What a run of `terraform` said.
+//! The exit code and output of a `terraform` command, with assertions for tests.
 
 /// The result of a command.
 #[derive(Clone, Debug)]

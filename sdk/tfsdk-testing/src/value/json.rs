@@ -1,4 +1,4 @@
-//! The JSON forms: what a test writes as configuration, and what a state file holds.
+//! Converts a test's JSON config to typed values, and values to the JSON of a state file.
 
 use super::{Type, Value, normalized};
 use bigdecimal::BigDecimal;
@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::str::FromStr;
 
-/// Member names which mark a value that JSON cannot say; no attribute is called so.
+/// Keys of marker objects for values that JSON cannot express: unknowns and exact numbers. No attribute has such a
+/// name.
 pub(crate) const UNKNOWN: &str = "\u{0}unknown";
 pub(crate) const NUMBER: &str = "\u{0}number";
 
@@ -73,7 +74,7 @@ pub fn from_json(json: &Json, ty: &Type) -> Result<Value, String> {
     }
 }
 
-/// What a marker stands for.
+/// The value of a marker object; `None` for other JSON.
 pub(crate) fn marked(json: &Json) -> Option<Result<Value, String>> {
     let members = json.as_object().filter(|members| members.len() == 1)?;
     let (name, content) = members.iter().next()?;
@@ -90,7 +91,7 @@ pub(crate) fn marked(json: &Json) -> Option<Result<Value, String>> {
     }
 }
 
-/// A number in Terraform's words: all digits, no exponent.
+/// Formats a number as Terraform does: all digits, no exponent.
 fn plain(number: &BigDecimal) -> String {
     number.normalized().to_plain_string()
 }

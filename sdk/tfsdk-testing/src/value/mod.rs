@@ -1,5 +1,5 @@
-//! Terraform's values as this core holds them. Written apart from the SDK's, so that a fault
-//! there cannot hide here.
+//! Terraform values for the simulated core. Implemented separately from the SDK's, so that a bug there is not repeated
+//! here.
 
 mod json;
 mod msgpack;

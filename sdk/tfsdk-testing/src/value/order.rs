@@ -7,8 +7,8 @@ use std::num::NonZeroU64;
 
 const TEN: NonZeroU64 = NonZeroU64::new(10).unwrap();
 
-/// Known elements, then unknown ones, then null. Plain values go by value; Terraform leaves the
-/// order of others open, but pairs elements in it, so it has to be met.
+/// Orders known elements, then unknown ones, then null. Terraform does not document the order of non-primitive values,
+/// but matches elements in it, so it is reproduced here.
 pub(crate) fn in_set(a: &Value, b: &Value) -> Ordering {
     let rank = |value: &Value| match value {
         Value::Null => 2,
@@ -23,7 +23,7 @@ pub(crate) fn in_set(a: &Value, b: &Value) -> Ordering {
     })
 }
 
-/// A text that goes by the same order as Terraform's internal one.
+/// A sort key with the same order as Terraform's internal one.
 fn text(value: &Value) -> String {
     let mut out = String::new();
     put(&mut out, value);

@@ -1,4 +1,5 @@
-//! Books: imported by shelf and title, and once pamphlets.
+//! The resource `bookshop_book` of the example provider. Shows identity, private state, importing several objects, and
+//! moving from `bookshop_pamphlet`.
 
 use crate::folder::Folder;
 use crate::pamphlet::PamphletType;
@@ -43,7 +44,7 @@ impl Book {
         format!("{}.{}.book", self.shelf, self.title)
     }
 
-    /// What the file says: the number of pages, and how long the key is.
+    /// Writes the book's file: the number of pages, and the length of the key.
     fn save(&self, folder: &Folder, config: &Value) -> Result<(), Diagnostics> {
         let key: Option<String> = attribute(config, "key")?;
         let key = key.map_or(0, |key| key.len());
@@ -82,7 +83,7 @@ impl Books {
         self.0.as_deref().ok_or_else(none)
     }
 
-    fn make(&self, request: &CreateRequest<'_>) -> Result<Book, Diagnostics> {
+    fn create_book(&self, request: &CreateRequest<'_>) -> Result<Book, Diagnostics> {
         let plan = BookPlan::from_value(request.plan)?;
         let book = Book {
             shelf: plan.shelf,
@@ -96,7 +97,7 @@ impl Books {
         Ok(book)
     }
 
-    fn change(&self, request: &UpdateRequest<'_>, edits: i64) -> Result<Book, Diagnostics> {
+    fn update_book(&self, request: &UpdateRequest<'_>, edits: i64) -> Result<Book, Diagnostics> {
         let plan = BookPlan::from_value(request.plan)?;
         let book = Book {
             shelf: plan.shelf,
@@ -140,14 +141,14 @@ fn titles(folder: &Folder, shelf: &str) -> Result<Vec<String>, Diagnostics> {
     Ok(folder.names()?.iter().filter_map(title).collect())
 }
 
-/// What the module says in `provider_meta`.
+/// The `collection` of the module's `provider_meta` block.
 fn collection(context: &Context) -> Option<String> {
     attribute(context.provider_meta(), "collection")
         .ok()
         .flatten()
 }
 
-/// How often the book was changed is remembered beside the state.
+/// The number of updates, from the private state.
 fn edits(private: &PrivateState) -> Result<i64, Diagnostics> {
     let remembered = private.get_key("edits")?.unwrap_or(b"0");
     let text = String::from_utf8_lossy(remembered);
@@ -167,7 +168,7 @@ impl Resource for Books {
     }
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        if let Some(book) = response.diagnostics.accept(self.make(&request)) {
+        if let Some(book) = response.diagnostics.accept(self.create_book(&request)) {
             let remembered = response.private.set_key("edits", b"0");
             let is_endless = book.title == "The Neverending Story";
             response.created(book.into_value());
@@ -191,7 +192,7 @@ impl Resource for Books {
         let changed = edits(&response.private).and_then(|edits| {
             let text = (edits + 1).to_string();
             response.private.set_key("edits", text.as_bytes())?;
-            self.change(&request, edits + 1)
+            self.update_book(&request, edits + 1)
         });
         if let Some(book) = response.diagnostics.accept(changed) {
             response.state = book.into_value();

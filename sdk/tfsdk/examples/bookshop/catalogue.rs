@@ -1,4 +1,4 @@
-//! What is done with all books: finding them, and dusting them.
+//! The example provider's list resource `bookshop_book` and its action `bookshop_dust`.
 
 use crate::book::Book;
 use crate::folder::Folder;

@@ -1,4 +1,4 @@
-//! Functions.
+//! The example provider's function `call_number`, with nullable and variadic parameters.
 
 use async_trait::async_trait;
 use tfsdk::Value;

@@ -1,4 +1,4 @@
-//! Pamphlets: what books were before somebody bound them.
+//! The resource `bookshop_pamphlet` of the example provider, whose state can be moved to a `bookshop_book`.
 
 use crate::folder::Folder;
 use async_trait::async_trait;
@@ -40,7 +40,7 @@ impl ResourceType<Folder> for PamphletType {
 struct Pamphlets(Option<Arc<Folder>>);
 
 impl Pamphlets {
-    /// Pamphlets stand on a shelf of their own.
+    /// Stores the pamphlet as a book on the shelf `loose`.
     fn write(&self, plan: &Value) -> Result<(), Diagnostics> {
         let title: String = attribute(plan, "title")?;
         let pages: i64 = attribute(plan, "pages")?;

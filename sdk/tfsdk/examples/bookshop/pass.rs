@@ -1,4 +1,4 @@
-//! Passes: valid for one run, and given back at its end.
+//! The ephemeral resource `bookshop_pass` of the example provider: opened, renewed once and closed.
 
 use crate::folder::Folder;
 use async_trait::async_trait;
@@ -35,7 +35,7 @@ impl EphemeralResourceType<Folder> for PassType {
 struct Passes(Option<Arc<Folder>>);
 
 impl Passes {
-    /// The folder keeps a diary of what became of each reader's passes.
+    /// Appends an event to the reader's `.diary` file, for tests.
     fn note(&self, private: &PrivateState, what: &str) -> Result<(), Diagnostics> {
         let reader = private.get_key("reader")?.unwrap_or(b"\"\"");
         let reader = String::from_utf8_lossy(reader).replace('"', "");

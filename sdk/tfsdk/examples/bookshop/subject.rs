@@ -1,4 +1,4 @@
-//! A lookup that needs no shop: it can be read before the folder is known.
+//! The data source `bookshop_subject` of the example provider, which can be read before the provider is configured.
 
 use async_trait::async_trait;
 use std::sync::Arc;

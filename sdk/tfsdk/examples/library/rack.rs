@@ -1,6 +1,6 @@
-//! The resource `library_rack`, which the library gave up for shelves: a small one, all by hand.
+//! The deprecated resource `library_rack` of the example provider, whose state can be moved to a `library_shelf`.
 
-use crate::service::{Service, Trouble};
+use crate::service::{ApiError, Service};
 use crate::shelf_model::Shelf;
 use std::sync::Arc;
 use tfsdk::model::{FromValue, IntoValue, Model as _, Set, attribute};
@@ -47,7 +47,7 @@ pub fn shelf_id(id: &str) -> String {
 }
 
 /// The shelf that a rack became, unless `id` is not that of one.
-pub fn as_shelf(service: &Service, id: &str) -> Result<Option<Shelf>, Trouble> {
+pub fn as_shelf(service: &Service, id: &str) -> Result<Option<Shelf>, ApiError> {
     let Some(rack) = id.strip_prefix("rack") else {
         return Ok(None);
     };
@@ -71,7 +71,7 @@ pub fn as_shelf(service: &Service, id: &str) -> Result<Option<Shelf>, Trouble> {
 }
 
 /// Removes the rack that became this shelf.
-pub fn remove(service: &Service, id: &str) -> Result<(), Trouble> {
+pub fn remove(service: &Service, id: &str) -> Result<(), ApiError> {
     match id.strip_prefix("rack") {
         Some(rack) => service.remove(KIND, rack),
         None => Ok(()),

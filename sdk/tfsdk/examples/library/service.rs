@@ -1,4 +1,4 @@
-//! The library's API: objects in files, by kind and id.
+//! A stand-in for the remote API of the example provider: stores objects as files, by kind and ID.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -14,27 +14,27 @@ pub struct Service {
 
 /// The API failed.
 #[derive(Debug)]
-pub struct Trouble {
+pub struct ApiError {
     doing: &'static str,
     error: std::io::Error,
 }
 
-impl From<Trouble> for Diagnostics {
-    fn from(trouble: Trouble) -> Self {
+impl From<ApiError> for Diagnostics {
+    fn from(failure: ApiError) -> Self {
         Self::from_error(
             "The library does not answer",
-            format!("{} failed: {}.", trouble.doing, trouble.error),
+            format!("{} failed: {}.", failure.doing, failure.error),
         )
     }
 }
 
-fn doing<T>(doing: &'static str, outcome: std::io::Result<T>) -> Result<T, Trouble> {
-    outcome.map_err(|error| Trouble { doing, error })
+fn doing<T>(doing: &'static str, outcome: std::io::Result<T>) -> Result<T, ApiError> {
+    outcome.map_err(|error| ApiError { doing, error })
 }
 
 impl Service {
     /// Opens the library, which is founded when there is none.
-    pub fn open(folder: &str) -> Result<Self, Trouble> {
+    pub fn open(folder: &str) -> Result<Self, ApiError> {
         doing("opening it", fs::create_dir_all(folder))?;
         Ok(Self {
             folder: Path::new(folder).to_owned(),
@@ -42,14 +42,14 @@ impl Service {
     }
 
     /// An id that no object has.
-    pub fn new_id(&self, kind: &str) -> Result<String, Trouble> {
+    pub fn new_id(&self, kind: &str) -> Result<String, ApiError> {
         let taken = self.ids(kind)?;
         let free = (1..).find(|number| !taken.contains(&number.to_string()));
         Ok(free.unwrap_or(1).to_string())
     }
 
     /// The ids of all objects of a kind, sorted.
-    pub fn ids(&self, kind: &str) -> Result<Vec<String>, Trouble> {
+    pub fn ids(&self, kind: &str) -> Result<Vec<String>, ApiError> {
         let mut ids = Vec::new();
         for entry in doing("listing", fs::read_dir(&self.folder))? {
             let name = doing("listing", entry)?.file_name();
@@ -65,12 +65,12 @@ impl Service {
     }
 
     /// Stores an object.
-    pub fn store(&self, kind: &str, id: &str, json: &str) -> Result<(), Trouble> {
+    pub fn store(&self, kind: &str, id: &str, json: &str) -> Result<(), ApiError> {
         doing("storing", fs::write(self.file(kind, id), json))
     }
 
     /// The object; `None` when there is none.
-    pub fn fetch(&self, kind: &str, id: &str) -> Result<Option<String>, Trouble> {
+    pub fn fetch(&self, kind: &str, id: &str) -> Result<Option<String>, ApiError> {
         match fs::read_to_string(self.file(kind, id)) {
             Ok(json) => Ok(Some(json)),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
@@ -79,7 +79,7 @@ impl Service {
     }
 
     /// Removes an object; one that is not there is removed already.
-    pub fn remove(&self, kind: &str, id: &str) -> Result<(), Trouble> {
+    pub fn remove(&self, kind: &str, id: &str) -> Result<(), ApiError> {
         match fs::remove_file(self.file(kind, id)) {
             Err(error) if error.kind() != ErrorKind::NotFound => doing("removing", Err(error)),
             _ => Ok(()),
@@ -87,7 +87,7 @@ impl Service {
     }
 
     /// Whether an object has been put up; that takes a moment after it was stored.
-    pub fn is_ready(&self, kind: &str, id: &str) -> Result<bool, Trouble> {
+    pub fn is_ready(&self, kind: &str, id: &str) -> Result<bool, ApiError> {
         let stored = fs::metadata(self.file(kind, id)).and_then(|file| file.modified());
         let stored = doing("reading", stored)?;
         let age = SystemTime::now().duration_since(stored).unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use crate::rack;
 use crate::service::Service;
-use crate::shelf_model::{KIND, Shelf, ShelfDraft, ShelfPlan, all, fetch, kept, store};
+use crate::shelf_model::{KIND, Shelf, ShelfDraft, ShelfPlan, all, fetch, from_plan, store};
 use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::identity::{IdentityAttribute, IdentitySchema};
@@ -64,7 +64,7 @@ impl Instance {
         // Write-only values are in the configuration alone.
         let pin: Option<String> = attribute(request.config, "pin")?;
         let id = service.new_id(KIND)?;
-        let shelf = kept(plan, &id, 1);
+        let shelf = from_plan(plan, &id, 1);
         store(service, &shelf)?;
         // From here on the shelf exists, whatever happens.
         response.created(shelf.into_value());
@@ -103,7 +103,7 @@ impl Instance {
             let entry = request.context.logger().at(Level::Info);
             entry.emit("the keeper changes");
         }
-        let after = kept(plan, &id, before.revision + 1);
+        let after = from_plan(plan, &id, before.revision + 1);
         store(service, &after)?;
         Ok(after)
     }

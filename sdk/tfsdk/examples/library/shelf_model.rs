@@ -1,7 +1,7 @@
-//! A shelf as practitioners write it, and how the library keeps it.
+//! The model of the example resource `library_shelf`, and how it is stored and fetched.
 
 use crate::rack;
-use crate::service::{Service, Trouble};
+use crate::service::{ApiError, Service};
 use std::collections::BTreeMap;
 use tfsdk::custom::Json;
 use tfsdk::model::{FromValue, IntoValue, Model as _, Set};
@@ -91,8 +91,8 @@ pub struct Light {
 
 pub const KIND: &str = "shelf";
 
-/// The shelf that the library keeps when it is asked for this one.
-pub fn kept(plan: ShelfPlan, id: &str, revision: i64) -> Shelf {
+/// The shelf that results from a plan, with its computed values.
+pub fn from_plan(plan: ShelfPlan, id: &str, revision: i64) -> Shelf {
     Shelf {
         id: id.to_owned(),
         room: plan.room.to_uppercase(),
@@ -141,7 +141,7 @@ pub fn fetch(service: &Service, id: &str) -> Result<Option<Shelf>, Diagnostics> 
 pub fn all(service: &Service) -> Result<Vec<Shelf>, Diagnostics> {
     let ids = service
         .ids(KIND)
-        .map_err(|trouble: Trouble| Diagnostics::from(trouble))?;
+        .map_err(|trouble: ApiError| Diagnostics::from(trouble))?;
     let shelves = ids.iter().map(|id| fetch(service, id));
     shelves.filter_map(Result::transpose).collect()
 }

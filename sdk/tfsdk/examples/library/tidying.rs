@@ -1,4 +1,4 @@
-//! The action `library_tidy`: puts books back, and says so while it goes on.
+//! The action `library_tidy` of the example provider, which reports progress for each shelf.
 
 use crate::service::Service;
 use crate::shelf_model::all;

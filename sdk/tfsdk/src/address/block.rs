@@ -1,4 +1,4 @@
-//! Blocks that name addresses: `import`, `moved` and `removed`, as text of a configuration.
+//! Generates the HCL of `import`, `moved` and `removed` blocks for an address.
 
 use super::expression::expression;
 use super::parse::RESERVED;
@@ -88,13 +88,13 @@ impl Address {
     /// # Errors
     /// Addresses that are not both managed resources or both modules, or that are equal.
     pub fn moved_block(&self, to: &Address) -> Result<String, BlockError> {
-        let unfit = |reason| BlockError::Move {
+        let invalid = |reason| BlockError::Move {
             from: self.to_string(),
             to: to.to_string(),
             reason,
         };
         if self == to {
-            return Err(unfit("they are the same"));
+            return Err(invalid("they are the same"));
         }
         let (old, new) = match (&self.resource, &to.resource) {
             (Some(_), Some(_)) => {
@@ -105,7 +105,7 @@ impl Address {
                 )
             }
             (None, None) => (self.reference(None)?, to.reference(None)?),
-            _ => return Err(unfit("one is a resource and the other a module")),
+            _ => return Err(invalid("one is a resource and the other a module")),
         };
         Ok(format!("moved {{\n  from = {old}\n  to   = {new}\n}}\n"))
     }
@@ -124,11 +124,11 @@ impl Address {
             || resource.is_some_and(|resource| resource.key.is_some());
         if has_key {
             return Err(
-                self.unfit("the block takes whole resources and modules, without instance keys")
+                self.invalid("the block takes whole resources and modules, without instance keys")
             );
         }
         if resource.is_some_and(|resource| needs_prefix(&resource.type_name)) {
-            return Err(self.unfit("its resource type is a reserved word in Terraform"));
+            return Err(self.invalid("its resource type is a reserved word in Terraform"));
         }
         let destroy = removal == Removal::Destroy;
         let from = self.reference(resource)?;
@@ -137,7 +137,7 @@ impl Address {
         ))
     }
 
-    fn unfit(&self, reason: &'static str) -> BlockError {
+    fn invalid(&self, reason: &'static str) -> BlockError {
         BlockError::Address {
             address: self.to_string(),
             reason,
@@ -148,7 +148,7 @@ impl Address {
         let resource = self.resource.as_ref();
         resource
             .filter(|resource| resource.mode == Mode::Managed)
-            .ok_or_else(|| self.unfit(reason))
+            .ok_or_else(|| self.invalid(reason))
     }
 
     /// The address as an expression that Terraform reads as this address.
@@ -156,7 +156,7 @@ impl Address {
         let mut text = module_reference(&self.module)?;
         let Some(resource) = resource else {
             return if text.is_empty() {
-                Err(self.unfit("the root module has no address"))
+                Err(self.invalid("the root module has no address"))
             } else {
                 Ok(text)
             };
@@ -164,7 +164,7 @@ impl Address {
         if !text.is_empty() {
             text.push('.');
         }
-        // Printed addresses leave the prefix out, but as input it decides.
+        // `Display` omits the prefix, but Terraform needs it to parse a reserved type name.
         if needs_prefix(&resource.type_name) {
             text.push_str("resource.");
         }
@@ -184,7 +184,7 @@ fn module_reference(path: &ModulePath) -> Result<String, BlockError> {
     Ok(path.to_string())
 }
 
-/// A name, if it is one: addresses may be built by hand, and must not become other text.
+/// Checks that a name is an identifier, so that a hand-built address cannot inject HCL.
 fn checked(name: &str) -> Result<&str, BlockError> {
     if is_identifier(name) {
         Ok(name)

@@ -1,4 +1,4 @@
-//! Identities as expressions of the Terraform language.
+//! Writes a resource identity as an HCL expression, for an `import` block.
 
 use crate::Value;
 use crate::path::{is_identifier, quoted};
@@ -23,7 +23,7 @@ pub(super) fn expression(value: &Value, depth: usize) -> Result<String, String> 
     }
 }
 
-/// One member a line with aligned signs, as `terraform fmt` has it. What is null is left out.
+/// One attribute per line with aligned `=`, as `terraform fmt` writes it. Null attributes are omitted.
 fn object(
     members: &std::collections::BTreeMap<String, Value>,
     depth: usize,

@@ -1,6 +1,6 @@
-//! Reading addresses, with Terraform's rules for what stands where.
+//! Parses Terraform addresses such as `module.a["x"].data.kiosk_drink.tea[0]` from the parts that `traversal` yields.
 
-use super::traversal::{Part, Placed, split};
+use super::traversal::{Part, Positioned, split};
 use super::{Address, AddressError, InstanceKey, Mode, ModulePath, ModuleStep, ResourceAddress};
 use std::iter::Peekable;
 use std::str::FromStr;
@@ -33,7 +33,7 @@ impl Address {
     /// Parses the address of a module, resource or instance, as `-target` accepts it.
     ///
     /// # Errors
-    /// The first character that does not fit.
+    /// The address is invalid; the error has the position.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
         let mut parts = Parts {
             parts: split(text)?.into_iter().peekable(),
@@ -47,11 +47,11 @@ impl Address {
         };
         match parts.parts.next() {
             None => Ok(Self { module, resource }),
-            Some((position, Part::Name(_))) if resource_is_whole(resource.as_ref()) => Err(wrong(
+            Some((position, Part::Name(_))) if has_no_key(resource.as_ref()) => Err(error_at(
                 position,
                 "an instance key must be in brackets; an address cannot include attributes",
             )),
-            Some((position, _)) => Err(wrong(
+            Some((position, _)) => Err(error_at(
                 position,
                 "unexpected text after the end of the address",
             )),
@@ -59,11 +59,11 @@ impl Address {
     }
 }
 
-fn resource_is_whole(resource: Option<&ResourceAddress>) -> bool {
+fn has_no_key(resource: Option<&ResourceAddress>) -> bool {
     resource.is_some_and(|resource| resource.key.is_none())
 }
 
-fn wrong(position: usize, message: impl Into<String>) -> AddressError {
+fn error_at(position: usize, message: impl Into<String>) -> AddressError {
     AddressError {
         position,
         message: message.into(),
@@ -71,7 +71,7 @@ fn wrong(position: usize, message: impl Into<String>) -> AddressError {
 }
 
 struct Parts {
-    parts: Peekable<IntoIter<Placed>>,
+    parts: Peekable<IntoIter<Positioned>>,
     end: usize,
 }
 
@@ -93,7 +93,7 @@ impl Parts {
             Mode::Ephemeral
         } else {
             if !self.take_name("resource") {
-                self.refuse_reserved()?;
+                self.reject_reserved()?;
             }
             Mode::Managed
         };
@@ -108,28 +108,30 @@ impl Parts {
         })
     }
 
-    fn refuse_reserved(&mut self) -> Result<(), AddressError> {
+    fn reject_reserved(&mut self) -> Result<(), AddressError> {
         match self.parts.peek() {
-            Some((position, Part::Name(name))) if RESERVED.contains(&name.as_str()) => Err(wrong(
-                *position,
-                format!(
-                    "`{name}` is a reserved word; for a resource type of that name, write `resource.{name}`"
-                ),
-            )),
+            Some((position, Part::Name(name))) if RESERVED.contains(&name.as_str()) => {
+                Err(error_at(
+                    *position,
+                    format!(
+                        "`{name}` is a reserved word; for a resource type of that name, write `resource.{name}`"
+                    ),
+                ))
+            }
             _ => Ok(()),
         }
     }
 
     fn take_name(&mut self, wanted: &str) -> bool {
-        let is_wanted = |part: &Placed| matches!(&part.1, Part::Name(name) if name == wanted);
+        let is_wanted = |part: &Positioned| matches!(&part.1, Part::Name(name) if name == wanted);
         self.parts.next_if(is_wanted).is_some()
     }
 
-    fn name(&mut self, otherwise: &str) -> Result<String, AddressError> {
+    fn name(&mut self, expected: &str) -> Result<String, AddressError> {
         match self.parts.next() {
             Some((_, Part::Name(name))) => Ok(name),
-            Some((position, Part::Key(_))) => Err(wrong(position, otherwise)),
-            None => Err(wrong(self.end, otherwise)),
+            Some((position, Part::Key(_))) => Err(error_at(position, expected)),
+            None => Err(error_at(self.end, expected)),
         }
     }
 

@@ -1,4 +1,4 @@
-//! The one way to write an address.
+//! Prints addresses in Terraform's canonical form: `module.a["x"].kiosk_drink.tea[0]`.
 
 use super::{Address, InstanceKey, Mode, ModulePath, ResourceAddress};
 use crate::path::quoted;
@@ -13,7 +13,7 @@ impl fmt::Display for InstanceKey {
     }
 }
 
-/// Nothing for the root module.
+/// The root module prints as the empty string.
 impl fmt::Display for ModulePath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, step) in self.steps.iter().enumerate() {

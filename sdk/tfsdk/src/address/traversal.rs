@@ -1,11 +1,11 @@
-//! What addresses are written in: a name, then names behind dots and keys in brackets. Blanks and
-//! comments may stand between any two parts, as everywhere in the Terraform language.
+//! Splits a Terraform address into names and bracketed keys, as HCL reads a traversal: `a.b[0]` is `a`, `b`, `[0]`.
+//! Whitespace and comments may appear between any two parts.
 
 use super::{AddressError, InstanceKey};
 use crate::Number;
 use crate::path::{PathError, Reader, is_identifier_part};
 
-/// One part.
+/// A name or a key.
 #[derive(Debug)]
 pub(super) enum Part {
     /// A name, the first one or one behind a dot.
@@ -14,8 +14,8 @@ pub(super) enum Part {
     Key(InstanceKey),
 }
 
-/// A part and the character at which it begins, counted from 1.
-pub(super) type Placed = (usize, Part);
+/// A part with its character position, counted from 1.
+pub(super) type Positioned = (usize, Part);
 
 impl From<PathError> for AddressError {
     fn from(error: PathError) -> Self {
@@ -27,12 +27,12 @@ impl From<PathError> for AddressError {
 }
 
 /// Splits `text` into its parts.
-pub(super) fn split(text: &str) -> Result<Vec<Placed>, AddressError> {
+pub(super) fn split(text: &str) -> Result<Vec<Positioned>, AddressError> {
     let mut reader = Reader::new(text);
     skip_blank(&mut reader)?;
     let start = reader.position + 1;
     let Some(first) = name(&mut reader) else {
-        return Err(reader.wrong("an address begins with a name").into());
+        return Err(reader.error("an address begins with a name").into());
     };
     let mut parts = vec![(start, Part::Name(first))];
     loop {
@@ -47,12 +47,12 @@ pub(super) fn split(text: &str) -> Result<Vec<Placed>, AddressError> {
             Some('.') => {
                 skip_blank(&mut reader)?;
                 let found = name(&mut reader);
-                Part::Name(found.ok_or_else(|| reader.wrong("a name must follow the dot"))?)
+                Part::Name(found.ok_or_else(|| reader.error("a name must follow the dot"))?)
             }
             Some('[') => Part::Key(key(&mut reader)?),
             Some(_) => {
                 reader.position -= 1;
-                return Err(reader.wrong("`.` or `[` expected").into());
+                return Err(reader.error("`.` or `[` expected").into());
             }
         };
         parts.push((start, part));
@@ -81,25 +81,25 @@ fn key(reader: &mut Reader) -> Result<InstanceKey, AddressError> {
             InstanceKey::from(reader.string()?)
         }
         Some(digit) if digit.is_ascii_digit() => {
-            let wrong = reader.wrong("a numeric key must be an integer that fits in 64 bits");
+            let wrong = reader.error("a numeric key must be an integer that fits in 64 bits");
             let whole = Number::parse(&number(reader)).ok();
             let whole = whole.and_then(|number| number.to_i64());
             InstanceKey::Number(whole.ok_or(wrong)?)
         }
         _ => {
-            let wrong = reader.wrong("a key must be an integer or a string in double quotes");
+            let wrong = reader.error("a key must be an integer or a string in double quotes");
             return Err(wrong.into());
         }
     };
     skip_blank(reader)?;
     if reader.peek() != Some(']') {
-        return Err(reader.wrong("`]` expected after the key").into());
+        return Err(reader.error("`]` expected after the key").into());
     }
     reader.position += 1;
     Ok(key)
 }
 
-/// Digits, a fraction and an exponent, as far as they go.
+/// Takes the text of a number: digits, then an optional fraction and exponent.
 fn number(reader: &mut Reader) -> String {
     let mut text = digits(reader, 0).unwrap_or_default();
     if reader.peek() == Some('.')
@@ -121,7 +121,7 @@ fn number(reader: &mut Reader) -> String {
     text
 }
 
-/// The next `lead` characters and the digits behind them; nothing if there are no digits.
+/// Takes `lead` characters and the digits after them. Takes nothing if no digit follows.
 fn digits(reader: &mut Reader, lead: usize) -> Option<String> {
     let rest = &reader.characters[reader.position..];
     let count = rest
@@ -136,7 +136,7 @@ fn digits(reader: &mut Reader, lead: usize) -> Option<String> {
     })
 }
 
-/// Passes over blanks and comments, not over line ends.
+/// Skips spaces, tabs and comments, but not line ends.
 fn skip_blank(reader: &mut Reader) -> Result<(), AddressError> {
     loop {
         let rest = &reader.characters[reader.position..];
@@ -148,14 +148,14 @@ fn skip_blank(reader: &mut Reader) -> Result<(), AddressError> {
             }
             ['/', '*', inside @ ..] => match inside.windows(2).position(|end| end == ['*', '/']) {
                 Some(length) => length + 4,
-                None => return Err(reader.wrong("unterminated comment").into()),
+                None => return Err(reader.error("unterminated comment").into()),
             },
             _ => return Ok(()),
         };
     }
 }
 
-/// After the address nothing but empty lines and comments may stand.
+/// Checks that only empty lines and comments follow the address.
 fn skip_lines(reader: &mut Reader) -> Result<(), AddressError> {
     loop {
         skip_blank(reader)?;
@@ -164,7 +164,7 @@ fn skip_lines(reader: &mut Reader) -> Result<(), AddressError> {
             Some('\n' | '\r') => {}
             Some(_) => {
                 reader.position -= 1;
-                return Err(reader.wrong("unexpected text after the address").into());
+                return Err(reader.error("unexpected text after the address").into());
             }
         }
     }

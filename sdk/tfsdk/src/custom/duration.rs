@@ -1,4 +1,4 @@
-//! Durations as Go writes them: `1h30m`, `-1.5s`, `250ms`.
+//! Parses and prints durations in Go's format: `1h30m`, `-1.5s`, `250ms`.
 
 /// Units from the longest to the shortest, in nanoseconds. `µ` has two code points.
 const UNITS: [(&str, i128); 8] = [
@@ -14,7 +14,7 @@ const UNITS: [(&str, i128); 8] = [
 
 const SECOND: u64 = 1_000_000_000;
 
-/// The nanoseconds; `None` for other text and for more than Go can hold (292 years).
+/// Parses a duration into nanoseconds. `None` if it is invalid or exceeds Go's range of 292 years.
 pub(super) fn parse(text: &str) -> Option<i64> {
     let (negative, unsigned) = match text.as_bytes().first()? {
         b'-' => (true, &text[1..]),
@@ -53,7 +53,7 @@ fn digits(text: &str) -> (&str, &str) {
     text.split_at(end.unwrap_or(text.len()))
 }
 
-/// So many units, in nanoseconds; what is less than one is cut off.
+/// Converts `whole.fraction` units to nanoseconds, rounding down.
 fn amount(whole: &str, fraction: &str, unit: i128) -> Option<i128> {
     let whole = whole.trim_start_matches('0');
     if whole.len() > 20 {
@@ -64,7 +64,7 @@ fn amount(whole: &str, fraction: &str, unit: i128) -> Option<i128> {
     } else {
         whole.parse().ok()?
     };
-    // 13 digits decide about nanoseconds even of an hour.
+    // 13 digits give nanosecond precision even for hours.
     let fraction = &fraction[..fraction.len().min(13)];
     let part = match fraction.parse::<i128>() {
         Ok(part) => part * unit / 10_i128.pow(u32::try_from(fraction.len()).ok()?),

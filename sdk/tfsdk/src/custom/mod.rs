@@ -22,7 +22,7 @@ pub use text_kind::TextKind;
 
 use crate::schema::Attribute;
 
-/// Text of a kind.
+/// A string attribute with the validator and semantic equality of a format.
 fn text(kind: TextKind) -> Attribute {
     Attribute::string().validator(kind).equality(kind)
 }

@@ -1,4 +1,4 @@
-//! Addresses of networks and hardware.
+//! Parses and prints IP addresses, CIDR blocks and MAC addresses, for the string formats of `TextKind`.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -7,7 +7,7 @@ pub(super) fn ip(text: &str) -> Option<IpAddr> {
     text.parse().ok()
 }
 
-/// An address and how many of its bits name the network. Bits behind these may be set.
+/// Parses an address and its prefix length. Host bits may be set.
 pub(super) fn cidr(text: &str) -> Option<(IpAddr, u8)> {
     let (address, length) = text.split_once('/')?;
     let address = ip(address)?;
@@ -18,7 +18,6 @@ pub(super) fn cidr(text: &str) -> Option<(IpAddr, u8)> {
     (length <= most).then_some((address, length))
 }
 
-/// The range as text.
 pub(super) fn print_cidr((address, length): (IpAddr, u8)) -> String {
     format!("{address}/{length}")
 }

@@ -1,5 +1,7 @@
-//! Numbers in the ranges of machine types. Decimals stay exact.
+//! Number attributes that are validated against the range of a machine type such as `i32` or `f64`. The stored decimal
+//! stays exact.
 
+use crate::schema::validators::report_invalid;
 use crate::schema::{Attribute, Equality, Validator};
 use crate::{AttributePath, Diagnostics, Number, Value};
 
@@ -13,21 +15,21 @@ pub fn int64() -> Attribute {
     integer(i64::MIN, i64::MAX)
 }
 
-/// A number in the range of `f32`; two that round to the same `f32` mean the same.
+/// A number in the range of `f32`. Two that round to the same `f32` are semantically equal.
 pub fn float32() -> Attribute {
     Attribute::number()
         .validator(Float::Single)
         .equality(Float::Single)
 }
 
-/// A number in the range of `f64`; two that round to the same `f64` mean the same.
+/// A number in the range of `f64`. Two that round to the same `f64` are semantically equal.
 pub fn float64() -> Attribute {
     Attribute::number()
         .validator(Float::Double)
         .equality(Float::Double)
 }
 
-/// A whole number from `least` to `most`.
+/// An integer from `least` to `most`.
 pub(crate) fn integer(least: impl Into<i128>, most: impl Into<i128>) -> Attribute {
     Attribute::number().validator(Whole {
         least: least.into(),
@@ -59,7 +61,7 @@ impl Validator for Whole {
             .to_i128()
             .is_some_and(|number| (self.least..=self.most).contains(&number));
         if !within {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }
@@ -98,7 +100,7 @@ impl Validator for Float {
             .as_number()
             .is_some_and(|number| self.rounded(number).is_none())
         {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }
@@ -114,12 +116,4 @@ impl Equality for Float {
     fn canonical(&self, value: &Value) -> Option<Value> {
         self.rounded(value.as_number()?).map(Value::Number)
     }
-}
-
-fn refuse(path: &AttributePath, wanted: &str, diagnostics: &mut Diagnostics) {
-    diagnostics.attribute_error(
-        path.clone(),
-        "Invalid value",
-        format!("The value must be {wanted}."),
-    );
 }

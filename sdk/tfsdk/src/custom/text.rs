@@ -1,4 +1,5 @@
-//! The kinds of text as types: they keep their spelling and are compared by what they mean.
+//! Rust types for the string formats of `TextKind`, for use as model fields. Each keeps the string as it was written,
+//! and compares by its canonical form.
 
 use super::{TextKind, duration, network, text};
 use crate::Value;
@@ -26,10 +27,10 @@ macro_rules! text_types {
         }
 
         impl $name {
-            /// Reads `text`.
+            /// Parses `text`.
             ///
             /// # Errors
-            /// It is something else.
+            /// The string does not have this format.
             pub fn parse(text: &str) -> Result<Self, TextError> {
                 let kind = TextKind::$name;
                 let canonical = kind.canonical(text).ok_or(TextError(kind))?;

@@ -1,4 +1,5 @@
-//! The kinds of text: what is one, and which spellings mean the same.
+//! String formats such as CIDR blocks and UUIDs: validates a string, and gives the canonical form by which it is
+//! compared.
 
 use super::{duration, network};
 use crate::schema::equalities::{self, Timestamp};
@@ -114,7 +115,7 @@ impl Validator for TextKind {
     }
 }
 
-/// Text that is not of the kind means the same as itself only.
+/// An invalid string equals only itself.
 impl Equality for TextKind {
     fn equal(&self, left: &Value, right: &Value) -> bool {
         match (

@@ -1,6 +1,6 @@
-//! Plans and does actions.
+//! Runs an action (an operation without state, Terraform 1.14) for the `PlanAction` and `InvokeAction` RPCs.
 
-use super::patience::Patience;
+use super::supervisor::Supervisor;
 use super::{deferral, guard};
 use crate::action::{
     Action, InvokeRequest, InvokeResponse, PlanActionRequest, PlanActionResponse, Progress,
@@ -9,7 +9,7 @@ use crate::schema::Schema;
 use crate::timeouts::{Limit, Operation};
 use crate::{Context, Diagnostics, Value};
 
-/// Plans.
+/// Runs `Action::plan`, and checks any deferral.
 pub(crate) async fn plan(
     type_name: &str,
     action: &dyn Action,
@@ -26,7 +26,7 @@ pub(crate) async fn plan(
     response
 }
 
-/// Acts.
+/// Runs `Action::invoke` within its timeout.
 pub(crate) async fn invoke(
     type_name: &str,
     action: &dyn Action,
@@ -46,14 +46,14 @@ pub(crate) async fn invoke(
         progress,
     };
     let work = action.invoke(request, &mut response);
-    let patience = Patience {
+    let supervisor = Supervisor {
         context: &limited,
         limit,
         type_name,
         doing: "invoking the action",
         recorded: None,
     };
-    let end = patience.wait(work).await;
+    let end = supervisor.wait(work).await;
     end.report(&mut response.diagnostics, || true);
     response.diagnostics
 }

@@ -1,16 +1,16 @@
-//! Calls a function.
+//! Runs a provider function for `CallFunction`, checking its arguments and result against its signature.
 
 use super::faults::{BUG, Faults};
 use super::guard;
 use crate::function::{Arguments, CallRequest, Function, FunctionError, Passing, Signature};
 use crate::path::is_identifier;
-use crate::{AttributePath, Context, Diagnostics, Type, Value};
+use crate::{AttributePath, Context, Diagnostics, Value};
 use std::collections::BTreeSet;
 
-/// Calls. The result is of the signature's type, and known when the arguments are.
+/// Calls the function. The result has the signature's type, and is known if the arguments are.
 ///
 /// # Errors
-/// A wrong argument, or what the function says.
+/// An argument or the result is invalid, or the function fails.
 pub(crate) async fn call(
     function: &dyn Function,
     signature: &Signature,
@@ -29,7 +29,7 @@ pub(crate) async fn call(
     let work = function.call(request);
     let result = match guard::run(function.name(), "calling the function", work).await {
         Ok(outcome) => outcome?,
-        Err(panic) => return Err(in_words(&panic)),
+        Err(panic) => return Err(to_function_error(&panic)),
     };
     let wrong = |what: String| {
         let name = function.name();
@@ -51,8 +51,8 @@ pub(crate) async fn call(
     Ok(result)
 }
 
-/// Messages as an error of a function, which has no other way to say anything.
-pub(crate) fn in_words(diagnostics: &Diagnostics) -> FunctionError {
+/// Joins diagnostics into one error, since a function's response cannot carry diagnostics.
+pub(crate) fn to_function_error(diagnostics: &Diagnostics) -> FunctionError {
     let lines: Vec<_> = diagnostics
         .iter()
         .map(|found| format!("{}: {}", found.summary, found.detail))
@@ -60,7 +60,7 @@ pub(crate) fn in_words(diagnostics: &Diagnostics) -> FunctionError {
     FunctionError::new(lines.join("\n"))
 }
 
-/// Checks the arguments; gives the result where the function need not be called.
+/// Checks the arguments. Returns an unknown result if an unknown argument means that the function is not called.
 fn check_arguments(
     signature: &Signature,
     arguments: &[Value],
@@ -110,7 +110,7 @@ pub(crate) fn check_signature(name: &str, signature: &Signature) -> Diagnostics 
     if !is_identifier(name) {
         fault("the function name is not a valid identifier.".to_owned());
     }
-    if dynamic_inside(&signature.returns) {
+    if signature.returns.has_dynamic_elements() {
         fault(
             "the return type is a collection with dynamic elements, which is not supported."
                 .to_owned(),
@@ -127,21 +127,11 @@ pub(crate) fn check_signature(name: &str, signature: &Signature) -> Diagnostics 
         if !names.insert(shown.as_ref()) {
             fault(format!("two parameters are named {shown:?}."));
         }
-        if dynamic_inside(&parameter.value_type) {
+        if parameter.value_type.has_dynamic_elements() {
             fault(format!(
                 "the parameter {shown:?} is a collection with dynamic elements, which is not supported."
             ));
         }
     }
     faults.diagnostics
-}
-
-/// Elements of a collection all have one type, so that none can bring its own.
-fn dynamic_inside(of: &Type) -> bool {
-    match of {
-        Type::Bool | Type::Number | Type::String | Type::Dynamic => false,
-        Type::List(element) | Type::Set(element) | Type::Map(element) => element.has_dynamic(),
-        Type::Tuple(elements) => elements.iter().any(dynamic_inside),
-        Type::Object(members) => members.values().any(dynamic_inside),
-    }
 }

@@ -1,4 +1,7 @@
-//! Elements in the form in which they are compared: one spelling for all that mean the same.
+//! Normalizes the object elements of lists and sets, so that `pairing` and `canonical_value` can match them with `==`.
+//!
+//! An attribute with semantic equality may have a canonical form, such as lower case for a case-insensitive name. A
+//! template is an element in which unknown values act as wildcards.
 
 use super::{rebuild, tree};
 use crate::Value;
@@ -6,29 +9,31 @@ use crate::schema::Text;
 use crate::schema::members::{Member, Members};
 use crate::value::correlate::shape;
 
-/// The object with the canonical spelling of each attribute that has one.
+/// Replaces each attribute's value with its canonical form, if it has one.
 pub(super) fn object(members: Members<'_>, value: &Value) -> Value {
     rebuild::members(members, value.clone(), &|member, value| {
-        spelling(member, value)
+        canonical_value(member, value)
     })
 }
 
-/// Whether any attribute inside has an equality of its own.
-pub(super) fn matters(members: Members<'_>) -> bool {
+/// Whether any attribute, at any depth, has semantic equality.
+pub(super) fn has_equality(members: Members<'_>) -> bool {
     members.iter().any(|(_, member)| {
         member.attribute().is_some_and(|a| a.equality.is_some())
-            || member.nested().is_some_and(|(_, inside)| matters(inside))
+            || member
+                .nested()
+                .is_some_and(|(_, inside)| has_equality(inside))
     })
 }
 
-/// What is certain of the element that a configured object describes: unknown where the provider
-/// decides. `None` when the configuration itself is not wholly known, for then nothing is certain.
+/// The template for a configured element. `None` if the element is null or not wholly known.
 pub(super) fn template(members: Members<'_>, config: &Value) -> Option<Value> {
-    (config.is_wholly_known() && tree::is_given(config)).then(|| open(members, config))
+    (config.is_wholly_known() && tree::is_given(config))
+        .then(|| with_omitted_unknown(members, config))
 }
 
-/// The configured object with everything unknown that the configuration leaves to the provider.
-pub(super) fn open(members: Members<'_>, config: &Value) -> Value {
+/// Marks computed attributes unknown where the config omits them, and nulls write-only attributes.
+pub(super) fn with_omitted_unknown(members: Members<'_>, config: &Value) -> Value {
     rebuild::members(members, config.clone(), &|member, value| match member {
         Member::Attribute(attribute) if attribute.write_only => Value::Null,
         _ if member.is_computed() && value.is_null() => Value::unknown(),
@@ -36,27 +41,27 @@ pub(super) fn open(members: Members<'_>, config: &Value) -> Value {
     })
 }
 
-/// What the configured object leaves to the provider. A value that is not known yet will be given.
-pub(super) fn choices(members: Members<'_>, config: &Value) -> Value {
+/// A fingerprint of which computed attributes the config omits. Unknown config values count as set.
+pub(super) fn omitted_shape(members: Members<'_>, config: &Value) -> Value {
     let given = config.clone().transform(&mut |_, value| match value {
         Value::Unknown(_) => Value::Bool(true),
         other => other,
     });
-    shape(&open(members, &given))
+    shape(&with_omitted_unknown(members, &given))
 }
 
-/// The object with everything unknown that the provider decides, at any depth.
-pub(super) fn configured(members: Members<'_>, value: &Value) -> Value {
+/// Marks all computed attributes unknown, at any depth, and makes the other values canonical.
+pub(super) fn with_computed_unknown(members: Members<'_>, value: &Value) -> Value {
     rebuild::members(members, value.clone(), &|member, value| {
         if member.is_computed() {
             Value::unknown()
         } else {
-            spelling(member, value)
+            canonical_value(member, value)
         }
     })
 }
 
-/// The attributes by which an object is told apart. `None` when one of them is not given.
+/// The canonical values of the element's key attributes. `None` if any is null or unknown.
 pub(super) fn key(members: Members<'_>, keys: &[Text], value: &Value) -> Option<Value> {
     let named = keys
         .iter()
@@ -65,12 +70,12 @@ pub(super) fn key(members: Members<'_>, keys: &[Text], value: &Value) -> Option<
         let value = tree::member(value, name);
         let member = members.get(name)?;
         let certain = !value.is_null() && value.is_wholly_known();
-        certain.then(|| (name.to_string(), spelling(member, value.clone())))
+        certain.then(|| (name.to_string(), canonical_value(member, value.clone())))
     });
     Some(Value::Object(given.collect::<Option<_>>()?))
 }
 
-fn spelling(member: Member<'_>, value: Value) -> Value {
+fn canonical_value(member: Member<'_>, value: Value) -> Value {
     let equality = member.attribute().and_then(|a| a.equality.as_ref());
     match equality {
         Some(equality) if tree::is_given(&value) && value.is_wholly_known() => {

@@ -1,4 +1,5 @@
-//! Terraform's rules for a planned state, checked before Terraform sees it.
+//! Checks a planned state against Terraform's rules before `PlanResourceChange` returns it, so that the diagnostic
+//! names the attribute and both values.
 
 use super::faults::{Faults, Shown, shown};
 use super::trail::Trail;
@@ -7,7 +8,7 @@ use crate::schema::members::{Member, Members, Nesting};
 use crate::schema::{Attribute, Block};
 use crate::{Diagnostics, Value};
 
-/// Checks the plan of an object that will exist.
+/// Checks the plan of a create or an update against the config and the prior state.
 pub(crate) fn check(
     type_name: &str,
     block: &Block,
@@ -106,7 +107,7 @@ impl Check<'_> {
         self.faults.at(trail, what);
     }
 
-    /// A member that holds objects and that the configuration has.
+    /// Checks a nested block, or a nested attribute that is configured.
     fn nested(
         &mut self,
         member: Member<'_>,

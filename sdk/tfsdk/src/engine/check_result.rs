@@ -1,4 +1,5 @@
-//! Terraform's rules for the state after apply, checked before Terraform sees it.
+//! Checks the state after a create or an update against the plan. Reports what Terraform would reject as "Provider
+//! produced inconsistent result after apply", with the attribute and both values.
 
 use super::faults::{Faults, Shown, shown};
 use super::trail::Trail;
@@ -71,7 +72,7 @@ impl Check<'_> {
         }
         match member.nested() {
             Some((nesting, inside)) if tree::is_given(planned) && tree::is_given(state) => {
-                self.held(nesting, inside, trail, planned, state, hidden);
+                self.nested(nesting, inside, trail, planned, state, hidden);
             }
             _ => self.leaf(trail, planned, state, hidden.whole(member)),
         }
@@ -90,14 +91,14 @@ impl Check<'_> {
                 );
                 self.faults.at(trail, what);
             }
-        } else if !keeps(planned, state) {
+        } else if !keeps_known_parts(planned, state) {
             let (planned, state) = (shown(planned, hidden), shown(state, hidden));
             let what = format!("the plan was {planned}, but the provider returned {state}.");
             self.faults.at(trail, what);
         }
     }
 
-    fn held(
+    fn nested(
         &mut self,
         nesting: Nesting,
         inside: Members<'_>,
@@ -113,7 +114,7 @@ impl Check<'_> {
             Nesting::List => {
                 let (planned, state) = (tree::elements(planned), tree::elements(state));
                 if planned.len() != state.len() {
-                    self.count(trail, planned.len(), state.len());
+                    self.report_count(trail, planned.len(), state.len());
                     return;
                 }
                 for (position, (planned, state)) in planned.iter().zip(state).enumerate() {
@@ -178,12 +179,12 @@ impl Check<'_> {
         }
         let certain = planned.is_wholly_known();
         if actual.len() > elements.len() || (certain && elements.len() != actual.len()) {
-            self.count(trail, elements.len(), actual.len());
+            self.report_count(trail, elements.len(), actual.len());
             return;
         }
         let wanted: Vec<_> = elements.iter().cloned().map(Some).collect();
         let found = correlate(&wanted, actual);
-        // Elements that are not known yet may turn out equal.
+        // Planned elements with unknown values may have become equal, and merged into one.
         let lost = elements.iter().zip(&found).filter(|(element, found)| {
             let fits = |actual| fit(element, actual);
             found.is_none() && actual.binary_search(element).is_err() && !actual.iter().any(fits)
@@ -211,18 +212,21 @@ impl Check<'_> {
         }
     }
 
-    fn count(&mut self, trail: &Trail<'_>, planned: usize, state: usize) {
+    fn report_count(&mut self, trail: &Trail<'_>, planned: usize, state: usize) {
         let what = format!("{planned} elements were planned, but the provider returned {state}.");
         self.faults.at(trail, what);
     }
 }
 
-/// Whether the state has everything that was known of a planned value without attributes of its
-/// own.
-fn keeps(planned: &Value, state: &Value) -> bool {
+/// Whether the state keeps every known part of a planned value that has no nested schema.
+fn keeps_known_parts(planned: &Value, state: &Value) -> bool {
     match (planned, state) {
         (Value::List(planned), Value::List(state)) => {
-            planned.len() == state.len() && planned.iter().zip(state).all(|(p, s)| keeps(p, s))
+            planned.len() == state.len()
+                && planned
+                    .iter()
+                    .zip(state)
+                    .all(|(p, s)| keeps_known_parts(p, s))
         }
         (Value::Map(planned), Value::Map(state))
         | (Value::Object(planned), Value::Object(state)) => {
@@ -230,7 +234,7 @@ fn keeps(planned: &Value, state: &Value) -> bool {
                 && planned
                     .values()
                     .zip(state.values())
-                    .all(|(p, s)| keeps(p, s))
+                    .all(|(p, s)| keeps_known_parts(p, s))
         }
         (Value::Set(elements), Value::Set(state)) if !planned.is_wholly_known() => {
             fit_set(elements, state)

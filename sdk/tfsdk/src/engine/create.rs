@@ -1,24 +1,25 @@
-//! Creates an object, and loses none that was created.
+//! Runs `Resource::create` for `ApplyResourceChange` and checks the new state. An object that was created stays in the
+//! state even if the create then fails, panics or times out.
 
 use super::faults::BUG;
-use super::patience::{Patience, UNRECORDED};
+use super::supervisor::{Supervisor, UNRECORDED};
 use super::{Target, check_result, guard, identity, spelling, stored, tree};
 use crate::deferral::Deferred;
 use crate::resource::{CreateRequest, CreateResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// What Terraform asks.
-pub(crate) struct CreateOrder {
+/// The inputs of a create.
+pub(crate) struct CreateInput {
     /// The configuration, with write-only values.
     pub(crate) config: Value,
-    /// What was planned.
+    /// The planned state.
     pub(crate) planned: Value,
     /// Private data of the plan.
     pub(crate) private: PrivateState,
 }
 
-/// What an apply leaves behind.
+/// The result of a create, update, read, import or move.
 pub(crate) struct Applied {
     /// The state; null when there is no object.
     pub(crate) state: Value,
@@ -26,35 +27,35 @@ pub(crate) struct Applied {
     pub(crate) private: PrivateState,
     /// The identity; null when there is none.
     pub(crate) identity: Value,
-    /// Why nothing could be done yet.
+    /// Why the operation was deferred.
     pub(crate) deferred: Option<Deferred>,
-    /// Messages. With errors the state of a new object is stored as tainted.
+    /// With errors, Terraform stores a new object as tainted.
     pub(crate) diagnostics: Diagnostics,
 }
 
-/// Creates. Whatever was recorded by `created` is returned, also after an error or a panic.
-pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
+/// Creates the object. The state recorded with `CreateResponse::created` is returned even after an error or a panic.
+pub(crate) async fn create(target: Target<'_>, input: CreateInput) -> Applied {
     let mut response = CreateResponse::default();
-    response.private = order.private;
+    response.private = input.private;
     response.identity = target.identity.planned();
-    let limit = target.limit(Operation::Create, &order.planned);
+    let limit = target.limit(Operation::Create, &input.planned);
     let context = target.context.within(limit.as_ref());
     let request = CreateRequest {
         context: &context,
-        config: &order.config,
-        plan: &order.planned,
+        config: &input.config,
+        plan: &input.planned,
         identity: target.identity.stored,
     };
     let recorded = response.recorded();
     let work = target.resource.create(request, &mut response);
-    let patience = Patience {
+    let supervisor = Supervisor {
         context: &context,
         limit,
         type_name: target.type_name,
         doing: "creating the object",
         recorded: Some(&recorded),
     };
-    let end = patience.wait(work).await;
+    let end = supervisor.wait(work).await;
     let recorded = response.state().cloned().filter(|state| !state.is_null());
     end.report(&mut response.diagnostics, || recorded.is_some());
     let earlier = response.earlier().clone();
@@ -62,7 +63,7 @@ pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
     let given = response.identity;
     let state = match recorded {
         Some(state) => {
-            let planned = &order.planned;
+            let planned = &input.planned;
             let known = [&earlier, planned];
             settle(&target, planned, state, &known, &mut diagnostics)
         }
@@ -80,7 +81,7 @@ pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
             Value::Null
         }
     };
-    let identity = identity::settle(&target, given, &state, &mut diagnostics);
+    let identity = identity::to_store(&target, given, &state, &mut diagnostics);
     Applied {
         state,
         private,
@@ -90,11 +91,10 @@ pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
     }
 }
 
-/// The state as it may be stored: known spellings kept, write-only values gone, nothing unknown,
-/// and checked against the plan unless the operation failed anyway.
+/// Prepares the state of a create or update for storage: keeps planned values that are semantically equal, nulls
+/// write-only values, and checks the result against the plan unless the operation failed.
 ///
-/// What cannot be stored is taken from the first of `known` that has it, so that the object is not
-/// lost.
+/// An unknown or ill-typed attribute is taken from the first of `known` that has it, so that the object is not lost.
 pub(super) fn settle(
     target: &Target<'_>,
     planned: &Value,
@@ -109,7 +109,7 @@ pub(super) fn settle(
         diagnostics.extend(wrong);
         return salvage(target, &state, known);
     }
-    let state = spelled(target, planned, state, diagnostics);
+    let state = keep_equal_values(target, planned, state, diagnostics);
     if !diagnostics.has_errors() {
         let block = &target.schema.block;
         diagnostics.extend(check_result::check(
@@ -125,8 +125,8 @@ pub(super) fn settle(
     salvage(target, &state, known)
 }
 
-/// The state with known spellings, as far as an author's equality can tell.
-pub(super) fn spelled(
+/// Restores each value of `known` that is semantically equal to the new one. Reports a panic in the comparison.
+pub(super) fn keep_equal_values(
     target: &Target<'_>,
     known: &Value,
     state: Value,
@@ -142,7 +142,8 @@ pub(super) fn spelled(
     }
 }
 
-/// Each attribute as the first has it that has something known of its type.
+/// Builds a storable state: each attribute comes from `state` or, if it is unknown or ill-typed there, from the first
+/// of `known` where it is valid.
 pub(super) fn salvage(target: &Target<'_>, state: &Value, known: &[&Value]) -> Value {
     let mut left = tree::empty_object(target.members());
     let (crate::Type::Object(types), Value::Object(attributes)) = (target.value_type, &mut left)

@@ -1,4 +1,5 @@
-//! Fills defaults into a configuration, as though the practitioner had written them.
+//! Fills schema defaults into a config before a plan, a data source read or an ephemeral open, as though the
+//! practitioner had written them.
 
 use super::rebuild;
 use crate::Value;

@@ -1,10 +1,10 @@
-//! Whether an answer may put something off.
+//! Checks that a response defers its operation only if Terraform allows deferral in this run.
 
 use crate::deferral::Deferred;
 use crate::{Context, Diagnostics};
 
-/// The reason, if Terraform allows one; an error message otherwise, for Terraform's own would say
-/// no more than that the provider is wrong.
+/// Returns `deferred` if deferral is allowed. Otherwise adds an error, since Terraform's own would only blame the
+/// provider.
 pub(super) fn checked(
     type_name: &str,
     context: &Context,
@@ -19,7 +19,7 @@ pub(super) fn checked(
     None
 }
 
-/// What the practitioner is told where nothing may be put off.
+/// The error for a deferral in a run that does not allow one.
 pub(super) fn not_allowed(what: &str, reason: Deferred) -> Diagnostics {
     Diagnostics::from_error(
         "Deferral is not allowed",

@@ -1,12 +1,12 @@
-//! Deletes an object.
+//! Runs `Resource::delete` for `ApplyResourceChange`, within the delete timeout.
 
 use super::Target;
-use super::patience::Patience;
+use super::supervisor::Supervisor;
 use crate::resource::{DeleteRequest, DeleteResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// Deletes. An error keeps the object in the state; without one it is gone.
+/// Deletes the object. After an error, Terraform keeps it in the state.
 pub(crate) async fn delete(
     target: Target<'_>,
     prior: &Value,
@@ -22,14 +22,14 @@ pub(crate) async fn delete(
         identity: target.identity.stored,
     };
     let work = target.resource.delete(request, &mut response);
-    let patience = Patience {
+    let supervisor = Supervisor {
         context: &context,
         limit,
         type_name: target.type_name,
         doing: "deleting the object",
         recorded: None,
     };
-    let end = patience.wait(work).await;
+    let end = supervisor.wait(work).await;
     end.report(&mut response.diagnostics, || true);
     response.diagnostics
 }

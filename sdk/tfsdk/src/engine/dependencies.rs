@@ -1,30 +1,34 @@
-//! Computed values that become unknown when an attribute changes on which they depend.
+//! Marks a computed attribute unknown in the plan when an attribute in its `depends_on` changes: `url` becomes unknown
+//! when `name` does. A dependency is a path from the resource's root, or relative to the object that contains the
+//! attribute.
 
 use super::{pairing, tree};
 use crate::collect::IntoMap as _;
 use crate::path::ExpressionStep;
 use crate::schema::Attribute;
-use crate::schema::check::planning::neighbour;
+use crate::schema::check::planning::sibling_steps;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::{PathExpression, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Expressions from the root that stand for something that changes.
+/// The root-based dependency paths whose values change in the plan.
 pub(super) type Changed = BTreeSet<PathExpression>;
 
 /// Whether any attribute depends on others.
-pub(super) fn matter(members: Members<'_>) -> bool {
+pub(super) fn has_dependencies(members: Members<'_>) -> bool {
     members.iter().any(|(_, member)| {
         member
             .attribute()
             .is_some_and(|attribute| !attribute.dependencies().is_empty())
-            || member.nested().is_some_and(|(_, inside)| matter(inside))
+            || member
+                .nested()
+                .is_some_and(|(_, inside)| has_dependencies(inside))
     })
 }
 
-/// Adds the expressions from the root whose values differ between the whole objects `prior` and
-/// `planned`. Whether there was one that had not been there.
-pub(super) fn notice(
+/// Adds to `changed` the root-based dependencies that differ between the whole resources `prior` and `planned`. Returns
+/// whether any was new.
+pub(super) fn collect_changed(
     members: Members<'_>,
     prior: &Value,
     planned: &Value,
@@ -39,21 +43,22 @@ pub(super) fn notice(
             }
         }
         if let Some((_, inside)) = member.nested() {
-            more |= notice(inside, prior, planned, changed);
+            more |= collect_changed(inside, prior, planned, changed);
         }
     }
     more
 }
 
-/// Marks in one planned object what depends on something that changes. `prior` is not null.
-pub(super) fn follow(
+/// In one planned object, marks the unconfigured attributes whose dependencies change, transitively. `prior` is not
+/// null.
+pub(super) fn mark_unknown(
     members: Members<'_>,
     config: &Value,
     prior: &Value,
     planned: &mut Value,
     changed: &Changed,
 ) {
-    let mut open: Vec<_> = members
+    let mut pending: Vec<_> = members
         .iter()
         .filter_map(|(name, member)| {
             let attribute = member.attribute()?;
@@ -64,9 +69,9 @@ pub(super) fn follow(
         })
         .collect();
     loop {
-        let (marked, rest): (Vec<_>, Vec<_>) = open.into_iter().partition(|(_, attribute)| {
+        let (marked, rest): (Vec<_>, Vec<_>) = pending.into_iter().partition(|(_, attribute)| {
             let mut dependencies = attribute.dependencies().iter();
-            dependencies.any(|dependency| match neighbour(dependency) {
+            dependencies.any(|dependency| match sibling_steps(dependency) {
                 Some(steps) => differs(steps, prior, planned),
                 None => changed.contains(dependency),
             })
@@ -79,7 +84,7 @@ pub(super) fn follow(
                 planned.insert(name.to_owned(), tree::unknown_for(attribute));
             }
         }
-        open = rest;
+        pending = rest;
     }
 }
 
@@ -91,16 +96,21 @@ fn differs(steps: &[ExpressionStep], prior: &Value, planned: &Value) -> bool {
     expression.find(prior) != expression.find(planned)
 }
 
-/// The author's plan with everything marked that depends on what the author has changed.
-pub(super) fn settle(members: Members<'_>, config: &Value, prior: &Value, plan: Value) -> Value {
-    if prior.is_null() || !matter(members) {
+/// Marks what depends on the changes made by `modify_plan`, repeating until nothing more changes.
+pub(super) fn mark_after_modify(
+    members: Members<'_>,
+    config: &Value,
+    prior: &Value,
+    plan: Value,
+) -> Value {
+    if prior.is_null() || !has_dependencies(members) {
         return plan;
     }
     let mut changed = Changed::new();
     let mut plan = plan;
     loop {
-        notice(members, prior, &plan, &mut changed);
-        let next = object(members, config, prior, plan.clone(), &changed);
+        collect_changed(members, prior, &plan, &mut changed);
+        let next = mark_object(members, config, prior, plan.clone(), &changed);
         if next == plan {
             return plan;
         }
@@ -108,7 +118,8 @@ pub(super) fn settle(members: Members<'_>, config: &Value, prior: &Value, plan: 
     }
 }
 
-fn object(
+/// Marks one object and the objects nested in it.
+fn mark_object(
     members: Members<'_>,
     config: &Value,
     prior: &Value,
@@ -125,15 +136,16 @@ fn object(
         if let (Some(value), Some((nesting, inside))) = (inner.get_mut(name), member.nested()) {
             let values = [tree::member(config, name), tree::member(prior, name)];
             let plan = std::mem::take(value);
-            *value = held(member, nesting, inside, values, plan, changed);
+            *value = mark_nested(member, nesting, inside, values, plan, changed);
         }
     }
     let mut plan = Value::Object(inner);
-    follow(members, config, prior, &mut plan, changed);
+    mark_unknown(members, config, prior, &mut plan, changed);
     plan
 }
 
-fn held(
+/// Marks the objects of a nested attribute or block, each compared with its matching prior element.
+fn mark_nested(
     member: Member<'_>,
     nesting: Nesting,
     inside: Members<'_>,
@@ -142,20 +154,23 @@ fn held(
     changed: &Changed,
 ) -> Value {
     match (nesting, plan) {
-        (Nesting::Single | Nesting::Group, plan) => object(inside, config, prior, plan, changed),
+        (Nesting::Single | Nesting::Group, plan) => {
+            mark_object(inside, config, prior, plan, changed)
+        }
         (Nesting::Map, Value::Map(entries)) => {
             let of = |value, key: &str| {
                 let entry = tree::entries(value).and_then(|entries| entries.get(key));
                 entry.unwrap_or(&tree::NULL)
             };
-            let settled: BTreeMap<_, _> = entries
+            let marked_entries: BTreeMap<_, _> = entries
                 .into_iter()
                 .map(|(key, plan)| {
-                    let plan = object(inside, of(config, &key), of(prior, &key), plan, changed);
+                    let plan =
+                        mark_object(inside, of(config, &key), of(prior, &key), plan, changed);
                     (key, plan)
                 })
                 .into_map();
-            Value::Map(settled)
+            Value::Map(marked_entries)
         }
         (Nesting::List, Value::List(elements)) => {
             let (config, prior) = (tree::elements(config), tree::elements(prior));
@@ -163,20 +178,20 @@ fn held(
                 return Value::List(elements);
             }
             let pairs = pairing::of_list(inside, member.keys(), config, prior);
-            let settled = elements.into_iter().zip(config).zip(pairs);
-            Value::list(settled.map(|((plan, config), pair)| {
+            let marked_entries = elements.into_iter().zip(config).zip(pairs);
+            Value::list(marked_entries.map(|((plan, config), pair)| {
                 let prior = pair.map_or(&tree::NULL, |place| &prior[place]);
-                object(inside, config, prior, plan, changed)
+                mark_object(inside, config, prior, plan, changed)
             }))
         }
-        (Nesting::Set, Value::Set(mut elements)) if matter(inside) => {
+        (Nesting::Set, Value::Set(mut elements)) if has_dependencies(inside) => {
             let (config, prior) = (tree::elements(config), tree::elements(prior));
             let places = pairing::of_planned(inside, member.keys(), config, &elements);
             let pairs = pairing::of_set(inside, member.keys(), config, prior);
             for ((config, place), pair) in config.iter().zip(places).zip(pairs) {
                 if let (Some(place), Some(pair)) = (place, pair) {
                     let plan = std::mem::take(&mut elements[place]);
-                    elements[place] = object(inside, config, &prior[pair], plan, changed);
+                    elements[place] = mark_object(inside, config, &prior[pair], plan, changed);
                 }
             }
             Value::set(elements)

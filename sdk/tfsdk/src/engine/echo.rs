@@ -1,5 +1,5 @@
-//! What was configured comes back: the rule for answers that Terraform compares with the
-//! configuration alone.
+//! Checks that the result of an ephemeral resource repeats its configured values, as Terraform requires. There is no
+//! plan to compare the result with.
 
 use super::faults::{Faults, Shown, shown};
 use super::trail::Trail;
@@ -7,10 +7,10 @@ use super::tree;
 use crate::Value;
 use crate::schema::members::{Member, Members, Nesting};
 
-/// Reports every configured value that the answer changes, and every value that only the
-/// practitioner may give.
-pub(super) fn check(members: Members<'_>, config: &Value, answer: &Value, faults: &mut Faults<'_>) {
-    object(members, &Trail::Root, [config, answer], Shown::Yes, faults);
+/// Reports each configured value that the result changes, and each value that the result sets although the attribute is
+/// neither configured nor computed.
+pub(super) fn check(members: Members<'_>, config: &Value, result: &Value, faults: &mut Faults<'_>) {
+    object(members, &Trail::Root, [config, result], Shown::Yes, faults);
 }
 
 fn object(
@@ -30,37 +30,37 @@ fn object(
 fn member(
     member: Member<'_>,
     trail: &Trail<'_>,
-    [config, answer]: [&Value; 2],
+    [config, result]: [&Value; 2],
     hidden: Shown,
     faults: &mut Faults<'_>,
 ) {
-    if config == answer || (config.is_null() && member.is_computed()) {
+    if config == result || (config.is_null() && member.is_computed()) {
         return;
     }
-    let given = tree::is_given(config) && tree::is_given(answer);
+    let given = tree::is_given(config) && tree::is_given(result);
     if let (true, Some((nesting, inside))) = (given, member.nested()) {
         let pairs: Option<Vec<_>> = match nesting {
-            Nesting::Single | Nesting::Group => Some(vec![(config, answer)]),
+            Nesting::Single | Nesting::Group => Some(vec![(config, result)]),
             Nesting::List => {
-                let (config, answer) = (tree::elements(config), tree::elements(answer));
-                let same = config.len() == answer.len();
-                same.then(|| config.iter().zip(answer).collect())
+                let (config, result) = (tree::elements(config), tree::elements(result));
+                let same = config.len() == result.len();
+                same.then(|| config.iter().zip(result).collect())
             }
-            Nesting::Map => match (tree::entries(config), tree::entries(answer)) {
-                (Some(config), Some(answer)) if config.keys().eq(answer.keys()) => {
-                    Some(config.values().zip(answer.values()).collect())
+            Nesting::Map => match (tree::entries(config), tree::entries(result)) {
+                (Some(config), Some(result)) if config.keys().eq(result.keys()) => {
+                    Some(config.values().zip(result.values()).collect())
                 }
                 _ => None,
             },
-            // Elements have no address: Terraform does not compare them either.
+            // Set elements have no path, so only their number is compared. Terraform does not compare them either.
             Nesting::Set => {
-                let same = tree::elements(config).len() == tree::elements(answer).len();
+                let same = tree::elements(config).len() == tree::elements(result).len();
                 same.then(Vec::new)
             }
         };
         if let Some(pairs) = pairs {
-            for (config, answer) in pairs {
-                object(inside, trail, [config, answer], hidden, faults);
+            for (config, result) in pairs {
+                object(inside, trail, [config, result], hidden, faults);
             }
             return;
         }
@@ -69,13 +69,13 @@ fn member(
     let what = if config.is_null() {
         format!(
             "the provider returned {}, but the attribute is neither configured nor computed.",
-            shown(answer, hidden)
+            shown(result, hidden)
         )
     } else {
         format!(
             "the configured value is {}, but the provider returned {}.",
             shown(config, hidden),
-            shown(answer, hidden)
+            shown(result, hidden)
         )
     };
     faults.at(trail, what);

@@ -1,8 +1,8 @@
 //! Opens, renews and closes ephemeral resources.
 
 use super::faults::Faults;
-use super::patience::Patience;
 use super::registry::Checked;
+use super::supervisor::Supervisor;
 use super::{defaults, deferral, echo, guard};
 use crate::deferral::Deferred;
 use crate::ephemeral_resource::{
@@ -13,7 +13,7 @@ use crate::schema::members::Members;
 use crate::timeouts::{Limit, Operation};
 use crate::{AttributePath, Context, Diagnostics, PrivateState, Value};
 
-/// Opens. The result is null after an error and when the value cannot be obtained yet.
+/// Runs `EphemeralResource::open` and checks its result, which is null after an error or a deferral.
 pub(crate) async fn open(
     type_name: &str,
     checked: &Checked,
@@ -42,14 +42,14 @@ pub(crate) async fn open(
         config: &filled,
     };
     let work = resource.open(request, &mut response);
-    let patience = Patience {
+    let supervisor = Supervisor {
         context: &limited,
         limit,
         type_name,
         doing: "opening the ephemeral resource",
         recorded: None,
     };
-    let end = patience.wait(work).await;
+    let end = supervisor.wait(work).await;
     end.report(&mut response.diagnostics, || true);
     response.result.normalize();
     let deferred = response.deferred.take();
@@ -65,8 +65,8 @@ pub(crate) async fn open(
     response
 }
 
-/// An answer that puts the value off.
-pub(crate) fn put_off(reason: Deferred) -> OpenResponse {
+/// A response that defers the open.
+pub(crate) fn deferred_response(reason: Deferred) -> OpenResponse {
     OpenResponse {
         deferred: Some(reason),
         ..OpenResponse::default()
@@ -96,7 +96,7 @@ fn check(type_name: &str, checked: &Checked, config: &Value, result: &Value) -> 
     faults.diagnostics
 }
 
-/// Renews.
+/// Runs `EphemeralResource::renew`.
 pub(crate) async fn renew(
     type_name: &str,
     resource: &dyn EphemeralResource,
@@ -118,7 +118,7 @@ pub(crate) async fn renew(
     response
 }
 
-/// Closes.
+/// Runs `EphemeralResource::close`.
 pub(crate) async fn close(
     type_name: &str,
     resource: &dyn EphemeralResource,

@@ -1,19 +1,20 @@
-//! Answers of a provider that break Terraform's rules, reported in words.
+//! Builds the diagnostics for faults: responses of a provider that break Terraform's rules, and so are bugs in the
+//! provider. Sensitive values are masked in the messages.
 
 use super::trail::Trail;
 use crate::{AttributePath, Diagnostics, Value};
 
-/// What every such message ends with.
+/// The last sentence of each such diagnostic.
 pub(super) const BUG: &str = "This is a bug in the provider; please report it to its developers.";
 
-/// Faults of one answer.
+/// Collects the faults of one response, under one summary.
 pub(super) struct Faults<'a> {
     type_name: &'a str,
     summary: &'static str,
     pub(super) diagnostics: Diagnostics,
 }
 
-/// Whether values may be shown.
+/// Whether a diagnostic may print the values at the current path.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Shown {
     Yes,
@@ -22,7 +23,7 @@ pub(super) enum Shown {
 }
 
 impl Shown {
-    /// Hidden as well where the member is sensitive.
+    /// The visibility inside `member`: hidden if the member is sensitive.
     pub(super) fn within(self, member: crate::schema::members::Member<'_>) -> Self {
         if member.is_sensitive() {
             Self::Hidden
@@ -31,7 +32,7 @@ impl Shown {
         }
     }
 
-    /// For the member as a whole: hidden where anything inside is.
+    /// The visibility of the member's whole value: hidden if anything nested in it is sensitive.
     pub(super) fn whole(self, member: crate::schema::members::Member<'_>) -> Self {
         match member.nested() {
             Some((_, inside)) => self.inside(inside),
@@ -39,7 +40,7 @@ impl Shown {
         }
     }
 
-    /// For a whole object with these members.
+    /// The visibility of a whole object: hidden if any of its `members` is or contains a sensitive one.
     pub(super) fn inside(self, members: crate::schema::members::Members<'_>) -> Self {
         if members.has_sensitive() {
             Self::Hidden
@@ -58,12 +59,12 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// A fault of the value at `trail`.
+    /// Reports a fault of the value at `trail`.
     pub(super) fn at(&mut self, trail: &Trail<'_>, what: impl AsRef<str>) {
         self.at_path(trail.path(), what);
     }
 
-    /// A fault of the value at `path`.
+    /// Reports a fault of the value at `path`.
     pub(super) fn at_path(&mut self, path: AttributePath, what: impl AsRef<str>) {
         let detail = format!("{}: {} {BUG}", self.type_name, what.as_ref());
         if path.is_root() {
@@ -74,7 +75,7 @@ impl<'a> Faults<'a> {
     }
 }
 
-/// A value in words.
+/// Formats a value for a diagnostic, masked if it is hidden.
 pub(super) fn shown(value: &Value, shown: Shown) -> String {
     match (shown, value) {
         (Shown::Hidden, value) if !value.is_null() && !value.is_unknown() => {

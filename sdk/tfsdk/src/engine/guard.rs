@@ -1,4 +1,6 @@
-//! Runs an author's code so that a panic becomes an error message.
+//! Runs the provider developer's code so that a panic becomes an error diagnostic.
+//!
+//! `type_name` and `doing` ("reading the object") are for the message.
 
 use super::faults::BUG;
 use crate::Diagnostics;
@@ -9,13 +11,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-/// What an author has made: it may panic when it is dropped, by which time the answer is there and
-/// must not be lost. The panic hook has told of it then.
+/// A box that catches a panic when its content is dropped, so that the finished response is not lost. The panic hook
+/// still logs the panic.
 pub(crate) struct Owned<T: ?Sized>(Option<Box<T>>);
 
 impl<T: ?Sized> Owned<T> {
-    pub(crate) fn new(made: Box<T>) -> Self {
-        Self(Some(made))
+    pub(crate) fn new(value: Box<T>) -> Self {
+        Self(Some(value))
     }
 }
 
@@ -23,7 +25,7 @@ impl<T: ?Sized> Deref for Owned<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
-        // It is taken out by `drop` only.
+        // Only `drop` takes the content.
         self.0.as_deref().expect("it is there until it is dropped")
     }
 }
@@ -36,21 +38,21 @@ impl<T: ?Sized> AsRef<T> for Owned<T> {
 
 impl<T: ?Sized> Drop for Owned<T> {
     fn drop(&mut self) {
-        dropped(self.0.take());
+        drop_catching(self.0.take());
     }
 }
 
-/// An author's work. What it still holds when it is dropped unfinished may panic as well.
-struct Work<F>(Option<Pin<Box<F>>>);
+/// A future that catches panics when it is polled, and when it is dropped unfinished.
+struct CatchUnwind<F>(Option<Pin<Box<F>>>);
 
-impl<F: Future> Future for Work<F> {
+impl<F: Future> Future for CatchUnwind<F> {
     type Output = Result<F::Output, Box<dyn Any + Send>>;
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let Some(work) = &mut self.0 else {
             return Poll::Pending;
         };
-        // The response may be half written; callers check each answer as they would any other.
+        // The response may be half written; callers check it like any other.
         match catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(context))) {
             Ok(Poll::Pending) => Poll::Pending,
             Ok(Poll::Ready(output)) => Poll::Ready(Ok(output)),
@@ -59,15 +61,15 @@ impl<F: Future> Future for Work<F> {
     }
 }
 
-impl<F> Drop for Work<F> {
+impl<F> Drop for CatchUnwind<F> {
     fn drop(&mut self) {
-        dropped(self.0.take());
+        drop_catching(self.0.take());
     }
 }
 
-/// Drops what may panic then.
-fn dropped<T>(made: T) {
-    if let Err(panic) = catch_unwind(AssertUnwindSafe(|| drop(made))) {
+/// Drops a value and discards any panic.
+fn drop_catching<T>(value: T) {
+    if let Err(panic) = catch_unwind(AssertUnwindSafe(|| drop(value))) {
         message(panic);
     }
 }
@@ -81,14 +83,14 @@ pub(crate) async fn run<T>(
     doing: &str,
     work: impl Future<Output = T>,
 ) -> Result<T, Diagnostics> {
-    let outcome = Work(Some(Box::pin(work))).await;
+    let outcome = CatchUnwind(Some(Box::pin(work))).await;
     outcome.map_err(|panic| report(type_name, doing, panic))
 }
 
-/// As [`run`], but not longer than `limit`. The work is dropped then, so it must not change anything.
+/// As [`run`], but drops the work once `limit` has passed, so use it only for work without side effects.
 ///
 /// # Errors
-/// The work panicked, or was not done in time.
+/// The work panicked or timed out.
 pub(super) async fn run_within<T>(
     limit: Option<Limit>,
     type_name: &str,
@@ -106,7 +108,7 @@ pub(super) async fn run_within<T>(
     })
 }
 
-/// Runs `work` that does not wait for anything.
+/// Runs synchronous `work`.
 ///
 /// # Errors
 /// The work panicked.
@@ -126,7 +128,7 @@ fn report(type_name: &str, doing: &str, panic: Box<dyn Any + Send>) -> Diagnosti
     )
 }
 
-/// What a panic says. A value that is not text is never dropped: that might panic again.
+/// The panic's message. A payload that is not a string is leaked, since dropping it might panic again.
 fn message(panic: Box<dyn Any + Send>) -> String {
     let panic = match panic.downcast::<&str>() {
         Ok(text) => return (*text).to_owned(),

@@ -1,4 +1,4 @@
-//! Starts the state of objects that exist already.
+//! Runs `Resource::import_state` for `ImportResourceState`, and checks the initial state that it returns.
 
 use super::create::Applied;
 use super::faults::BUG;
@@ -6,11 +6,11 @@ use super::{Target, deferral, guard, identity, stored, tree};
 use crate::resource::{ImportRequest, ImportResponse, Imported};
 use crate::{Diagnostics, PrivateState, Value};
 
-/// What an import brings.
+/// The result of an import.
 pub(crate) struct Import {
-    /// The object that was asked for.
+    /// The requested object.
     pub(crate) object: Applied,
-    /// Objects that come with it. None where that one did not come.
+    /// Other objects imported with it. Empty if the requested object was not imported.
     pub(crate) further: Vec<Imported>,
 }
 
@@ -21,7 +21,7 @@ pub(crate) async fn import(target: Target<'_>, id: &str, given: Option<&Value>) 
     if let Some(given) = given {
         let faults = identity::check_import(&target, given);
         if faults.has_errors() {
-            return refused(faults).alone();
+            return without_object(faults).into_import();
         }
     }
     let mut response = ImportResponse {
@@ -41,7 +41,7 @@ pub(crate) async fn import(target: Target<'_>, id: &str, given: Option<&Value>) 
     let ImportResponse {
         state,
         private,
-        identity: answered,
+        identity: returned,
         further,
         deferred,
         mut diagnostics,
@@ -51,18 +51,18 @@ pub(crate) async fn import(target: Target<'_>, id: &str, given: Option<&Value>) 
     if deferred.is_some() {
         return Applied {
             deferred,
-            ..refused(diagnostics)
+            ..without_object(diagnostics)
         }
-        .alone();
+        .into_import();
     }
     let asked = given.map_or_else(|| format!("{id:?}"), Value::describe);
     let started = Imported {
         type_name: target.type_name.to_owned(),
         state,
         private,
-        identity: answered,
+        identity: returned,
     };
-    let object = start(&target, started, &asked, diagnostics);
+    let object = check_imported(&target, started, &asked, diagnostics);
     let further = match object.state.is_null() {
         true => Vec::new(),
         false => further,
@@ -70,9 +70,9 @@ pub(crate) async fn import(target: Target<'_>, id: &str, given: Option<&Value>) 
     Import { object, further }
 }
 
-/// The start of an object's state, checked. `target` is of the object's kind, and `asked` is what
-/// the practitioner gave.
-pub(crate) fn start(
+/// Checks the initial state and identity of one imported object. `target` is the object's resource type, and `asked` is
+/// the import ID or identity, for messages.
+pub(crate) fn check_imported(
     target: &Target<'_>,
     object: Imported,
     asked: &str,
@@ -92,9 +92,9 @@ pub(crate) fn start(
             );
         }
     }
-    let identity = identity::start(target, object.identity, &state, &mut diagnostics);
+    let identity = identity::for_import(target, object.identity, &state, &mut diagnostics);
     if diagnostics.has_errors() {
-        return refused(diagnostics);
+        return without_object(diagnostics);
     }
     Applied {
         state,
@@ -105,8 +105,8 @@ pub(crate) fn start(
     }
 }
 
-/// An object with only the attributes that its author set, as one of the kind's schema.
-pub(crate) fn completed(target: &Target<'_>, state: Value) -> Value {
+/// Adds the schema's missing attributes to a partial state, as null or empty.
+pub(crate) fn fill_missing(target: &Target<'_>, state: Value) -> Value {
     let mut whole = tree::empty_object(target.members());
     match (whole.as_object_mut(), state) {
         (Some(members), Value::Object(set)) => {
@@ -118,7 +118,7 @@ pub(crate) fn completed(target: &Target<'_>, state: Value) -> Value {
 }
 
 impl Applied {
-    fn alone(self) -> Import {
+    fn into_import(self) -> Import {
         Import {
             object: self,
             further: Vec::new(),
@@ -126,8 +126,8 @@ impl Applied {
     }
 }
 
-/// No object.
-fn refused(diagnostics: Diagnostics) -> Applied {
+/// A result without an object.
+fn without_object(diagnostics: Diagnostics) -> Applied {
     Applied {
         state: Value::Null,
         private: PrivateState::new(),

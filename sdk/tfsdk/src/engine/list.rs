@@ -1,4 +1,4 @@
-//! Checks what a list resource has found.
+//! Runs a list resource for `terraform query`, and checks each result before it is streamed to Terraform.
 
 use super::faults::Faults;
 use super::{Target, guard, identity, stored};
@@ -8,7 +8,7 @@ use crate::schema::Schema;
 use crate::timeouts::{Limit, Operation};
 use crate::{AttributePath, Diagnostics, Value};
 
-/// Lists, and reports what went wrong as the last thing.
+/// Runs `ListResource::list` within its timeout. A panic or timeout is sent as the last result.
 pub(crate) async fn run(
     type_name: &str,
     schema: &Schema,
@@ -32,7 +32,8 @@ pub(crate) async fn run(
     }
 }
 
-/// One found object as Terraform takes it. The target is the managed resource type.
+/// Checks one result, and fills in its identity and display name if they are missing. `target` is the managed resource
+/// type.
 pub(crate) fn checked(target: &Target<'_>, include_resource: bool, item: ListItem) -> ListItem {
     let ListItem {
         mut display_name,
@@ -88,17 +89,17 @@ fn faults(
     let Some(schema) = target.identity.schema else {
         return no_identity(target.type_name);
     };
-    let mut diagnostics = identity::complete(target.type_name, schema, identity);
+    let mut diagnostics = identity::check_complete(target.type_name, schema, identity);
     match resource.filter(|_| include_resource) {
-        Some(state) if state.is_null() => diagnostics.extend(missing(target.type_name)),
+        Some(state) if state.is_null() => diagnostics.extend(missing_state(target.type_name)),
         Some(state) => diagnostics.extend(stored::check_known(target, state)),
-        None if include_resource => diagnostics.extend(missing(target.type_name)),
+        None if include_resource => diagnostics.extend(missing_state(target.type_name)),
         None => {}
     }
     diagnostics
 }
 
-fn missing(type_name: &str) -> Diagnostics {
+fn missing_state(type_name: &str) -> Diagnostics {
     let mut faults = Faults::new(type_name, "The provider returned an invalid list");
     let what =
         "Terraform requested full resources, but the provider returned a result without its state.";
@@ -106,7 +107,7 @@ fn missing(type_name: &str) -> Diagnostics {
     faults.diagnostics
 }
 
-/// A list resource whose managed resource cannot tell its objects apart.
+/// The error for a list resource whose managed resource type is missing or has no identity.
 pub(crate) fn no_identity(type_name: &str) -> Diagnostics {
     let mut faults = Faults::new(type_name, "The provider has an invalid list resource");
     let what =
@@ -115,7 +116,7 @@ pub(crate) fn no_identity(type_name: &str) -> Diagnostics {
     faults.diagnostics
 }
 
-/// The parts of an identity that are there.
+/// The default display name: the identity's non-null values.
 fn name_of(identity: &Value) -> String {
     let parts: Vec<_> = identity
         .as_object()

@@ -1,19 +1,22 @@
-//! Marks computed values unknown after an author has changed a plan that had asked for no change.
+//! Marks computed values unknown when `modify_plan` turns a plan without changes into an update.
+//!
+//! Merges three plans: `modified` is the result of `modify_plan`, `unmarked` is its input, with all prior computed
+//! values, and `marked` is the same input with the computed values unknown that an update may change.
 
 use super::{pairing, tree};
 use crate::Value;
 use crate::schema::members::{Member, Members, Nesting};
 use std::collections::BTreeMap;
 
-/// The author's plan, with the marked value wherever the author left the unmarked one as it was.
-/// `plans` are those of the author, unmarked and marked.
+/// Takes the marked value wherever `modify_plan` left the unmarked one unchanged. `plans` are modified, unmarked and
+/// marked.
 pub(super) fn marked(members: Members<'_>, config: &Value, plans: [&Value; 3]) -> Value {
-    let [author, unmarked, marked] = plans;
-    if author == unmarked {
+    let [modified, unmarked, marked] = plans;
+    if modified == unmarked {
         return marked.clone();
     }
-    let Value::Object(object) = author else {
-        return author.clone();
+    let Value::Object(object) = modified else {
+        return modified.clone();
     };
     let mut merged = object.clone();
     for (name, member) in members.iter() {
@@ -27,18 +30,23 @@ pub(super) fn marked(members: Members<'_>, config: &Value, plans: [&Value; 3]) -
 }
 
 fn member(member: Member<'_>, config: &Value, plans: [&Value; 3]) -> Value {
-    let [author, unmarked, marked_plan] = plans;
-    if author == unmarked {
+    let [modified, unmarked, marked_plan] = plans;
+    if modified == unmarked {
         return marked_plan.clone();
     }
     let Some((nesting, inside)) = member.nested() else {
-        return author.clone();
+        return modified.clone();
     };
     match (nesting, plans) {
         (Nesting::Single | Nesting::Group, _) => marked(inside, config, plans),
-        (Nesting::Map, [Value::Map(author), Value::Map(unmarked), Value::Map(marked)]) => {
-            Value::Map(entries(inside, config, [author, unmarked, marked]))
-        }
+        (
+            Nesting::Map,
+            [
+                Value::Map(modified),
+                Value::Map(unmarked),
+                Value::Map(marked),
+            ],
+        ) => Value::Map(entries(inside, config, [modified, unmarked, marked])),
         (Nesting::List, [Value::List(a), Value::List(u), Value::List(m)])
             if a.len() == u.len() && a.len() == m.len() =>
         {
@@ -53,16 +61,16 @@ fn member(member: Member<'_>, config: &Value, plans: [&Value; 3]) -> Value {
         (Nesting::Set, [Value::Set(a), Value::Set(u), Value::Set(m)]) => {
             set(member, inside, tree::elements(config), [a, u, m])
         }
-        _ => author.clone(),
+        _ => modified.clone(),
     }
 }
 
 fn entries(
     inside: Members<'_>,
     config: &Value,
-    [author, unmarked, marked_plan]: [&BTreeMap<String, Value>; 3],
+    [modified, unmarked, marked_plan]: [&BTreeMap<String, Value>; 3],
 ) -> BTreeMap<String, Value> {
-    let mut merged = author.clone();
+    let mut merged = modified.clone();
     for (key, value) in &mut merged {
         if let (Some(u), Some(m)) = (unmarked.get(key), marked_plan.get(key)) {
             let config = tree::entries(config).and_then(|entries| entries.get(key));
@@ -72,22 +80,26 @@ fn entries(
     merged
 }
 
-/// Elements of sets have no place, so those of the three plans meet at the configured one.
+/// Set elements have no position, so each plan's elements are matched through the configured ones.
 fn set(
     member: Member<'_>,
     inside: Members<'_>,
     config: &[Value],
     plans: [&Vec<Value>; 3],
 ) -> Value {
-    let [of_author, of_unmarked, of_marked] =
+    let [of_modified, of_unmarked, of_marked] =
         plans.map(|plan| pairing::of_planned(inside, member.keys(), config, plan));
-    let [author, unmarked, marked_plan] = plans;
-    let mut merged = author.clone();
+    let [modified, unmarked, marked_plan] = plans;
+    let mut merged = modified.clone();
     for (place, config) in config.iter().enumerate() {
         if let (Some(a), Some(u), Some(m)) =
-            (of_author[place], of_unmarked[place], of_marked[place])
+            (of_modified[place], of_unmarked[place], of_marked[place])
         {
-            merged[a] = marked(inside, config, [&author[a], &unmarked[u], &marked_plan[m]]);
+            merged[a] = marked(
+                inside,
+                config,
+                [&modified[a], &unmarked[u], &marked_plan[m]],
+            );
         }
     }
     Value::set(merged)

@@ -1,5 +1,13 @@
-//! Terraform's semantics, on the framework's own types: one file for each operation, and one for
-//! each step that they share. Nothing here knows the wire.
+//! Runs the provider developer's trait methods and enforces Terraform's rules on their responses. `proto6` decodes each
+//! RPC and calls the module of that operation (`plan`, `create`, `read`...); nothing here knows protobuf.
+//!
+//! - `registry` finds the type that an RPC names; `guard` and `supervisor` handle panics and timeouts.
+//! - `plan` runs `defaults`, `propose`, `replace`, the provider's `modify_plan`, then `merge`, `dependencies` and
+//!   `refinements` if that changed the plan, and last `check_plan`.
+//! - A new state passes through `stored`, `spelling` (semantic equality) and `check_result`.
+//! - `pairing` and `canonical` match the elements of lists and sets.
+//!
+//! A member is an attribute or a nested block. A fault is a response that breaks Terraform's rules.
 
 pub(crate) mod act;
 pub(crate) mod call_function;
@@ -23,20 +31,20 @@ pub(crate) mod list;
 mod merge;
 pub(crate) mod move_state;
 mod pairing;
-mod patience;
 pub(crate) mod plan;
-mod promises;
 mod propose;
 pub(crate) mod read;
 pub(crate) mod read_data_source;
 mod rebuild;
 pub(crate) mod redact;
+mod refinements;
 mod refit;
 pub(crate) mod registry;
 mod replace;
 mod spelling;
 pub(crate) mod state_stores;
 mod stored;
+mod supervisor;
 mod trail;
 mod tree;
 mod unknown_config;
@@ -52,33 +60,33 @@ use crate::schema::Schema;
 use crate::schema::members::Members;
 use crate::timeouts::{Limit, Operation};
 use crate::{Context, Type, Value};
-use identity::Identified;
+use identity::RequestIdentity;
 
-/// The resource that an operation is about.
+/// The managed resource that an operation acts on.
 #[derive(Clone, Copy)]
 pub(crate) struct Target<'a> {
-    /// The full name of the kind, for messages.
+    /// The full resource type name, for messages.
     pub(crate) type_name: &'a str,
     /// Its schema.
     pub(crate) schema: &'a Schema,
     /// The type of its values, built once with the schema.
     pub(crate) value_type: &'a Type,
-    /// The author's code.
+    /// The provider's implementation.
     pub(crate) resource: &'a dyn Resource,
-    /// The call's context.
+    /// The request context.
     pub(crate) context: &'a Context,
     /// The object's identity.
-    pub(crate) identity: Identified<'a>,
+    pub(crate) identity: RequestIdentity<'a>,
 }
 
 impl<'a> Target<'a> {
     /// The same for an object that has no identity yet.
-    fn unidentified(mut self) -> Self {
+    fn without_identity(mut self) -> Self {
         self.identity.stored = &tree::NULL;
         self
     }
 
-    /// How long an operation may take with these values; none where the author wants no limit.
+    /// The operation's timeout: from the `timeouts` in `values`, or else the resource's default.
     fn limit(&self, operation: Operation, values: &Value) -> Option<Limit> {
         let default = guard::run_now(self.type_name, "determining the timeout", || {
             self.resource.time_limit(operation)

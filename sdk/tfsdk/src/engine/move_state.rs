@@ -1,4 +1,4 @@
-//! Takes over the state of an object of another kind.
+//! Runs `Resource::move_state` for a `moved` block whose source is of another resource type.
 
 use super::create::Applied;
 use super::upgrade::read_json;
@@ -6,10 +6,10 @@ use super::{Target, guard, identity, stored};
 use crate::resource::{MoveStateRequest, MoveStateResponse};
 use crate::{Diagnostics, Value};
 
-/// Moves. Never answers null: Terraform would create the object anew.
+/// Returns the moved state. It is never null, which would make Terraform create the object again.
 ///
 /// # Errors
-/// A source that the author's code does not take.
+/// The provider does not accept the source, or returns an invalid state.
 pub(crate) async fn move_state(
     target: Target<'_>,
     request: MoveStateRequest<'_>,
@@ -40,7 +40,7 @@ pub(crate) async fn move_state(
             state
         }
     };
-    let identity = identity::start(&target, identity, &state, &mut diagnostics);
+    let identity = identity::for_import(&target, identity, &state, &mut diagnostics);
     if diagnostics.has_errors() {
         return Err(diagnostics);
     }

@@ -1,4 +1,9 @@
-//! Pairs the elements of a configuration with those of the prior state.
+//! Matches configured elements to prior ones in lists and sets of objects, so that an element keeps its computed values
+//! in the plan.
+//!
+//! Elements match if they are equal, then if they are semantically equal, then if their key attributes (`keyed_by`) are
+//! equal. Each configured element becomes a template, in which the computed attributes that it omits match anything.
+//! The functions return, for each element, the index of its match.
 
 use super::{canonical, tree};
 use crate::Value;
@@ -7,10 +12,8 @@ use crate::schema::members::Members;
 use crate::value::correlate::Pairs;
 use std::collections::HashMap;
 
-/// For each configured element of a set the prior element that it continues: the one that is
-/// spelled alike before any that means the same, and as many as possible; then one with the same
-/// keys. When each continues one that means the same, as after an apply, the plan is what was
-/// there before, whichever pairs were found.
+/// Matches the configured elements of a set to prior ones, as many as possible. If all matches are semantically equal,
+/// as after an apply, the plan equals the prior state whichever pairs are chosen.
 pub(super) fn of_set(
     members: Members<'_>,
     keys: &[Text],
@@ -18,17 +21,16 @@ pub(super) fn of_set(
     prior: &[Value],
 ) -> Vec<Option<usize>> {
     let mut pairs = Pairs::new(config.len(), prior.len());
-    let sides = Sides::new(members, keys, config, prior);
-    for (templates, candidates) in sides.all() {
+    let comparisons = Comparisons::new(members, keys, config, prior);
+    for (templates, candidates) in comparisons.all() {
         pairs.by_value(templates, candidates);
     }
-    sides.give_up(members, config, &mut pairs);
+    comparisons.unpair_uncertain(members, config, &mut pairs);
     pairs.into_found()
 }
 
-/// For each configured element of a list the prior element that it continues: the one at its own
-/// position if that means the same, or else one that does, wherever it stood; then one with the
-/// same keys.
+/// Matches the configured elements of a list to prior ones. Prefers an equal element at the same position, then one at
+/// any position, then one with the same keys.
 pub(super) fn of_list(
     members: Members<'_>,
     keys: &[Text],
@@ -38,10 +40,10 @@ pub(super) fn of_list(
     list_pairs(members, keys, config, prior).into_found()
 }
 
-/// The same, but without keys an element that continues none is compared with the unused one at
-/// its own position, to tell what changes there; unless elements were added or removed, for then
-/// positions mean nothing. It may be another thing, so it keeps nothing that was computed.
-pub(super) fn of_list_by_place(
+/// As [`of_list`], but in a list without keys whose length is unchanged, an unmatched element is paired with the unused
+/// prior one at its position. Such a pair shows what changes there; it may be two different objects, so it must not
+/// share computed values.
+pub(super) fn of_list_or_position(
     members: Members<'_>,
     keys: &[Text],
     config: &[Value],
@@ -56,22 +58,22 @@ pub(super) fn of_list_by_place(
 
 fn list_pairs(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value]) -> Pairs {
     let mut pairs = Pairs::new(config.len(), prior.len());
-    let sides = Sides::new(members, keys, config, prior);
-    for (templates, candidates) in sides.of_meaning() {
+    let comparisons = Comparisons::new(members, keys, config, prior);
+    for (templates, candidates) in comparisons.by_equality() {
         pairs.by_position(templates, candidates);
     }
-    for (templates, candidates) in sides.of_meaning() {
+    for (templates, candidates) in comparisons.by_equality() {
         pairs.by_value(templates, candidates);
     }
-    if let Some((templates, candidates)) = &sides.keys {
+    if let Some((templates, candidates)) = &comparisons.keys {
         pairs.by_position(templates, candidates);
         pairs.by_value(templates, candidates);
     }
-    sides.give_up(members, config, &mut pairs);
+    comparisons.unpair_uncertain(members, config, &mut pairs);
     pairs
 }
 
-/// For each element the one of `others` with the same keys. Both are wholly known.
+/// Matches each element to the one of `others` with the same keys. Both lists are wholly known.
 pub(super) fn by_keys(
     members: Members<'_>,
     keys: &[Text],
@@ -85,9 +87,7 @@ pub(super) fn by_keys(
     pairs.into_found()
 }
 
-/// For each configured element of a set the element that was planned for it: spelled alike before
-/// one that means the same, then one with the same keys. What is computed or not known yet may be
-/// anything there.
+/// Matches the configured elements of a set to the planned ones. Computed and unknown values match anything.
 pub(super) fn of_planned(
     members: Members<'_>,
     keys: &[Text],
@@ -95,32 +95,33 @@ pub(super) fn of_planned(
     planned: &[Value],
 ) -> Vec<Option<usize>> {
     let mut pairs = Pairs::new(config.len(), planned.len());
-    let open = |element: &Value| Some(canonical::open(members, element));
-    let sides = Sides::of(
+    let open = |element: &Value| Some(canonical::with_omitted_unknown(members, element));
+    let comparisons = Comparisons::of(
         config.iter().map(open).collect(),
         members,
         keys,
         config,
         planned,
     );
-    for (templates, candidates) in sides.all() {
+    for (templates, candidates) in comparisons.all() {
         pairs.by_value(templates, candidates);
     }
     pairs.into_found()
 }
 
-type Side = (Vec<Option<Value>>, Vec<Value>);
+/// The templates and the candidates of one comparison.
+type Comparison = (Vec<Option<Value>>, Vec<Value>);
 
-/// Configured elements as templates and prior ones as candidates, in the forms in which they are
-/// compared one after the other.
-struct Sides<'a> {
+/// The configured elements (templates) and the prior ones (candidates) in each form that is compared: as they are,
+/// canonical, and reduced to their keys.
+struct Comparisons<'a> {
     templates: Vec<Option<Value>>,
     prior: &'a [Value],
-    canonical: Option<Side>,
-    keys: Option<Side>,
+    canonical: Option<Comparison>,
+    keys: Option<Comparison>,
 }
 
-impl<'a> Sides<'a> {
+impl<'a> Comparisons<'a> {
     fn new(members: Members<'_>, keys: &[Text], config: &[Value], prior: &'a [Value]) -> Self {
         let template = |element: &Value| canonical::template(members, element);
         let templates = config.iter().map(template).collect();
@@ -135,7 +136,7 @@ impl<'a> Sides<'a> {
         prior: &'a [Value],
     ) -> Self {
         let keys = (!keys.is_empty()).then(|| keyed(members, keys, config, prior));
-        let canonical = canonical::matters(members).then(|| {
+        let canonical = canonical::has_equality(members).then(|| {
             let canonical = |value: &Value| canonical::object(members, value);
             let templates = templates.iter().map(|t| t.as_ref().map(canonical));
             (templates.collect(), prior.iter().map(canonical).collect())
@@ -148,13 +149,14 @@ impl<'a> Sides<'a> {
         }
     }
 
-    /// What an element that is not known yet may turn out to continue is not for a sibling that
-    /// leaves to the provider what it could give: once the other is known, it would have to give it
-    /// back (plan rule 7).
-    fn give_up(&self, members: Members<'_>, config: &[Value], pairs: &mut Pairs) {
+    /// Unmatches a prior element if it may belong to a configured element that is not yet known, and its present match
+    /// would take computed values from it. Otherwise those planned values would change during apply (plan rule 7).
+    fn unpair_uncertain(&self, members: Members<'_>, config: &[Value], pairs: &mut Pairs) {
         let not_known = |element: &Value| {
             let open = tree::is_given(element) && !element.is_wholly_known();
-            open.then(|| canonical::object(members, &canonical::open(members, element)))
+            open.then(|| {
+                canonical::object(members, &canonical::with_omitted_unknown(members, element))
+            })
         };
         let open: Vec<_> = config.iter().map(not_known).collect();
         if open.iter().all(Option::is_none) {
@@ -162,31 +164,31 @@ impl<'a> Sides<'a> {
         }
         let choices = config.iter();
         let choices: Vec<_> = choices
-            .map(|element| canonical::choices(members, element))
+            .map(|element| canonical::omitted_shape(members, element))
             .collect();
-        let mut sides: Vec<_> = self.keys.iter().map(borrowed).collect();
-        sides.extend(self.of_meaning().last());
-        pairs.give_up(&open, &choices, &sides);
+        let mut comparisons: Vec<_> = self.keys.iter().map(borrowed).collect();
+        comparisons.extend(self.by_equality().last());
+        pairs.unpair_uncertain(&open, &choices, &comparisons);
     }
 
-    /// Spelled alike; meaning the same.
-    fn of_meaning(&self) -> impl Iterator<Item = (&[Option<Value>], &[Value])> {
+    /// The comparisons by exact value and by semantic equality.
+    fn by_equality(&self) -> impl Iterator<Item = (&[Option<Value>], &[Value])> {
         let canonical = self.canonical.iter().map(borrowed);
         std::iter::once((self.templates.as_slice(), self.prior)).chain(canonical)
     }
 
     fn all(&self) -> impl Iterator<Item = (&[Option<Value>], &[Value])> {
-        self.of_meaning().chain(self.keys.iter().map(borrowed))
+        self.by_equality().chain(self.keys.iter().map(borrowed))
     }
 }
 
-fn borrowed((templates, candidates): &Side) -> (&[Option<Value>], &[Value]) {
+fn borrowed((templates, candidates): &Comparison) -> (&[Option<Value>], &[Value]) {
     (templates, candidates)
 }
 
-/// Elements by their keys. An element without them fits nothing; nor do elements with the same keys
-/// while one of them is not known, for it may turn out to be the one that means the same.
-fn keyed(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value]) -> Side {
+/// Reduces the elements to their keys. An element without keys matches nothing. Nor do elements with duplicate keys
+/// while one of them is not wholly known, since that one may turn out to be the equal one.
+fn keyed(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value]) -> Comparison {
     let key = |value: &Value| canonical::key(members, keys, value);
     let candidates = prior.iter().map(|element| key(element).unwrap_or_default());
     let mut templates: Vec<_> = config.iter().map(key).collect();
@@ -194,11 +196,14 @@ fn keyed(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value])
         let mut seen = HashMap::new();
         for (template, element) in templates.iter().zip(config) {
             let Some(template) = template else { continue };
-            let twins = seen.entry(template.clone()).or_insert((0, true));
-            *twins = (twins.0 + 1, twins.1 && element.is_wholly_known());
+            let duplicates = seen.entry(template.clone()).or_insert((0, true));
+            *duplicates = (duplicates.0 + 1, duplicates.1 && element.is_wholly_known());
         }
         for template in &mut templates {
-            template.take_if(|key| seen.get(key).is_some_and(|twins| twins.0 > 1 && !twins.1));
+            template.take_if(|key| {
+                seen.get(key)
+                    .is_some_and(|duplicates| duplicates.0 > 1 && !duplicates.1)
+            });
         }
     }
     (templates, candidates.collect())

@@ -1,13 +1,14 @@
-//! Plans the change of one resource instance.
+//! Plans the change of one resource instance, for `PlanResourceChange`: fills in defaults, proposes a state, finds what
+//! requires replacement, runs `Resource::modify_plan`, and checks the result.
 
 use super::propose::{Marking, object as propose};
-use super::{Target, check_plan, defaults, dependencies, merge, promises, replace, stored};
+use super::{Target, check_plan, defaults, dependencies, merge, refinements, replace, stored};
 use super::{deferral, guard, identity};
 use crate::deferral::Deferred;
 use crate::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use crate::{AttributePath, Diagnostics, PrivateState, Step, Value};
 
-/// What Terraform asks.
+/// The inputs of a plan.
 pub(crate) struct PlanRequest {
     /// The configuration; null when the object is to be destroyed.
     pub(crate) config: Value,
@@ -19,8 +20,8 @@ pub(crate) struct PlanRequest {
     pub(crate) earlier: PrivateState,
 }
 
-/// The plan.
-pub(crate) struct PlanAnswer {
+/// The result of a plan.
+pub(crate) struct PlanResponse {
     /// The planned state; null when the object is to be destroyed.
     pub(crate) planned: Value,
     /// Attributes whose change replaces the object: sorted, each once.
@@ -31,12 +32,12 @@ pub(crate) struct PlanAnswer {
     pub(crate) identity: Value,
     /// Why the change cannot be planned yet.
     pub(crate) deferred: Option<Deferred>,
-    /// Messages.
+    /// Errors and warnings.
     pub(crate) diagnostics: Diagnostics,
 }
 
 /// Plans. When the object must be replaced, Terraform asks again with a null prior state.
-pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanAnswer {
+pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanResponse {
     let members = target.members();
     let PlanRequest {
         config,
@@ -47,9 +48,9 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanAnswer
     if config.is_null() {
         return plan_destroy(target, [&config, &prior], private, &earlier).await;
     }
-    // A replacement is another object, whatever identity the replaced one has.
+    // A new object does not inherit the identity of the one that it replaces.
     let target = match prior {
-        Value::Null => target.unidentified(),
+        Value::Null => target.without_identity(),
         _ => target,
     };
 
@@ -62,57 +63,58 @@ pub(crate) async fn plan(target: Target<'_>, request: PlanRequest) -> PlanAnswer
     let marked = propose(members, &wanted, &prior, Marking::ByRule);
     let planned = if changes { &marked } else { &unmarked };
 
-    // After equality has had its say, so that another spelling replaces nothing.
-    let asked = if prior.is_null() {
+    // The plan already has the prior value where that is semantically equal, so such a value replaces nothing.
+    let replace_paths = if prior.is_null() {
         Vec::new()
     } else {
         replace::required(members, &wanted, &prior, planned)
     };
 
-    let mut answer = modify(
+    let mut result = modify(
         target,
         [&config, &prior],
         &earlier,
         ModifyPlanResponse {
             plan: planned.clone(),
-            requires_replace: asked.clone(),
+            requires_replace: replace_paths.clone(),
             private,
             identity: target.identity.stored.clone(),
             ..ModifyPlanResponse::default()
         },
     )
     .await;
-    answer.planned = stored::storable(members, answer.planned);
+    result.planned = stored::storable(members, result.planned);
 
-    // An author's change is a change like any other: what depends on changes becomes unknown, and
-    // rules about replacing hold.
-    if answer.planned != *planned {
+    // A change by `modify_plan` is treated like a configured one: it makes computed values unknown, and may require
+    // replacement.
+    if result.planned != *planned {
         if !changes {
-            answer.planned = merge::marked(members, &wanted, [&answer.planned, &unmarked, &marked]);
+            result.planned = merge::marked(members, &wanted, [&result.planned, &unmarked, &marked]);
         }
-        answer.planned = dependencies::settle(members, &wanted, &prior, answer.planned);
-        answer.planned = promises::keep(members, &config, answer.planned);
+        result.planned = dependencies::mark_after_modify(members, &wanted, &prior, result.planned);
+        result.planned = refinements::refine(members, &config, result.planned);
         if !prior.is_null() {
-            let more = replace::required(members, &wanted, &prior, &answer.planned);
-            answer
-                .requires_replace
-                .extend(more.into_iter().filter(|path| !asked.contains(path)));
+            let more = replace::required(members, &wanted, &prior, &result.planned);
+            result.requires_replace.extend(
+                more.into_iter()
+                    .filter(|path| !replace_paths.contains(path)),
+            );
         }
     }
 
-    let mut faults = stored::check_type(&target, &answer.planned);
+    let mut faults = stored::check_type(&target, &result.planned);
     if !faults.has_errors() {
         faults = check_plan::check(
             target.type_name,
             &target.schema.block,
             &config,
             &prior,
-            &answer.planned,
+            &result.planned,
         );
     }
-    answer.diagnostics.extend(faults);
-    answer.requires_replace = addressable(answer.requires_replace, &prior, &answer.planned);
-    answer
+    result.diagnostics.extend(faults);
+    result.requires_replace = addressable(result.requires_replace, &prior, &result.planned);
+    result
 }
 
 async fn plan_destroy(
@@ -120,7 +122,7 @@ async fn plan_destroy(
     values: [&Value; 2],
     private: PrivateState,
     earlier: &PrivateState,
-) -> PlanAnswer {
+) -> PlanResponse {
     let response = ModifyPlanResponse {
         plan: Value::Null,
         requires_replace: Vec::new(),
@@ -128,19 +130,20 @@ async fn plan_destroy(
         identity: target.identity.stored.clone(),
         ..ModifyPlanResponse::default()
     };
-    let mut answer = modify(target, values, earlier, response).await;
+    let mut result = modify(target, values, earlier, response).await;
     // Terraform accepts nothing else for an object that is to be destroyed.
-    answer.planned = Value::Null;
-    answer.requires_replace.clear();
-    answer
+    result.planned = Value::Null;
+    result.requires_replace.clear();
+    result
 }
 
+/// Runs `Resource::modify_plan`, and checks the planned identity and any deferral.
 async fn modify(
     target: Target<'_>,
     [config, prior]: [&Value; 2],
     planned_private: &PrivateState,
     mut response: ModifyPlanResponse,
-) -> PlanAnswer {
+) -> PlanResponse {
     let request = ModifyPlanRequest {
         context: target.context,
         config,
@@ -158,7 +161,7 @@ async fn modify(
     let values = [prior, if stays { &response.plan } else { prior }];
     let identity = identity::plan(&target, response.identity, values, &mut diagnostics);
     let context = target.context;
-    PlanAnswer {
+    PlanResponse {
         planned: response.plan,
         requires_replace: response.requires_replace,
         private: response.private,
@@ -173,8 +176,8 @@ async fn modify(
     }
 }
 
-/// Paths as Terraform takes them: sorted, each once, cut before elements of sets, and only those
-/// that lead to something, for Terraform refuses the plan otherwise.
+/// Sorts and deduplicates the paths, cuts them before set elements, and drops those that exist in neither state.
+/// Terraform rejects the plan otherwise.
 fn addressable(paths: Vec<AttributePath>, prior: &Value, planned: &Value) -> Vec<AttributePath> {
     let mut paths: Vec<_> = paths
         .iter()

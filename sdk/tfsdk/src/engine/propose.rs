@@ -1,29 +1,31 @@
-//! The planned state that follows from configuration, prior state and attribute rules alone.
+//! Proposes the planned state from the config, the prior state and the schema's plan rules, before `modify_plan` runs.
+//! Configured values are copied; omitted computed values keep their prior value or become unknown.
 
 use super::dependencies::{self, Changed};
-use super::{pairing, promises, tree};
+use super::{pairing, refinements, tree};
 use crate::Value;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::schema::{Attribute, PlanRule};
 use std::collections::BTreeMap;
 
-/// What becomes of computed values that the configuration leaves out.
+/// How to plan the computed attributes that the config omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Marking {
-    /// All stay as they were: shows whether the configuration asks for any change at all.
+    /// Keep all prior values. The result shows whether the config changes anything.
     KeepPrior,
-    /// Each follows its rule: the object will change.
+    /// Follow each attribute's plan rule, because the object will change.
     ByRule,
 }
 
-/// Whether Terraform compares a value with the prior one at the same place, which alone allows
-/// the prior spelling there. It never compares the elements of sets.
+/// How a list element relates to the prior element at its position. Terraform accepts a semantically equal prior value
+/// in place of the configured one only at the same position. It never compares set elements.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Place {
+    /// The matching prior element is at the same position.
     Same,
+    /// The matching prior element is elsewhere: keep its computed values only.
     Moved,
-    /// In an element that may be another thing than the prior one at its place: it keeps
-    /// spellings, and nothing that was computed.
+    /// No prior element matches: keep semantically equal values of the one at this position, but no computed values.
     Replaced,
 }
 
@@ -43,7 +45,7 @@ pub(super) fn object(
         let planned = proposal.object(members, config, prior, Place::Same);
         let done = marking == Marking::KeepPrior
             || prior.is_null()
-            || !dependencies::notice(members, prior, &planned, &mut changed);
+            || !dependencies::collect_changed(members, prior, &planned, &mut changed);
         if done {
             return planned;
         }
@@ -68,12 +70,12 @@ impl Proposal<'_> {
         let mut planned = Value::object(planned);
         let continues = tree::is_given(prior) && place != Place::Replaced;
         if self.marking == Marking::ByRule && continues {
-            dependencies::follow(members, config, prior, &mut planned, self.changed);
+            dependencies::mark_unknown(members, config, prior, &mut planned, self.changed);
         }
         planned
     }
 
-    /// `prior` is `None` where the object around the member is new.
+    /// Plans one attribute or block. `prior` is `None` if the enclosing object is new.
     fn member(
         &self,
         member: Member<'_>,
@@ -86,27 +88,27 @@ impl Proposal<'_> {
                 return Value::Null;
             }
             if config.is_null() {
-                return self.left_out(attribute, prior.filter(|_| place != Place::Replaced));
+                return self.omitted(attribute, prior.filter(|_| place != Place::Replaced));
             }
         }
         if config.is_unknown() {
-            return promises::configured(member.attribute(), config);
+            return refinements::configured(member.attribute(), config);
         }
         let prior = prior.unwrap_or(&tree::NULL);
         let planned = match member.nested() {
-            Some(_) => self.held(member, config, prior, place),
+            Some(_) => self.plan_nested(member, config, prior, place),
             None => config.clone(),
         };
         match member {
             Member::Attribute(attribute) if place != Place::Moved => {
-                keep_spelling(attribute, planned, prior)
+                prior_if_equal(attribute, planned, prior)
             }
             _ => planned,
         }
     }
 
-    /// An attribute that the configuration leaves out.
-    fn left_out(&self, attribute: &Attribute, prior: Option<&Value>) -> Value {
+    /// Plans an attribute that the config omits.
+    fn omitted(&self, attribute: &Attribute, prior: Option<&Value>) -> Value {
         if !attribute.is_computed() {
             return Value::Null;
         }
@@ -142,8 +144,14 @@ impl Proposal<'_> {
         }
     }
 
-    /// A configured member that holds objects.
-    fn held(&self, member: Member<'_>, config: &Value, prior: &Value, place: Place) -> Value {
+    /// Plans a configured nested attribute or block.
+    fn plan_nested(
+        &self,
+        member: Member<'_>,
+        config: &Value,
+        prior: &Value,
+        place: Place,
+    ) -> Value {
         let Some((nesting, inside)) = member.nested() else {
             return config.clone();
         };
@@ -152,7 +160,7 @@ impl Proposal<'_> {
             Nesting::List => {
                 let (config, prior) = (tree::elements(config), tree::elements(prior));
                 let pairs = pairing::of_list(inside, member.keys(), config, prior);
-                let placed = pairing::of_list_by_place(inside, member.keys(), config, prior);
+                let placed = pairing::of_list_or_position(inside, member.keys(), config, prior);
                 let planned = config.iter().zip(pairs.iter().zip(&placed)).enumerate();
                 Value::List(
                     planned
@@ -209,8 +217,8 @@ impl Proposal<'_> {
     }
 }
 
-/// The prior value where it means the same as the planned one.
-fn keep_spelling(attribute: &Attribute, planned: Value, prior: &Value) -> Value {
+/// Returns the prior value if it is semantically equal to the planned one.
+fn prior_if_equal(attribute: &Attribute, planned: Value, prior: &Value) -> Value {
     match &attribute.equality {
         Some(equality)
             if tree::is_given(prior)

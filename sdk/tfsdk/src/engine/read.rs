@@ -1,4 +1,4 @@
-//! Reads an object's present state.
+//! Runs `Resource::read` for `ReadResource`, and checks the refreshed state.
 
 use super::create::Applied;
 use super::{Target, deferral, guard, identity, spelling, stored};
@@ -6,8 +6,8 @@ use crate::resource::{ReadRequest, ReadResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// Reads. What means the same as before keeps its spelling; everything else is drift. The state is
-/// null when the object is gone.
+/// Refreshes the state, which is null if the object is gone. A value that is semantically equal to the prior one is not
+/// drift, so the prior one is kept.
 pub(crate) async fn read(target: Target<'_>, prior: Value, private: PrivateState) -> Applied {
     let mut response = ReadResponse {
         state: Some(prior.clone()),
@@ -54,7 +54,7 @@ pub(crate) async fn read(target: Target<'_>, prior: Value, private: PrivateState
     };
     let identity = match deferred {
         Some(_) => target.identity.stored.clone(),
-        None => identity::settle(&target, given, &state, &mut diagnostics),
+        None => identity::to_store(&target, given, &state, &mut diagnostics),
     };
     Applied {
         state,

@@ -1,4 +1,4 @@
-//! Reads a data source.
+//! Runs `DataSource::read` for `ReadDataSource`, and checks its state.
 
 use super::faults::Faults;
 use super::registry::Checked;
@@ -12,8 +12,8 @@ use crate::schema::members::Members;
 use crate::timeouts::{Limit, Operation};
 use crate::{AttributePath, Context, Diagnostics, Value};
 
-/// Reads. The answer has a state exactly when there are no errors; what is computed is unknown in
-/// it when the lookup is put off.
+/// Reads the data source. The state is null after an error; if the read is deferred, its computed attributes are
+/// unknown.
 pub(crate) async fn read_data_source(
     type_name: &str,
     checked: &Checked,
@@ -53,7 +53,7 @@ pub(crate) async fn read_data_source(
     state.normalize();
     let deferred = deferral::checked(type_name, context, deferred, &mut diagnostics);
     if deferred.is_some() && !diagnostics.has_errors() {
-        return (put_off(schema, config), deferred, diagnostics);
+        return (deferred_state(schema, config), deferred, diagnostics);
     }
     if !diagnostics.has_errors() {
         let mut faults = Faults::new(type_name, "The provider returned an invalid object");
@@ -72,13 +72,13 @@ pub(crate) async fn read_data_source(
     let state = if diagnostics.has_errors() {
         Value::Null
     } else {
-        // What the practitioner wrote, where the answer means the same.
+        // Keep configured values that are semantically equal to the returned ones.
         spelling::keep(Members::Block(&schema.block), &config, state)
     };
     (state, None, diagnostics)
 }
 
-/// Whether it can be read while the provider is not configured.
+/// Whether the data source can be read while the provider is not configured.
 pub(crate) fn without_provider(type_name: &str, data_source: &dyn DataSource) -> WithoutProvider {
     let asked = guard::run_now(
         type_name,
@@ -88,8 +88,8 @@ pub(crate) fn without_provider(type_name: &str, data_source: &dyn DataSource) ->
     asked.unwrap_or_default()
 }
 
-/// The state of a lookup that is not made yet.
-pub(crate) fn put_off(schema: &Schema, config: Value) -> Value {
+/// The state of a deferred read: the config, with omitted computed attributes unknown.
+pub(crate) fn deferred_state(schema: &Schema, config: Value) -> Value {
     rebuild::members(Members::Block(&schema.block), config, &|member, value| {
         if member.is_computed() && value.is_null() {
             Value::unknown()

@@ -1,4 +1,4 @@
-//! Rewrites every object of a value by its schema, whatever holds the object.
+//! Maps a function over every attribute and block (together: members) of a value, at any depth, guided by the schema.
 
 use super::tree;
 use crate::Value;
@@ -15,7 +15,7 @@ where
     for (name, member) in members.iter() {
         let old = object.remove(name).unwrap_or_else(|| tree::absent(member));
         let inner = match member.nested() {
-            Some((nesting, inside)) => held(nesting, inside, old, change),
+            Some((nesting, inside)) => map_nested(nesting, inside, old, change),
             None => old,
         };
         object.insert(name.to_owned(), change(member, inner));
@@ -23,18 +23,18 @@ where
     Value::Object(object)
 }
 
-/// As [`members`], for all objects that a member holds.
+/// As [`members`], for the objects in the value of one nested attribute or block.
 pub(super) fn inside<'s, F>(member: Member<'s>, value: Value, change: &F) -> Value
 where
     F: Fn(Member<'s>, Value) -> Value,
 {
     match member.nested() {
-        Some((nesting, inside)) => held(nesting, inside, value, change),
+        Some((nesting, inside)) => map_nested(nesting, inside, value, change),
         None => value,
     }
 }
 
-fn held<'s, F>(nesting: Nesting, inside: Members<'s>, value: Value, change: &F) -> Value
+fn map_nested<'s, F>(nesting: Nesting, inside: Members<'s>, value: Value, change: &F) -> Value
 where
     F: Fn(Member<'s>, Value) -> Value,
 {

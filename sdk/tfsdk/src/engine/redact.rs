@@ -1,4 +1,4 @@
-//! Values as they may be shown: without what their schema hides.
+//! Masks sensitive and write-only values before the protocol data dump writes a value.
 
 use super::rebuild;
 use crate::Value;
@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 
 const MASK: &str = "***";
 
-/// The value of a block without its sensitive and write-only attributes, with all other texts as
-/// `text` makes them. Hidden text is shown as `***`, and everything else that is hidden as null.
+/// Replaces sensitive and write-only strings with `***`, and other such values with null. Then passes all strings
+/// through `text`.
 pub(crate) fn redacted(block: &Block, value: Value, text: &dyn Fn(&str) -> String) -> Value {
     let value = rebuild::members(
         Members::Block(block),
@@ -22,7 +22,7 @@ pub(crate) fn redacted(block: &Block, value: Value, text: &dyn Fn(&str) -> Strin
             _ => value,
         },
     );
-    texts(value, text)
+    map_strings(value, text)
 }
 
 fn hide(value: Value) -> Value {
@@ -33,21 +33,21 @@ fn hide(value: Value) -> Value {
     }
 }
 
-/// All texts in it changed.
-pub(crate) fn texts(value: Value, text: &dyn Fn(&str) -> String) -> Value {
+/// Passes every string and map key in the value through `text`.
+pub(crate) fn map_strings(value: Value, text: &dyn Fn(&str) -> String) -> Value {
     let changed = |entries: BTreeMap<String, Value>| {
         let entries = entries.into_iter();
-        entries.map(|(key, value)| (key, texts(value, text)))
+        entries.map(|(key, value)| (key, map_strings(value, text)))
     };
     match value {
         Value::String(old) => Value::from(text(&old)),
-        Value::List(elements) => Value::list(elements.into_iter().map(|e| texts(e, text))),
-        Value::Set(elements) => Value::set(elements.into_iter().map(|e| texts(e, text))),
+        Value::List(elements) => Value::list(elements.into_iter().map(|e| map_strings(e, text))),
+        Value::Set(elements) => Value::set(elements.into_iter().map(|e| map_strings(e, text))),
         Value::Map(entries) => Value::map(changed(entries).map(|(key, e)| (text(&key), e))),
         Value::Object(members) => Value::Object(changed(members).into_map()),
         Value::Dynamic(typed) => {
             let (own_type, inner) = *typed;
-            Value::Dynamic(Box::new((own_type, texts(inner, text))))
+            Value::Dynamic(Box::new((own_type, map_strings(inner, text))))
         }
         other => other,
     }

@@ -1,10 +1,11 @@
-//! Adapts a stored state to a schema that nests objects differently, as another provider's may.
+//! Adapts a stored JSON state that nests objects differently from the schema, as another provider's state may: `[{"a":
+//! 1}]` for `{"a": 1}`.
 
 use crate::Type;
 use crate::value::json::Json;
 
-/// Converts between an object and a collection of at most one, and reads `""` as no number or boolean. Nothing is
-/// lost: whatever else does not fit stays, and fails to decode.
+/// Converts between an object and a collection of at most one, and reads `""` as a null number or boolean. Any other
+/// mismatch is left as it is, and fails to decode.
 pub(super) fn refit(json: &mut Json, wanted: &Type) {
     match (&mut *json, wanted) {
         (Json::Array(all), Type::Object(_)) if all.len() <= 1 => {

@@ -1,4 +1,5 @@
-//! Which changes replace the object.
+//! Finds the attributes and blocks whose planned change requires replacing the resource: the `requires_replace` paths
+//! of a plan.
 
 use super::propose::{self, Marking};
 use super::trail::Trail;
@@ -20,14 +21,16 @@ pub(super) fn required(
 }
 
 /// Whether a change of anything inside may replace the object.
-fn matters(members: Members<'_>) -> bool {
+fn has_replace_rules(members: Members<'_>) -> bool {
     members.iter().any(|(_, member)| {
         member.attribute().is_some_and(|attribute| {
             attribute.follows(PlanRule::RequiresReplace)
                 || attribute.follows(PlanRule::RequiresReplaceIfConfigured)
                 || !attribute.replace_conditions().is_empty()
         }) || matches!(member, Member::Block(block) if block.on_change == OnChange::Replaces)
-            || member.nested().is_some_and(|(_, inside)| matters(inside))
+            || member
+                .nested()
+                .is_some_and(|(_, inside)| has_replace_rules(inside))
     })
 }
 
@@ -53,7 +56,7 @@ fn object(
             found.push(trail.path());
             continue;
         }
-        held(member, &trail, values, found);
+        collect_nested(member, &trail, values, found);
     }
 }
 
@@ -88,12 +91,12 @@ fn replaces(
         })
 }
 
-/// Whether blocks change by themselves, and not only in what the provider decides.
+/// Whether a block changes in anything but its provider-computed values.
 fn changes(member: Member<'_>, [_, prior, planned]: [&Value; 3]) -> bool {
     configured_part(member, prior) != configured_part(member, planned)
 }
 
-/// The value without what the provider decides.
+/// The value with its provider-computed attributes null.
 fn configured_part(member: Member<'_>, value: &Value) -> Value {
     let decided = |attribute: &Attribute| {
         attribute.presence == Presence::Computed
@@ -107,7 +110,7 @@ fn configured_part(member: Member<'_>, value: &Value) -> Value {
     })
 }
 
-fn held(
+fn collect_nested(
     member: Member<'_>,
     trail: &Trail<'_>,
     values: [&Value; 3],
@@ -129,7 +132,7 @@ fn held(
             if config.len() != planned.len() {
                 return;
             }
-            let pairs = pairing::of_list_by_place(inside, member.keys(), config, prior);
+            let pairs = pairing::of_list_or_position(inside, member.keys(), config, prior);
             for (position, (config, planned)) in config.iter().zip(planned).enumerate() {
                 let prior = pairs[position].map_or(&tree::NULL, |place| &prior[place]);
                 let trail = Trail::Index(trail, position);
@@ -156,8 +159,8 @@ fn held(
     }
 }
 
-/// Elements of sets have no address, so the set stands for them. An element that continues no
-/// prior one is a new value of all its attributes.
+/// Set elements have no path, so the set's own is reported. In an element without a prior match, every attribute counts
+/// as changed.
 fn set(
     member: Member<'_>,
     inside: Members<'_>,
@@ -165,7 +168,7 @@ fn set(
     [config, prior, planned]: [&Value; 3],
     found: &mut Vec<AttributePath>,
 ) {
-    if !matters(inside) {
+    if !has_replace_rules(inside) {
         return;
     }
     let (config, prior) = (tree::elements(config), tree::elements(prior));
@@ -175,7 +178,7 @@ fn set(
     let mut within = Vec::new();
     for (config, (pair, place)) in config.iter().zip(pairs.into_iter().zip(places)) {
         let prior = pair.map_or(&tree::NULL, |place| &prior[place]);
-        // An author may have left nothing of it; Terraform's rules allow that for blocks.
+        // `modify_plan` may have dropped or rewritten the element; Terraform allows that for blocks.
         let proposed;
         let planned = match place {
             Some(place) => &planned[place],

@@ -1,14 +1,16 @@
-//! Keeps the spelling that Terraform knows wherever a provider's answer means the same.
+//! Applies semantic equality to a provider's response. Where a returned value is only another spelling of the one that
+//! Terraform knows from the plan, prior state or config (`"1h"` for `"60m"`), the known one is kept, so that no diff
+//! appears.
 
 use super::{canonical, pairing, tree};
 use crate::Value;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::value::correlate::Pairs;
 
-/// The answer with the known spelling of each attribute whose equality says that nothing changed.
-pub(super) fn keep(members: Members<'_>, known: &Value, answer: Value) -> Value {
-    let Value::Object(mut object) = answer else {
-        return answer;
+/// Returns `returned` with each semantically equal attribute replaced by its value in `known`.
+pub(super) fn keep(members: Members<'_>, known: &Value, returned: Value) -> Value {
+    let Value::Object(mut object) = returned else {
+        return returned;
     };
     if !matches!(known, Value::Object(_)) {
         return Value::Object(object);
@@ -24,19 +26,21 @@ pub(super) fn keep(members: Members<'_>, known: &Value, answer: Value) -> Value 
     Value::Object(object)
 }
 
-fn keep_member(member: Member<'_>, known: &Value, answer: Value) -> Value {
-    if !tree::is_given(known) || !tree::is_given(&answer) {
-        return answer;
+fn keep_member(member: Member<'_>, known: &Value, returned: Value) -> Value {
+    if !tree::is_given(known) || !tree::is_given(&returned) {
+        return returned;
     }
     if let Some(equality) = member.attribute().and_then(|a| a.equality.as_ref())
         && known.is_wholly_known()
-        && answer.is_wholly_known()
-        && equality.equal(known, &answer)
+        && returned.is_wholly_known()
+        && equality.equal(known, &returned)
     {
         return known.clone();
     }
-    match (member.nested(), answer) {
-        (Some((Nesting::Single | Nesting::Group, inside)), answer) => keep(inside, known, answer),
+    match (member.nested(), returned) {
+        (Some((Nesting::Single | Nesting::Group, inside)), returned) => {
+            keep(inside, known, returned)
+        }
         (Some((_, inside)), Value::List(elements)) => {
             keep_list(member, inside, tree::elements(known), elements)
         }
@@ -45,14 +49,14 @@ fn keep_member(member: Member<'_>, known: &Value, answer: Value) -> Value {
         }
         (Some((_, inside)), Value::Map(entries)) => {
             let known = tree::entries(known);
-            let kept = entries.into_iter().map(|(key, element)| {
+            let keep_in_pairs = entries.into_iter().map(|(key, element)| {
                 let known = known.and_then(|known| known.get(&key));
                 let element = keep(inside, known.unwrap_or(&tree::NULL), element);
                 (key, element)
             });
-            Value::map(kept)
+            Value::map(keep_in_pairs)
         }
-        (_, answer) => answer,
+        (_, returned) => returned,
     }
 }
 
@@ -60,56 +64,61 @@ fn keep_list(
     member: Member<'_>,
     inside: Members<'_>,
     known: &[Value],
-    answer: Vec<Value>,
+    returned: Vec<Value>,
 ) -> Value {
     let keys = member.keys();
     let pairs: Vec<_> = if keys.is_empty() {
         let count = known.len();
-        (0..answer.len())
+        (0..returned.len())
             .map(|place| (place < count).then_some(place))
             .collect()
     } else {
-        pairing::by_keys(inside, keys, &answer, known)
+        pairing::by_keys(inside, keys, &returned, known)
     };
-    Value::list(kept(inside, known, answer, &pairs))
+    Value::list(keep_in_pairs(inside, known, returned, &pairs))
 }
 
-/// An element that the provider returned is the known one of which everything certain is spelled
-/// alike, or else means the same; or one that was configured alike, or that has the same keys.
-fn keep_set(member: Member<'_>, inside: Members<'_>, known: &[Value], answer: Vec<Value>) -> Value {
-    let mut pairs = Pairs::new(known.len(), answer.len());
+/// Matches returned elements to known ones: by exact value, by semantic equality, by their non-computed attributes, and
+/// last by their keys.
+fn keep_set(
+    member: Member<'_>,
+    inside: Members<'_>,
+    known: &[Value],
+    returned: Vec<Value>,
+) -> Value {
+    let mut pairs = Pairs::new(known.len(), returned.len());
     let templates: Vec<_> = known.iter().cloned().map(Some).collect();
-    pairs.by_value(&templates, &answer);
+    pairs.by_value(&templates, &returned);
     if !pairs.is_complete() {
-        let canonical = answer.iter().map(|e| canonical::object(inside, e));
+        let canonical = returned.iter().map(|e| canonical::object(inside, e));
         let candidates: Vec<_> = canonical.collect();
-        for template in [canonical::object, canonical::configured] {
+        for template in [canonical::object, canonical::with_computed_unknown] {
             let templates: Vec<_> = known.iter().map(|e| Some(template(inside, e))).collect();
             pairs.by_value(&templates, &candidates);
         }
     }
-    let mut of_answer = vec![None; answer.len()];
+    let mut of_returned = vec![None; returned.len()];
     for (place, found) in pairs.into_found().into_iter().enumerate() {
         if let Some(found) = found {
-            of_answer[found] = Some(place);
+            of_returned[found] = Some(place);
         }
     }
     if !member.keys().is_empty() {
-        let keyed = pairing::by_keys(inside, member.keys(), &answer, known);
-        for (pair, keyed) in of_answer.iter_mut().zip(keyed) {
+        let keyed = pairing::by_keys(inside, member.keys(), &returned, known);
+        for (pair, keyed) in of_returned.iter_mut().zip(keyed) {
             *pair = pair.or(keyed);
         }
     }
-    Value::set(kept(inside, known, answer, &of_answer))
+    Value::set(keep_in_pairs(inside, known, returned, &of_returned))
 }
 
-fn kept(
+fn keep_in_pairs(
     inside: Members<'_>,
     known: &[Value],
-    answer: Vec<Value>,
+    returned: Vec<Value>,
     pairs: &[Option<usize>],
 ) -> impl Iterator<Item = Value> {
-    answer.into_iter().zip(pairs).map(move |(element, pair)| {
+    returned.into_iter().zip(pairs).map(move |(element, pair)| {
         let known = pair.map_or(&tree::NULL, |place| &known[place]);
         keep(inside, known, element)
     })

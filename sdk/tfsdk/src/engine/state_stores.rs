@@ -1,4 +1,5 @@
-//! Configured state stores, and the calls to them.
+//! Configures state stores, which keep Terraform's state files as a backend does, and runs their RPCs with panics
+//! caught and responses checked.
 
 use super::{chunks, faults::BUG, guard};
 use crate::state_store::{
@@ -10,22 +11,22 @@ use crate::{Context, Diagnostics, Value};
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
-/// A store that is ready, and the size of its chunks.
+/// A configured store, and its negotiated chunk size.
 #[derive(Clone)]
 pub(crate) struct Ready {
     pub(crate) states: Arc<dyn States>,
     pub(crate) chunk_size: usize,
 }
 
-/// Stores that are ready, by kind.
+/// The configured stores, by type name.
 #[derive(Default)]
 pub(crate) struct Configured(RwLock<BTreeMap<String, Ready>>);
 
 impl Configured {
-    /// The store of a kind.
+    /// The store of this type.
     ///
     /// # Errors
-    /// A store that was not configured.
+    /// The store is not configured.
     pub(crate) fn get(&self, name: &str) -> Result<Ready, Diagnostics> {
         let all = self.0.read().unwrap_or_else(PoisonError::into_inner);
         all.get(name).cloned().ok_or_else(|| {
@@ -47,7 +48,7 @@ impl Configured {
     }
 }
 
-/// Configures a store; the size of its chunks is 0 after an error.
+/// Configures a store and returns its chunk size, or 0 after an error.
 pub(crate) async fn configure(
     all: &Configured,
     type_name: &str,
@@ -57,7 +58,7 @@ pub(crate) async fn configure(
     wished: i64,
 ) -> (usize, Diagnostics) {
     all.set(type_name, None);
-    let wished = chunks::wished(wished);
+    let wished = chunks::negotiate_size(wished);
     let mut response = ConfigureStateStoreResponse {
         chunk_size: wished,
         ..ConfigureStateStoreResponse::default()
@@ -151,7 +152,7 @@ pub(crate) async fn lock(
     response
 }
 
-/// Gives a lock back.
+/// Releases a lock.
 pub(crate) async fn unlock(
     type_name: &str,
     states: &dyn States,

@@ -1,4 +1,5 @@
-//! What may be stored: values of the schema's type, without unknowns and write-only values.
+//! Checks and normalizes a state before Terraform stores it: it must have the schema's type, and no unknown or
+//! write-only values.
 
 use super::faults::Faults;
 use super::{Target, rebuild, tree};
@@ -6,7 +7,7 @@ use crate::schema::members::{Member, Members};
 use crate::value::Walk;
 use crate::{Diagnostics, Value};
 
-/// Checks that an answer is of the schema's type.
+/// Checks that a value has the schema's type.
 pub(super) fn check_type(target: &Target<'_>, value: &Value) -> Diagnostics {
     let mut faults = Faults::new(target.type_name, "The provider returned an invalid object");
     if let Err((path, message)) = value.conforms(target.value_type) {
@@ -15,7 +16,7 @@ pub(super) fn check_type(target: &Target<'_>, value: &Value) -> Diagnostics {
     faults.diagnostics
 }
 
-/// Checks that an answer is an object of the schema's type, of which parts may be unknown.
+/// Checks that a value is an object of the schema's type. Its attributes may be unknown.
 pub(super) fn check_object(target: &Target<'_>, value: &Value) -> Diagnostics {
     if !value.is_unknown() {
         return check_type(target, value);
@@ -26,7 +27,7 @@ pub(super) fn check_object(target: &Target<'_>, value: &Value) -> Diagnostics {
     faults.diagnostics
 }
 
-/// Checks that an answer is of the schema's type and has nothing unknown.
+/// Checks that a value has the schema's type and is wholly known.
 pub(super) fn check_known(target: &Target<'_>, value: &Value) -> Diagnostics {
     let mut diagnostics = check_type(target, value);
     if !value.is_wholly_known() {
@@ -53,8 +54,7 @@ fn first_unknown(value: &Value) -> crate::AttributePath {
     first.unwrap_or_default()
 }
 
-/// The value as Terraform takes it: null for all write-only attributes, and never null for blocks
-/// that may repeat, which are empty instead.
+/// Nulls all write-only attributes, and turns null collections of blocks into empty ones.
 pub(super) fn storable(members: Members<'_>, mut value: Value) -> Value {
     value.normalize();
     rebuild::members(members, value, &|member, value| match member {

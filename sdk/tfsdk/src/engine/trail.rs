@@ -1,4 +1,4 @@
-//! Where a walk over a value stands: a path that costs nothing until it is reported.
+//! Tracks the current attribute path during a walk over a value, without allocating until a diagnostic needs the path.
 
 use crate::{AttributePath, Step, Value};
 

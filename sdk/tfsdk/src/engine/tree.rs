@@ -1,4 +1,5 @@
-//! Small questions about values, and the values that a schema starts from.
+//! Helpers for the engine's walks over values: accessors that never fail, and the empty and unknown values of a schema.
+//! A member is an attribute or a nested block.
 
 use crate::Value;
 use crate::schema::Attribute;
@@ -6,10 +7,10 @@ use crate::schema::members::{Member, Members, Nesting};
 use crate::value::Refinement;
 use std::collections::BTreeMap;
 
-/// Stands for a member that a malformed object lacks.
+/// Returned by reference for a missing value.
 pub(super) static NULL: Value = Value::Null;
 
-/// Whether the value is known as a whole and not null.
+/// Whether the value is neither null nor unknown. It may contain unknown values.
 pub(super) fn is_given(value: &Value) -> bool {
     !value.is_null() && !value.is_unknown()
 }
@@ -51,7 +52,7 @@ pub(super) fn entries(value: &Value) -> Option<&BTreeMap<String, Value>> {
     }
 }
 
-/// The unknown value that stands for what the provider will compute.
+/// The unknown value for a computed attribute, with its refinements.
 pub(super) fn unknown_for(attribute: &Attribute) -> Value {
     Value::from(Refinement {
         not_null: attribute.never_null,
@@ -60,7 +61,7 @@ pub(super) fn unknown_for(attribute: &Attribute) -> Value {
     })
 }
 
-/// The value of a block or nested object that holds nothing.
+/// An object in which every member is absent.
 pub(super) fn empty_object(members: Members<'_>) -> Value {
     Value::object(
         members
@@ -69,7 +70,7 @@ pub(super) fn empty_object(members: Members<'_>) -> Value {
     )
 }
 
-/// How a member that is not written is represented: blocks that may repeat are empty, never null.
+/// The value of a member that the config omits. Collections of blocks are empty, never null.
 pub(super) fn absent(member: Member<'_>) -> Value {
     match member {
         Member::Attribute(_) => Value::Null,

@@ -1,18 +1,19 @@
-//! What becomes of a `provider` block that is not wholly known while Terraform plans.
+//! Decides what `ConfigureProvider` does when the `provider` block has unknown values during a plan: configure anyway,
+//! plan offline, defer or fail. The strictest `Provider::when_unknown` of the unknown attributes wins.
 
-use super::registry::Standing;
+use super::registry::ProviderStatus;
 use crate::Diagnostics;
 use crate::deferral::{Deferred, WhenUnknown};
 use crate::provider::{ConfigureRequest, Provider};
 
-/// Why the provider is not to be configured; `None` when it is.
+/// The status of a provider that must stay unconfigured, or `None` to configure it.
 ///
 /// # Errors
-/// An unknown attribute that the provider cannot do without.
+/// The provider needs an unknown attribute, or a deferral that this run does not allow.
 pub(super) async fn decide<P: Provider>(
     provider: &P,
     request: &ConfigureRequest<'_>,
-) -> Result<Option<Standing>, Diagnostics> {
+) -> Result<Option<ProviderStatus>, Diagnostics> {
     let unknown = request
         .config
         .as_object()
@@ -20,23 +21,25 @@ pub(super) async fn decide<P: Provider>(
         .flatten()
         .filter(|(_, value)| !value.is_wholly_known())
         .map(|(name, _)| (provider.when_unknown(name), name.as_str()));
-    let strictest = unknown.max_by_key(|(word, _)| *word);
+    let strictest = unknown.max_by_key(|(policy, _)| *policy);
     match strictest {
-        Some((WhenUnknown::Refuse, name)) => Err(refusal(name)),
+        Some((WhenUnknown::Refuse, name)) => Err(unknown_attribute_error(name)),
         Some((WhenUnknown::Defer, name)) => {
             if request.context.allows_deferral() {
-                Ok(Some(Standing::Deferred(Deferred::ProviderConfigUnknown)))
+                Ok(Some(ProviderStatus::Deferred(
+                    Deferred::ProviderConfigUnknown,
+                )))
             } else {
-                Err(refusal(name))
+                Err(unknown_attribute_error(name))
             }
         }
-        Some((WhenUnknown::PlanOffline, _)) => Ok(Some(Standing::Offline)),
+        Some((WhenUnknown::PlanOffline, _)) => Ok(Some(ProviderStatus::Offline)),
         Some((WhenUnknown::Configure, _)) | None => {
             let Some(reason) = provider.deferral(request).await else {
                 return Ok(None);
             };
             if request.context.allows_deferral() {
-                Ok(Some(Standing::Deferred(reason)))
+                Ok(Some(ProviderStatus::Deferred(reason)))
             } else {
                 Err(super::deferral::not_allowed("The provider", reason))
             }
@@ -44,7 +47,7 @@ pub(super) async fn decide<P: Provider>(
     }
 }
 
-fn refusal(name: &str) -> Diagnostics {
+fn unknown_attribute_error(name: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     diagnostics.attribute_error(
         crate::AttributePath::root().attribute(name),

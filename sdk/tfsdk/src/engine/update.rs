@@ -1,51 +1,52 @@
-//! Changes an object. A failed change never pretends to have happened.
+//! Runs `Resource::update` for `ApplyResourceChange` and checks the new state. A failed update does not store the
+//! planned values.
 
-use super::create::{Applied, salvage, settle, spelled};
+use super::create::{Applied, keep_equal_values, salvage, settle};
 use super::faults::BUG;
-use super::patience::Patience;
+use super::supervisor::Supervisor;
 use super::{Target, identity, stored};
 use crate::resource::{UpdateRequest, UpdateResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// What Terraform asks.
-pub(crate) struct UpdateOrder {
+/// The inputs of an update.
+pub(crate) struct UpdateInput {
     /// The configuration, with write-only values.
     pub(crate) config: Value,
-    /// The state before.
+    /// The prior state.
     pub(crate) prior: Value,
-    /// What was planned.
+    /// The planned state.
     pub(crate) planned: Value,
     /// Private data of the plan.
     pub(crate) private: PrivateState,
 }
 
-/// Updates. After an error the state is the prior one, unless the author has set another.
-pub(crate) async fn update(target: Target<'_>, order: UpdateOrder) -> Applied {
+/// Updates the object. After an error the state is the prior one, unless the provider has set another.
+pub(crate) async fn update(target: Target<'_>, input: UpdateInput) -> Applied {
     let mut response = UpdateResponse {
-        state: order.prior.clone(),
-        private: order.private,
+        state: input.prior.clone(),
+        private: input.private,
         identity: target.identity.planned(),
         diagnostics: Diagnostics::new(),
     };
-    let limit = target.limit(Operation::Update, &order.planned);
+    let limit = target.limit(Operation::Update, &input.planned);
     let context = target.context.within(limit.as_ref());
     let request = UpdateRequest {
         context: &context,
-        config: &order.config,
-        plan: &order.planned,
-        prior: &order.prior,
+        config: &input.config,
+        plan: &input.planned,
+        prior: &input.prior,
         identity: target.identity.stored,
     };
     let work = target.resource.update(request, &mut response);
-    let patience = Patience {
+    let supervisor = Supervisor {
         context: &context,
         limit,
         type_name: target.type_name,
         doing: "updating the object",
         recorded: None,
     };
-    let end = patience.wait(work).await;
+    let end = supervisor.wait(work).await;
     end.report(&mut response.diagnostics, || true);
     let UpdateResponse {
         state,
@@ -53,16 +54,16 @@ pub(crate) async fn update(target: Target<'_>, order: UpdateOrder) -> Applied {
         identity: given,
         mut diagnostics,
     } = response;
-    let prior = &order.prior;
+    let prior = &input.prior;
     let state = if diagnostics.has_errors() {
         after_error(&target, prior, state, &mut diagnostics)
     } else if state.is_null() {
-        diagnostics.extend(nothing(&target));
+        diagnostics.extend(null_state_error(&target));
         prior.clone()
     } else {
-        settle(&target, &order.planned, state, &[prior], &mut diagnostics)
+        settle(&target, &input.planned, state, &[prior], &mut diagnostics)
     };
-    let identity = identity::settle(&target, given, &state, &mut diagnostics);
+    let identity = identity::to_store(&target, given, &state, &mut diagnostics);
     Applied {
         state,
         private,
@@ -72,8 +73,8 @@ pub(crate) async fn update(target: Target<'_>, order: UpdateOrder) -> Applied {
     }
 }
 
-/// An update that leaves no object.
-fn nothing(target: &Target<'_>) -> Diagnostics {
+/// The error for an update that returned a null state.
+fn null_state_error(target: &Target<'_>) -> Diagnostics {
     Diagnostics::from_error(
         "The provider returned no object",
         format!(
@@ -83,7 +84,7 @@ fn nothing(target: &Target<'_>) -> Diagnostics {
     )
 }
 
-/// The author's state where it can be stored, the prior one otherwise.
+/// The state that the provider set, if it can be stored, or else the prior state.
 fn after_error(
     target: &Target<'_>,
     prior: &Value,
@@ -94,6 +95,6 @@ fn after_error(
     if state.is_null() || stored::check_object(target, &state).has_errors() {
         return prior.clone();
     }
-    let state = spelled(target, prior, state, diagnostics);
+    let state = keep_equal_values(target, prior, state, diagnostics);
     salvage(target, &state, &[prior])
 }

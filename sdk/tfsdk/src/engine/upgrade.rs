@@ -1,4 +1,4 @@
-//! Reads a stored state, and brings one of an older schema version up to date.
+//! Decodes a stored state for `UpgradeResourceState`, upgrading it first if it has an older schema version.
 
 use super::faults::Faults;
 use super::refit::refit;
@@ -18,10 +18,11 @@ pub(crate) struct Upgraded {
     surplus: Vec<String>,
 }
 
-/// The state in the present schema. Never null: Terraform would take the object for gone.
+/// Calls `Resource::upgrade_state` for each version, then `reconcile_state` if attributes were added or removed. The
+/// result is never null, which Terraform would read as a deleted object.
 ///
 /// # Errors
-/// A state that cannot be read, or that the author's code does not bring up to date.
+/// The state cannot be decoded, or the provider does not upgrade it.
 pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,
@@ -42,7 +43,7 @@ pub(crate) async fn upgrade(
         ));
     }
     for version in version.max(0)..target.schema.version {
-        json = step(&target, version, &json).await?;
+        json = upgrade_once(&target, version, &json).await?;
     }
     let upgraded = read_json(&target, &json)?;
     if upgraded.surplus.is_empty() && upgraded.added.is_empty() {
@@ -67,8 +68,12 @@ pub(crate) async fn upgrade(
     }
 }
 
-/// One version further.
-async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, Diagnostics> {
+/// Upgrades the JSON state from `version` to the next.
+async fn upgrade_once(
+    target: &Target<'_>,
+    version: i64,
+    json: &str,
+) -> Result<String, Diagnostics> {
     let mut response = UpgradeStateResponse::default();
     let request = UpgradeStateRequest {
         context: target.context,
@@ -93,8 +98,8 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
     })
 }
 
-/// A state of the present schema version: what the schema does not know is passed over, and what
-/// the state does not have is null.
+/// Decodes a state of the current schema version. Attributes that the schema lacks are ignored, and those that the
+/// state lacks are null.
 pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Diagnostics> {
     let mut differences = Differences::default();
     let refitted = |error| {
@@ -133,7 +138,7 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Dia
     })
 }
 
-/// Between the schema that wrote a state and the present one, as addresses.
+/// The attributes that only the schema or only the stored state has, as dotted paths.
 #[derive(Default)]
 struct Differences {
     /// Terraform stores every attribute, also a null one, so the earlier schema lacked these.

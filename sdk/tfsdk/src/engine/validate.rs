@@ -1,4 +1,5 @@
-//! Checks configurations: against the schema first, then by the author's code.
+//! Validates a config for the `Validate*Config` RPCs: first against the schema and its validators, then with the
+//! provider's own `validate` method.
 
 use super::trail::Trail;
 use super::{guard, rebuild, tree};
@@ -59,7 +60,7 @@ pub(crate) async fn provider<P: Provider>(
     diagnostics
 }
 
-/// Checks the block of any other kind: against the schema, then by the author's code.
+/// Checks any other block, such as `ephemeral` or `action`. `work` is the call of its `validate` method.
 pub(crate) async fn kind(
     type_name: &str,
     schema: &Schema,
@@ -77,7 +78,7 @@ fn check(schema: &Schema, write_only: WriteOnlySupport, config: &Value) -> Diagn
     let written = if schema.block.blocks.is_empty() {
         Cow::Borrowed(config)
     } else {
-        // Terraform has an empty collection for a block that is not written; validators ask for null.
+        // Terraform sends an empty collection for an omitted block; validators expect null.
         let config = config.clone();
         Cow::Owned(rebuild::members(
             members,
@@ -128,7 +129,7 @@ impl Check<'_> {
                 }
             }
             if let Some((_, inside)) = member.nested() {
-                self.held(inside, &trail, config);
+                self.check_nested(inside, &trail, config);
             }
         }
     }
@@ -211,7 +212,7 @@ impl Check<'_> {
         }
     }
 
-    fn held(&mut self, inside: Members<'_>, trail: &Trail<'_>, config: &Value) {
+    fn check_nested(&mut self, inside: Members<'_>, trail: &Trail<'_>, config: &Value) {
         match config {
             Value::Object(_) => self.object(inside, trail, config),
             Value::List(elements) => {

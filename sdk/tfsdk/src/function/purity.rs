@@ -1,4 +1,4 @@
-//! Whether a function answers the same to the same arguments.
+//! Lets a provider's tests check that a function returns the same result for the same arguments.
 
 use super::{Function, FunctionError};
 use crate::engine::call_function::call;

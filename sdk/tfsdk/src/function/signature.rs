@@ -1,4 +1,4 @@
-//! What a function takes and returns.
+//! Declares the parameters and return type of a provider function.
 
 use crate::Type;
 use crate::model::AttributeType;

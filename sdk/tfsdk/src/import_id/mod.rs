@@ -45,11 +45,11 @@ pub struct ImportId {
 struct Part {
     name: String,
     kind: Kind,
-    /// Never empty but for the last part.
+    /// Only the last part's may be empty.
     separator: String,
 }
 
-/// What a part is.
+/// The type of a part's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     Text,

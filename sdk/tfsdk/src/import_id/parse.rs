@@ -1,37 +1,37 @@
-//! Takes ids apart.
+//! Parses an import ID such as `north/7` into attribute values, by its template `{project}/{number:integer}`.
 
 use super::{ImportId, Kind, Part};
 use crate::{Diagnostics, Number, Value};
 use std::collections::BTreeMap;
 
 impl ImportId {
-    /// The values in an id, by attribute.
+    /// The values in an ID, by attribute name.
     ///
     /// # Errors
-    /// An id of another form. The message shows the form, and names the part that is wrong.
+    /// The ID does not match the template. The message shows the format and names the invalid part.
     pub fn parse(&self, id: &str) -> Result<BTreeMap<String, Value>, Diagnostics> {
-        let mut rest = id
-            .strip_prefix(self.prefix.as_str())
-            .ok_or_else(|| self.wrong(id, &format!("it does not start with {:?}", self.prefix)))?;
+        let mut rest = id.strip_prefix(self.prefix.as_str()).ok_or_else(|| {
+            self.invalid_id(id, &format!("it does not start with {:?}", self.prefix))
+        })?;
         let mut values = BTreeMap::new();
         for (position, part) in self.parts.iter().enumerate() {
             let is_last = position + 1 == self.parts.len();
             let (text, after) = split(part, rest, is_last).ok_or_else(|| {
-                self.wrong(
+                self.invalid_id(
                     id,
                     &format!("{:?} is missing after <{}>", part.separator, part.name),
                 )
             })?;
             if text.is_empty() {
-                return Err(self.wrong(id, &format!("<{}> is empty", part.name)));
+                return Err(self.invalid_id(id, &format!("<{}> is empty", part.name)));
             }
             let text = decoded(text).ok_or_else(|| {
                 let what = format!("the escapes in <{}> are not valid UTF-8", part.name);
-                self.wrong(id, &what)
+                self.invalid_id(id, &what)
             })?;
             let value = typed(part.kind, text).map_err(|(text, wanted)| {
                 let what = format!("<{}> must be {wanted}, but is {text:?}", part.name);
-                self.wrong(id, &what)
+                self.invalid_id(id, &what)
             })?;
             values.insert(part.name.clone(), value);
             rest = after;
@@ -39,7 +39,7 @@ impl ImportId {
         Ok(values)
     }
 
-    fn wrong(&self, id: &str, what: &str) -> Diagnostics {
+    fn invalid_id(&self, id: &str, what: &str) -> Diagnostics {
         let shown: String = id.chars().take(200).collect();
         let mut detail = format!(
             "The import ID must have the form {}, but is {shown:?}: {what}.",
@@ -66,7 +66,7 @@ fn split<'a>(part: &Part, rest: &'a str, is_last: bool) -> Option<(&'a str, &'a 
     rest.split_once(part.separator.as_str())
 }
 
-/// The text with its escapes resolved; `None` when they do not make text.
+/// Decodes percent escapes. `None` if the result is not UTF-8.
 fn decoded(text: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.as_bytes();

@@ -1,4 +1,4 @@
-//! Writes ids.
+//! Builds an object's import ID from its attributes: the inverse of `parse`.
 
 use super::{ImportId, Kind, Part};
 use crate::Value;
@@ -49,8 +49,7 @@ fn text(part: &Part, value: &Value) -> Result<String, &'static str> {
     Ok(text)
 }
 
-/// The text without anything that could be taken for an escape or for the separator: of the
-/// separator's signs all are escaped wherever they stand, so that none can begin one.
+/// Percent-encodes `%` and every character of the separator, so that the ID parses unambiguously.
 pub(super) fn escaped(text: &str, separator: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {

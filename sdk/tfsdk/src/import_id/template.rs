@@ -1,4 +1,4 @@
-//! Reads templates.
+//! Parses an import ID template such as `{project}/{number:integer}`.
 
 use super::{ImportId, Kind, Part};
 
@@ -19,14 +19,14 @@ impl ImportId {
         while let Some(inside) = rest.strip_prefix('{') {
             let (inner, after) = inside
                 .split_once('}')
-                .ok_or_else(|| wrong("a `{` without its `}`"))?;
+                .ok_or_else(|| invalid("a `{` without its `}`"))?;
             let (name, kind) = placeholder(inner)?;
             if parts.iter().any(|part| part.name == name) {
-                return Err(wrong(format!("{name:?} appears twice")));
+                return Err(invalid(format!("{name:?} appears twice")));
             }
             let (separator, next) = literal(after)?;
             if separator.is_empty() && !next.is_empty() {
-                return Err(wrong(format!(
+                return Err(invalid(format!(
                     "{name:?} needs a separator before the next attribute"
                 )));
             }
@@ -38,7 +38,7 @@ impl ImportId {
             rest = next;
         }
         if parts.is_empty() {
-            return Err(wrong("the template contains no attribute in braces"));
+            return Err(invalid("the template contains no attribute in braces"));
         }
         Ok(Self {
             prefix: prefix.to_owned(),
@@ -52,16 +52,16 @@ fn literal(template: &str) -> Result<(&str, &str), TemplateError> {
     let end = template.find('{').unwrap_or(template.len());
     let (text, rest) = template.split_at(end);
     if text.contains('}') {
-        return Err(wrong("a `}` without its `{`"));
+        return Err(invalid("a `}` without its `{`"));
     }
     if text.contains('%') {
-        return Err(wrong(
+        return Err(invalid(
             "`%` is reserved for escapes and cannot be used in a separator",
         ));
     }
     // Digits and letters would make escapes ambiguous: the `2` of `%2F` could end a part.
     if text.chars().all(|c| c.is_ascii_hexdigit()) && !text.is_empty() {
-        return Err(wrong(format!(
+        return Err(invalid(format!(
             "{text:?} could be mistaken for part of an escape; use a separator such as `/` or `:`"
         )));
     }
@@ -76,18 +76,18 @@ fn placeholder(inner: &str) -> Result<(&str, Kind), TemplateError> {
         Some((name, "number")) => (name, Kind::Number),
         Some((name, "bool")) => (name, Kind::Bool),
         Some((_, other)) => {
-            return Err(wrong(format!(
+            return Err(invalid(format!(
                 "unknown type {other:?}; use string, integer, number or bool"
             )));
         }
     };
     let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     if name.is_empty() || !name.chars().all(fits) {
-        return Err(wrong(format!("{name:?} is not a valid attribute name")));
+        return Err(invalid(format!("{name:?} is not a valid attribute name")));
     }
     Ok((name, kind))
 }
 
-fn wrong(what: impl Into<String>) -> TemplateError {
+fn invalid(what: impl Into<String>) -> TemplateError {
     TemplateError(what.into())
 }

@@ -1,7 +1,7 @@
-//! Lists.
+//! Implements the model traits for `Vec<T>`, which is a Terraform list.
 
-use super::element::{Many, collection};
-use super::members::unfit;
+use super::element::{CollectionKind, collection};
+use super::members::type_mismatch;
 use super::{AttributeType, FromValue, IntoValue, Maybe};
 use crate::schema::Attribute;
 use crate::value::{ValueError, Within};
@@ -9,7 +9,9 @@ use crate::{Step, Value};
 
 impl<T: FromValue> FromValue for Vec<T> {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        let elements = value.as_elements().ok_or_else(|| unfit(value, "a list"))?;
+        let elements = value
+            .as_elements()
+            .ok_or_else(|| type_mismatch(value, "a list"))?;
         (0..)
             .zip(elements)
             .map(|(index, element)| T::from_value(element).within(|| Step::Index(index)))
@@ -29,6 +31,6 @@ impl<T: AttributeType> AttributeType for Vec<T> {
     const DEPTH: u32 = T::DEPTH;
 
     fn attribute() -> Attribute {
-        collection::<T>(Many::List)
+        collection::<T>(CollectionKind::List)
     }
 }

@@ -1,4 +1,5 @@
-//! What the type of a field must offer.
+//! The traits that a Rust type needs to be a field of a `#[derive(Model)]` struct: conversion from and to Terraform
+//! values, and a schema.
 
 use crate::Value;
 use crate::schema::Attribute;
@@ -37,8 +38,8 @@ pub trait AttributeType: FromValue + IntoValue {
     /// The type used where any part may be null or unknown.
     type Draft: FromValue + IntoValue + Clone + Debug + PartialEq;
 
-    /// How deep objects are nested in it. Lets the compiler refuse structs that contain themselves
-    /// by way of others, and structs with blocks in attributes.
+    /// The nesting depth of objects in this type. Evaluating it makes the compiler reject recursive structs, and
+    /// structs with blocks inside attributes.
     #[doc(hidden)]
     const DEPTH: u32 = 0;
 

@@ -1,4 +1,4 @@
-//! What the type of a field with a nested block must offer.
+//! Maps the type of a `#[tfsdk(block)]` field of a model to a nested block and its nesting mode.
 
 use super::{FromValue, IntoValue, Maybe, Model, Set};
 use crate::schema::{Block, BlockNestingMode, NestedBlock};

@@ -1,4 +1,4 @@
-//! What an update changes, and JSON merge patches of it.
+//! Compares a prior state with a plan, for `Resource::update`: as a list of changes, or as a JSON merge patch.
 
 use crate::value::ValueError;
 use crate::value::json::{self, Json};
@@ -57,21 +57,21 @@ fn members(
     path: &dyn Fn(&str) -> AttributePath,
     list: &mut Vec<Change>,
 ) {
-    for (name, now) in before {
+    for (name, old_value) in before {
         match after.get(name) {
-            Some(then) => compare(&path(name), now, then, list),
+            Some(new_value) => compare(&path(name), old_value, new_value, list),
             None => list.push(Change {
                 path: path(name),
-                before: now.clone(),
+                before: old_value.clone(),
                 after: Value::Null,
             }),
         }
     }
-    for (name, then) in after.iter().filter(|(name, _)| !before.contains_key(*name)) {
+    for (name, new_value) in after.iter().filter(|(name, _)| !before.contains_key(*name)) {
         list.push(Change {
             path: path(name),
             before: Value::Null,
-            after: then.clone(),
+            after: new_value.clone(),
         });
     }
 }
@@ -128,7 +128,7 @@ pub fn merge_patch(prior: &Value, plan: &Value, wanted: &Type) -> Result<Json, V
     Ok(patch)
 }
 
-/// The value with null in place of what is unknown.
+/// Replaces unknown values with null.
 fn known(value: &Value) -> Value {
     value.clone().transform(&mut |_, part| match part {
         Value::Unknown(_) => Value::Null,
@@ -136,6 +136,7 @@ fn known(value: &Value) -> Value {
     })
 }
 
+/// Writes the members that differ into `patch`. `before` and `after` are `prior` and `plan` as JSON.
 fn difference(prior: &Value, plan: &Value, (before, after): (&Json, &Json), patch: &mut Json) {
     let (Value::Object(prior) | Value::Map(prior)) = prior else {
         return;
@@ -150,20 +151,20 @@ fn difference(prior: &Value, plan: &Value, (before, after): (&Json, &Json), patc
         .keys()
         .chain(plan.keys().filter(|name| !prior.contains_key(*name)))
     {
-        let now = prior.get(name).unwrap_or(&Value::Null);
-        let then = plan.get(name).unwrap_or(&Value::Null);
-        if now == then || then.is_unknown() {
+        let old_value = prior.get(name).unwrap_or(&Value::Null);
+        let new_value = plan.get(name).unwrap_or(&Value::Null);
+        if old_value == new_value || new_value.is_unknown() {
             continue;
         }
         let new = after.get(name).unwrap_or(&Json::Null);
         let both = matches!(
-            (now, then),
+            (old_value, new_value),
             (Value::Object(_), Value::Object(_)) | (Value::Map(_), Value::Map(_))
         );
         let member = if both {
             let old = before.get(name).unwrap_or(&Json::Null);
             let mut inner = Json::object();
-            difference(now, then, (old, new), &mut inner);
+            difference(old_value, new_value, (old, new), &mut inner);
             if inner.as_object().is_some_and(|inner| inner.is_empty()) {
                 continue;
             }

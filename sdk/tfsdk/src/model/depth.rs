@@ -1,4 +1,4 @@
-//! How deep models are nested, known while they are compiled.
+//! Computes the nesting depth of models at compile time, so that a recursive model fails to compile.
 
 /// Computes the nesting depth of a type from the depths of its parts. For `#[derive(Model)]`.
 ///

@@ -1,4 +1,5 @@
-//! Attributes that hold several of something: their schema from that of one.
+//! Derives the schema of a list, set or map attribute from its element type, including the element's validators and
+//! semantic equality.
 
 use super::AttributeType;
 use crate::schema::validators::Elements;
@@ -6,31 +7,30 @@ use crate::schema::{Attribute, AttributeKind, Equality, NestingMode, Validation,
 use crate::{Diagnostics, Type, Value};
 use std::sync::Arc;
 
-/// The collections.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Many {
+pub(super) enum CollectionKind {
     List,
     Set,
     Map,
 }
 
-/// An attribute that holds many `T`.
+/// An attribute that is a collection of `T`.
 ///
-/// Objects nest, unless they stand in a collection that stands in another one: Terraform has no
-/// nested attributes for these, so they become plain objects.
-pub(super) fn collection<T: AttributeType>(many: Many) -> Attribute {
+/// Models become nested attributes. In a collection of collections they become plain object types, since Terraform has
+/// no nested attributes for that.
+pub(super) fn collection<T: AttributeType>(kind: CollectionKind) -> Attribute {
     let element = T::attribute();
     let plain = element.value_type();
     let mut whole = match element.kind {
-        AttributeKind::Nested(NestingMode::Single, members) => match many {
-            Many::List => Attribute::list_nested(members),
-            Many::Set => Attribute::set_nested(members),
-            Many::Map => Attribute::map_nested(members),
+        AttributeKind::Nested(NestingMode::Single, members) => match kind {
+            CollectionKind::List => Attribute::list_nested(members),
+            CollectionKind::Set => Attribute::set_nested(members),
+            CollectionKind::Map => Attribute::map_nested(members),
         },
-        _ => Attribute::of(match many {
-            Many::List => Type::list(plain),
-            Many::Set => Type::set(plain),
-            Many::Map => Type::map(plain),
+        _ => Attribute::of(match kind {
+            CollectionKind::List => Type::list(plain),
+            CollectionKind::Set => Type::set(plain),
+            CollectionKind::Map => Type::map(plain),
         }),
     };
     for validator in element.validators {
@@ -42,7 +42,7 @@ pub(super) fn collection<T: AttributeType>(many: Many) -> Attribute {
     }
 }
 
-/// A check of one element, in the collection's hands.
+/// Adapts a shared validator of the element type for `Elements::are`.
 #[derive(Debug)]
 struct OfElement(Arc<dyn Validator>);
 
@@ -56,7 +56,7 @@ impl Validator for OfElement {
     }
 }
 
-/// Collections whose elements mean the same, each for each.
+/// Semantic equality of collections, element by element.
 #[derive(Debug)]
 struct Elementwise(Arc<dyn Equality>);
 

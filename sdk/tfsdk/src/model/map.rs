@@ -1,7 +1,7 @@
-//! Maps by text.
+//! Implements the model traits for `BTreeMap` and `HashMap` with string keys, which are Terraform maps.
 
-use super::element::{Many, collection};
-use super::members::unfit;
+use super::element::{CollectionKind, collection};
+use super::members::type_mismatch;
 use super::{AttributeType, FromValue, IntoValue, Maybe};
 use crate::schema::Attribute;
 use crate::value::{ValueError, Within};
@@ -9,7 +9,9 @@ use crate::{Step, Value};
 use std::collections::{BTreeMap, HashMap};
 
 fn entries<T: FromValue, M: FromIterator<(String, T)>>(value: &Value) -> Result<M, ValueError> {
-    let entries = value.as_map().ok_or_else(|| unfit(value, "a map"))?;
+    let entries = value
+        .as_map()
+        .ok_or_else(|| type_mismatch(value, "a map"))?;
     entries
         .iter()
         .map(|(key, value)| {
@@ -40,7 +42,7 @@ impl<T: AttributeType> AttributeType for BTreeMap<String, T> {
     const DEPTH: u32 = T::DEPTH;
 
     fn attribute() -> Attribute {
-        collection::<T>(Many::Map)
+        collection::<T>(CollectionKind::Map)
     }
 }
 
@@ -65,6 +67,6 @@ impl<T: AttributeType> AttributeType for HashMap<String, T> {
     const DEPTH: u32 = T::DEPTH;
 
     fn attribute() -> Attribute {
-        collection::<T>(Many::Map)
+        collection::<T>(CollectionKind::Map)
     }
 }

@@ -7,7 +7,7 @@ use crate::value::ValueError;
 /// An attribute that may be absent, or not known before apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Maybe<T> {
-    /// There, and known.
+    /// Known and not null.
     Known(T),
     /// Absent.
     #[default]
@@ -92,7 +92,7 @@ impl<T> Maybe<T> {
     }
 }
 
-/// What is said of an unknown value where a known one is needed.
+/// The error message for an unknown value where a known one is needed.
 pub(super) const NOT_KNOWN: &str = "the value is not known before apply";
 
 impl<T> From<T> for Maybe<T> {
@@ -126,8 +126,7 @@ impl<T: FromValue> FromValue for Maybe<T> {
     }
 }
 
-/// An unknown value becomes one of which nothing is known. In a plan it gets back what its schema
-/// and the configuration promise of it.
+/// `Unknown` has no refinements. In a plan, the engine restores those of the schema and the config.
 impl<T: IntoValue> IntoValue for Maybe<T> {
     fn into_value(self) -> Value {
         match self {

@@ -1,4 +1,4 @@
-//! Reading the attributes of an object.
+//! Reads the attributes of an object value as Rust types. Used by `#[derive(Model)]` and by providers.
 
 use super::FromValue;
 use super::maybe::NOT_KNOWN;
@@ -14,18 +14,18 @@ impl<'a> Members<'a> {
     /// The attributes of `value`.
     ///
     /// # Errors
-    /// It is no object, or null or unknown.
+    /// The value is null, unknown or not an object.
     pub fn of(value: &'a Value) -> Result<Self, ValueError> {
         value
             .as_object()
             .map(Self)
-            .ok_or_else(|| unfit(value, "an object"))
+            .ok_or_else(|| type_mismatch(value, "an object"))
     }
 
-    /// The attribute `name` as a `T`; one that is not there is null.
+    /// The attribute `name` as a `T`. A missing attribute is read as null.
     ///
     /// # Errors
-    /// It is no `T`; the error's path begins with the attribute.
+    /// The value is not a `T`; the error's path begins with the attribute.
     pub fn read<T: FromValue>(&self, name: &str) -> Result<T, ValueError> {
         let value = self.0.get(name).unwrap_or(&Value::Null);
         T::from_value(value).within(|| Step::Attribute(name.to_owned()))
@@ -40,8 +40,8 @@ pub fn attribute<T: FromValue>(object: &Value, name: &str) -> Result<T, ValueErr
     Members::of(object)?.read(name)
 }
 
-/// The error for a value that is not what is `wanted`.
-pub(crate) fn unfit(value: &Value, wanted: &str) -> ValueError {
+/// The error for a value of the wrong type. `wanted` is such as "a list".
+pub(crate) fn type_mismatch(value: &Value, wanted: &str) -> ValueError {
     ValueError::new(match value.undynamic() {
         Value::Unknown(_) => NOT_KNOWN.to_owned(),
         other => format!("{wanted} is required, not {}", other.noun()),

@@ -1,6 +1,6 @@
-//! Rust's own numbers.
+//! Implements the model traits for Rust's integers and floats, with range checks.
 
-use super::members::unfit;
+use super::members::type_mismatch;
 use super::plain::attribute_types;
 use super::{FromValue, IntoValue};
 use crate::custom;
@@ -12,7 +12,7 @@ macro_rules! integers {
         $(
             impl FromValue for $ty {
                 fn from_value(value: &Value) -> Result<Self, ValueError> {
-                    let number = value.as_number().ok_or_else(|| unfit(value, "a number"))?;
+                    let number = value.as_number().ok_or_else(|| type_mismatch(value, "a number"))?;
                     number.to_i128().and_then(|n| Self::try_from(n).ok()).ok_or_else(|| {
                         ValueError::new(format!(
                             "an integer from {} to {} is required",
@@ -35,20 +35,24 @@ macro_rules! integers {
 
 integers!(i8, i16, i32, i64, u8, u16, u32, u64);
 
-/// The nearest one, as long as it is finite.
+/// Rounds to the nearest `f64`; fails on overflow.
 impl FromValue for f64 {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        let number = value.as_number().ok_or_else(|| unfit(value, "a number"))?;
+        let number = value
+            .as_number()
+            .ok_or_else(|| type_mismatch(value, "a number"))?;
         Some(number.to_f64())
             .filter(|float| float.is_finite())
             .ok_or_else(|| ValueError::new("the number is too large"))
     }
 }
 
-/// The nearest one, as long as it is finite.
+/// Rounds to the nearest `f32`; fails on overflow.
 impl FromValue for f32 {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        let number = value.as_number().ok_or_else(|| unfit(value, "a number"))?;
+        let number = value
+            .as_number()
+            .ok_or_else(|| type_mismatch(value, "a number"))?;
         Some(custom::to_f32(number))
             .filter(|float| float.is_finite())
             .ok_or_else(|| ValueError::new("the number is too large"))

@@ -1,4 +1,4 @@
-//! Errors of conversions as messages for the practitioner.
+//! Turns conversion errors into diagnostics.
 
 use crate::Diagnostics;
 use crate::value::ValueError;

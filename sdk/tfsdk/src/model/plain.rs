@@ -1,6 +1,6 @@
-//! Types without parts: bool, text, exact numbers and values of any type.
+//! Implements the model traits for `bool`, `String`, `Number`, `Value` and `Option<T>`.
 
-use super::members::unfit;
+use super::members::type_mismatch;
 use super::{AttributeType, FromValue, IntoValue};
 use crate::schema::Attribute;
 use crate::value::ValueError;
@@ -8,7 +8,9 @@ use crate::{Number, Value};
 
 impl FromValue for bool {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        value.as_bool().ok_or_else(|| unfit(value, "a bool"))
+        value
+            .as_bool()
+            .ok_or_else(|| type_mismatch(value, "a bool"))
     }
 }
 
@@ -20,7 +22,9 @@ impl IntoValue for bool {
 
 impl FromValue for String {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        let text = value.as_str().ok_or_else(|| unfit(value, "a string"))?;
+        let text = value
+            .as_str()
+            .ok_or_else(|| type_mismatch(value, "a string"))?;
         Ok(text.to_owned())
     }
 }
@@ -39,7 +43,9 @@ impl IntoValue for &str {
 
 impl FromValue for Number {
     fn from_value(value: &Value) -> Result<Self, ValueError> {
-        let number = value.as_number().ok_or_else(|| unfit(value, "a number"))?;
+        let number = value
+            .as_number()
+            .ok_or_else(|| type_mismatch(value, "a number"))?;
         Ok(number.clone())
     }
 }

@@ -1,7 +1,7 @@
-//! Sets.
+//! Implements the model traits for Terraform sets: `BTreeSet`, and [`Set`] for elements that are not `Ord`.
 
-use super::element::{Many, collection};
-use super::members::unfit;
+use super::element::{CollectionKind, collection};
+use super::members::type_mismatch;
 use super::{AttributeType, FromValue, IntoValue, Maybe};
 use crate::schema::Attribute;
 use crate::value::{ValueError, Within};
@@ -92,7 +92,9 @@ impl<'a, T> IntoIterator for &'a Set<T> {
 }
 
 fn elements<T: FromValue, S: FromIterator<T>>(value: &Value) -> Result<S, ValueError> {
-    let elements = value.as_elements().ok_or_else(|| unfit(value, "a set"))?;
+    let elements = value
+        .as_elements()
+        .ok_or_else(|| type_mismatch(value, "a set"))?;
     elements
         .iter()
         .map(|element| T::from_value(element).within(|| Step::Element(element.clone())))
@@ -117,7 +119,7 @@ impl<T: AttributeType> AttributeType for Set<T> {
     const DEPTH: u32 = T::DEPTH;
 
     fn attribute() -> Attribute {
-        collection::<T>(Many::Set)
+        collection::<T>(CollectionKind::Set)
     }
 }
 
@@ -142,6 +144,6 @@ where
     const DEPTH: u32 = T::DEPTH;
 
     fn attribute() -> Attribute {
-        collection::<T>(Many::Set)
+        collection::<T>(CollectionKind::Set)
     }
 }

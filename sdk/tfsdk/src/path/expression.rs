@@ -1,4 +1,5 @@
-//! Expressions that stand for several paths: `rules[*].port`, or the neighbour of an attribute.
+//! Path expressions: patterns that match attribute paths, such as `rules[*].port` or `../size`. Validators and plan
+//! rules use them to refer to other attributes.
 
 use super::{AttributePath, Step};
 use crate::Value;
@@ -279,7 +280,7 @@ fn part<'a>(value: &'a Value, step: &Step) -> Option<&'a Value> {
     }
 }
 
-/// The neighbour of that name, whatever characters are in it.
+/// The sibling attribute of that name. The string is not parsed.
 impl From<&str> for PathExpression {
     fn from(name: &str) -> Self {
         Self::sibling(name)

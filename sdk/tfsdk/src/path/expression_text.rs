@@ -1,4 +1,4 @@
-//! Path expressions as text: `rules[*].port`, `../size`, `./owner.email`.
+//! Prints and parses path expressions: `rules[*].port`, `../size`, `./owner.email`.
 
 use super::quote::{Reader, is_identifier, quoted};
 use super::{ExpressionStep, PathError, PathExpression, Step};
@@ -67,7 +67,7 @@ impl PathExpression {
     /// ```
     pub fn parse(text: &str) -> Result<Self, PathError> {
         let mut reader = Reader::new(text);
-        let mut expression = match (reader.peek(), reader.is_back(0)) {
+        let mut expression = match (reader.peek(), reader.is_parent_at(0)) {
             (_, true) => {
                 reader.position += 2;
                 Self::relative().parent()
@@ -81,32 +81,31 @@ impl PathExpression {
         while let Some(next) = reader.peek() {
             let previous = expression.steps.last();
             let at_start = previous.is_none();
-            // Where a name follows a slash: the place that a relative expression starts at, and
-            // what holds a value.
-            let at_folder = match previous {
+            // After a leading `.` or a `..`, a name is separated by a slash, as in a file path.
+            let needs_slash = match previous {
                 None => expression.relative,
                 Some(previous) => *previous == ExpressionStep::Parent,
             };
             let step = match next {
                 '[' => reader.element()?,
-                '/' if reader.is_back(1) => {
+                '/' if reader.is_parent_at(1) => {
                     reader.position += 3;
                     ExpressionStep::Parent
                 }
                 '/' => {
                     reader.position += 1;
-                    if !at_folder {
-                        return Err(reader.wrong("`..` expected"));
+                    if !needs_slash {
+                        return Err(reader.error("`..` expected"));
                     }
                     ExpressionStep::Exact(reader.name()?)
                 }
-                '.' if !at_start && !at_folder => {
+                '.' if !at_start && !needs_slash => {
                     reader.position += 1;
                     ExpressionStep::Exact(reader.name()?)
                 }
-                _ if at_folder => return Err(reader.wrong("`/` or `[` expected")),
+                _ if needs_slash => return Err(reader.error("`/` or `[` expected")),
                 _ if at_start => ExpressionStep::Exact(reader.name()?),
-                _ => return Err(reader.wrong("`.`, `[` or `/..` expected")),
+                _ => return Err(reader.error("`.`, `[` or `/..` expected")),
             };
             expression.steps.push(step);
         }
@@ -115,8 +114,8 @@ impl PathExpression {
 }
 
 impl Reader {
-    /// Whether two dots stand `offset` characters further on.
-    fn is_back(&self, offset: usize) -> bool {
+    /// Whether `..` begins `offset` characters ahead.
+    fn is_parent_at(&self, offset: usize) -> bool {
         let there = self.characters.get(self.position + offset..);
         there.is_some_and(|rest| rest.starts_with(&['.', '.']))
     }
@@ -128,7 +127,7 @@ impl Reader {
         }
         self.position += 2;
         if self.peek() != Some(']') {
-            return Err(self.wrong("`]` expected"));
+            return Err(self.error("`]` expected"));
         }
         self.position += 1;
         Ok(ExpressionStep::Any)

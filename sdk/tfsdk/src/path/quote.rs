@@ -1,4 +1,4 @@
-//! Names and quoted strings of the Terraform language.
+//! Reads and writes identifiers and quoted strings of the Terraform language, for paths and addresses.
 
 use super::PathError;
 
@@ -42,8 +42,8 @@ pub(crate) fn quoted(text: &str) -> String {
     quoted
 }
 
-/// Whether `character` shows. The standard library knows, but asks only through its own escapes;
-/// a letter in front keeps it from escaping combining marks.
+/// Whether `character` is printable. The standard library exposes this only through `escape_debug`; a leading letter
+/// keeps that from escaping combining marks.
 pub(crate) fn is_printable(character: char) -> bool {
     if matches!(character, '"' | '\'' | '\\') {
         return true;
@@ -54,7 +54,7 @@ pub(crate) fn is_printable(character: char) -> bool {
         .is_ok_and(|pair| pair.escape_debug().nth(1) != Some('\\'))
 }
 
-/// Goes through a text by character.
+/// A cursor over the characters of a string.
 pub(crate) struct Reader {
     pub(crate) characters: Vec<char>,
     pub(crate) position: usize,
@@ -78,7 +78,7 @@ impl Reader {
         Some(next)
     }
 
-    pub(crate) fn wrong(&self, message: &'static str) -> PathError {
+    pub(crate) fn error(&self, message: &'static str) -> PathError {
         PathError {
             position: self.position + 1,
             message,
@@ -91,7 +91,7 @@ impl Reader {
         loop {
             match self.take() {
                 None | Some('\n') => {
-                    return Err(self.wrong("the closing quotation mark is missing"));
+                    return Err(self.error("the closing quotation mark is missing"));
                 }
                 Some('"') => return Ok(text),
                 Some('\\') => text.push(self.escape()?),
@@ -101,7 +101,7 @@ impl Reader {
                     if rest.first() == Some(&mark) && rest.get(1) == Some(&'{') {
                         self.position += 1;
                     } else if rest.first() == Some(&'{') {
-                        return Err(self.wrong("templates are not allowed"));
+                        return Err(self.error("templates are not allowed"));
                     }
                 }
                 Some(other) => text.push(other),
@@ -117,7 +117,7 @@ impl Reader {
             Some(itself @ ('"' | '\\')) => return Ok(itself),
             Some('u') => 4,
             Some('U') => 8,
-            _ => return Err(self.wrong("unknown escape")),
+            _ => return Err(self.error("unknown escape")),
         };
         let rest = &self.characters[self.position..];
         let digits: String = rest.iter().take(length).collect();
@@ -129,7 +129,7 @@ impl Reader {
                 self.position += length;
                 Ok(character)
             }
-            None => Err(self.wrong("expected a hexadecimal character code")),
+            None => Err(self.error("expected a hexadecimal character code")),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Paths as text, as in a Terraform expression: `owner.emails[0]`, `labels["team"]`.
+//! Prints and parses attribute paths as in a Terraform expression: `owner.emails[0]`, `labels["team"]`.
 
 use super::quote::{Reader, is_identifier, is_identifier_part, quoted};
 use super::{AttributePath, Step};
@@ -42,10 +42,10 @@ impl FromStr for AttributePath {
 }
 
 impl AttributePath {
-    /// Reads what `Display` prints. Text in brackets is taken for the key of a map.
+    /// Parses what `Display` prints. A string in brackets is a map key.
     ///
     /// # Errors
-    /// The first character that does not fit. `[*]` does not: it says not which element is meant.
+    /// The path is invalid. That includes `[*]`, which names no single element.
     pub fn parse(text: &str) -> Result<Self, PathError> {
         let mut reader = Reader::new(text);
         let mut path = Self::root();
@@ -57,7 +57,7 @@ impl AttributePath {
                     reader.name()?
                 }
                 _ if path.is_root() => reader.name()?,
-                _ => return Err(reader.wrong("`.` or `[` expected")),
+                _ => return Err(reader.error("`.` or `[` expected")),
             };
             path.push(step);
         }
@@ -74,7 +74,7 @@ impl Reader {
             .count();
         let name: String = rest[..length].iter().collect();
         if !is_identifier(&name) {
-            return Err(self.wrong("a name expected"));
+            return Err(self.error("a name expected"));
         }
         self.position += length;
         Ok(Step::Attribute(name))
@@ -93,11 +93,11 @@ impl Reader {
                     self.position += digits.chars().count();
                     Step::Index(index)
                 }
-                Err(_) => return Err(self.wrong("expected an integer or a quoted string")),
+                Err(_) => return Err(self.error("expected an integer or a quoted string")),
             }
         };
         if self.peek() != Some(']') {
-            return Err(self.wrong("`]` expected"));
+            return Err(self.error("`]` expected"));
         }
         self.position += 1;
         Ok(step)

@@ -1,11 +1,11 @@
-//! Calls about actions.
+//! Handles the RPCs of actions: validate, plan, and invoke with its stream of progress events.
 
-use super::service::{Answer, Service};
-use super::streams::{Ending, once};
+use super::service::{RpcResult, Service};
+use super::streams::{TaskGuard, once};
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
 use crate::action::{Progress, ValidateActionRequest};
-use crate::engine::registry::Standing;
+use crate::engine::registry::ProviderStatus;
 use crate::engine::{act, validate};
 use futures_util::stream;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ impl Service {
     pub(super) async fn validate_action_config(
         &self,
         request: proto::validate_action_config::Request,
-    ) -> Answer<proto::validate_action_config::Response> {
+    ) -> RpcResult<proto::validate_action_config::Response> {
         let name = &request.type_name;
         let kinds = &self.registry.actions;
         let checked = kinds.schema(name)?;
@@ -33,24 +33,25 @@ impl Service {
             context: &context,
             config: &config,
         });
-        let found = validate::kind(name, &checked.schema, &config, work).await;
+        let outcome = validate::kind(name, &checked.schema, &config, work).await;
         Ok(proto::validate_action_config::Response {
-            diagnostics: to_proto::diagnostics(found),
+            diagnostics: to_proto::diagnostics(outcome),
         })
     }
 
     pub(super) async fn plan_action(
         &self,
         request: proto::plan_action::Request,
-    ) -> Answer<proto::plan_action::Response> {
+    ) -> RpcResult<proto::plan_action::Response> {
         let name = &request.action_type;
         let kinds = &self.registry.actions;
         let checked = kinds.schema(name)?;
         let message = request.config.as_ref();
         let config = from_proto::value("configuration", message, &checked.value_type)?;
         let context = self.context_of(FIELD, name);
-        let context = self.told(context, request.client_capabilities.as_ref(), None)?;
-        if let Standing::Deferred(reason) = self.registry.standing()
+        let context =
+            self.with_request_info(context, request.client_capabilities.as_ref(), None)?;
+        if let ProviderStatus::Deferred(reason) = self.registry.status()
             && context.allows_deferral()
         {
             return Ok(proto::plan_action::Response {
@@ -66,7 +67,7 @@ impl Service {
         })
     }
 
-    /// Progress, and then exactly one event that says how it ended.
+    /// Handles `InvokeAction`: progress events, then exactly one `Completed` event.
     pub(super) async fn action_stream(
         self,
         request: proto::invoke_action::Request,
@@ -90,7 +91,7 @@ impl Service {
     async fn start_action(
         self,
         request: proto::invoke_action::Request,
-    ) -> Answer<BoxStream<proto::invoke_action::Event>> {
+    ) -> RpcResult<BoxStream<proto::invoke_action::Event>> {
         let name = request.action_type;
         let kinds = &self.registry.actions;
         let checked = kinds.schema(&name)?;
@@ -99,10 +100,10 @@ impl Service {
         let config = request.config.as_ref();
         let config = from_proto::value("configuration", config, &checked.value_type)?;
         let context = self.context_of(FIELD, &name);
-        let ending = Ending::asking(&context);
+        let guard = TaskGuard::cancelling(&context);
         let (progress, lines) = Progress::new();
         let (done, end) = oneshot::channel();
-        // It goes on when the client is gone: half an action is worse than a whole one.
+        // The task outlives a disconnected client, so that the action is not left half done.
         let registry = Arc::clone(&self.registry);
         tokio::spawn(
             async move {
@@ -110,8 +111,9 @@ impl Service {
                     return;
                 };
                 let (schema, action) = (&checked.schema, action.as_ref());
-                let found = act::invoke(&name, action, &context, schema, &config, &progress).await;
-                let _ = done.send(found);
+                let outcome =
+                    act::invoke(&name, action, &context, schema, &config, &progress).await;
+                let _ = done.send(outcome);
             }
             .in_current_span(),
         );
@@ -119,12 +121,12 @@ impl Service {
             service: self,
             lines,
             end,
-            found: None,
-            _ending: ending,
+            outcome: None,
+            _guard: guard,
         });
         Ok(Box::pin(stream::unfold(running, |running| async move {
             let mut running = running?;
-            match running.line().await {
+            match running.next_progress().await {
                 Some(message) => {
                     let message = running.service.masked(&message);
                     let event = proto::invoke_action::Event {
@@ -138,28 +140,28 @@ impl Service {
     }
 }
 
-/// An action under way.
+/// The state of the event stream of a running action.
 struct Running {
     service: Service,
     lines: mpsc::Receiver<String>,
     end: oneshot::Receiver<Diagnostics>,
-    /// How it ended, once it has.
-    found: Option<Diagnostics>,
-    _ending: Ending,
+    /// The action's diagnostics, once it has finished.
+    outcome: Option<Diagnostics>,
+    _guard: TaskGuard,
 }
 
 impl Running {
-    /// What it says next; nothing once it has ended, although something that it has begun may go
-    /// on and have more to say.
-    async fn line(&mut self) -> Option<String> {
-        if self.found.is_none() {
+    /// The next progress message. After the action has finished, only buffered ones are returned, even if a task that
+    /// it spawned sends more.
+    async fn next_progress(&mut self) -> Option<String> {
+        if self.outcome.is_none() {
             tokio::select! {
                 biased;
                 end = &mut self.end => {
-                    self.found = Some(end.unwrap_or_else(|_| broken_off()));
+                    self.outcome = Some(end.unwrap_or_else(|_| ended_without_result()));
                     self.lines.close();
                 }
-                Some(line) = self.lines.recv() => return Some(line),
+                Some(next_progress) = self.lines.recv() => return Some(next_progress),
             }
         }
         self.lines.recv().await
@@ -167,11 +169,11 @@ impl Running {
 
     fn last(self) -> proto::invoke_action::Event {
         self.service
-            .completed(self.found.unwrap_or_else(broken_off))
+            .completed(self.outcome.unwrap_or_else(ended_without_result))
     }
 }
 
-fn broken_off() -> Diagnostics {
+fn ended_without_result() -> Diagnostics {
     Diagnostics::from_error(
         "The action ended unexpectedly",
         "The action ended without reporting a result. This is a bug in the provider; please report it to its developers.",

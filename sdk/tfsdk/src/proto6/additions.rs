@@ -1,11 +1,11 @@
-//! Carries the attributes that a stored state lacked from its upgrade to the read that follows. The protocol has no
-//! place for them: an upgrade can only return the state, in which they are null.
+//! Remembers which attributes a stored state lacked, from `UpgradeResourceState` until the `ReadResource` that follows.
+//! The protocol cannot carry this: an upgrade returns only the state, in which they are null.
 
 use crate::Value;
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// By type name and upgraded state.
+/// The added attributes, by resource type name and upgraded state.
 type Pending = HashMap<(String, Value), Vec<String>>;
 
 #[derive(Debug, Default)]

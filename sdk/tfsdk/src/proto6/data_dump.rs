@@ -1,15 +1,15 @@
-//! `TF_LOG_SDK_PROTO_DATA_DIR`: the values of each call in files of their own, for people who look for a
-//! fault in a provider. Unlike those of the Go SDK they show nothing that the schema hides.
+//! Writes the values of each RPC to files in `TF_LOG_SDK_PROTO_DATA_DIR`, for debugging a provider. Unlike the Go SDK,
+//! it redacts sensitive and write-only values.
 
 mod file;
-mod told;
+mod messages;
 
-use told::Sort;
-pub(super) use told::Told;
+use messages::Category;
+pub(super) use messages::Dumpable;
 
 use super::from_proto;
-use super::service::protocol_name;
-use crate::engine::redact::{redacted, texts};
+use super::to_proto::protocol_name;
+use crate::engine::redact::{map_strings, redacted};
 use crate::engine::registry::{Checked, Registry};
 use crate::log::{Level, Logger};
 use crate::schema::Block;
@@ -20,14 +20,14 @@ use tfplugin6::proto;
 
 const VARIABLE: &str = "TF_LOG_SDK_PROTO_DATA_DIR";
 
-/// Where values are written to.
+/// The directory that receives the files.
 pub(super) struct DataDump {
     folder: PathBuf,
     logger: Logger,
 }
 
 impl DataDump {
-    /// The one that the environment asks for.
+    /// `None` unless the environment variable is set.
     pub(super) fn from_environment(logger: &Logger) -> Option<Self> {
         let folder = std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty())?;
         Some(Self::new(folder.into(), logger))
@@ -40,19 +40,19 @@ impl DataDump {
         }
     }
 
-    /// The dump of one call; its request is written at once.
-    pub(super) fn call<'a, M: Told>(
+    /// Writes a request's values, and returns the writer for its response.
+    pub(super) fn call<'a, M: Dumpable>(
         &'a self,
         registry: &'a Registry,
         call: &str,
         request: &M,
     ) -> CallDump<'a> {
-        let (sort, name) = request.about();
+        let (category, name) = request.about();
         let call = CallDump {
             dump: self,
             registry,
             rpc: protocol_name(call),
-            sort,
+            category,
             name: name.to_owned(),
         };
         call.message(request);
@@ -60,18 +60,18 @@ impl DataDump {
     }
 }
 
-/// The dump of one call.
+/// Writes the messages of one RPC.
 pub(super) struct CallDump<'a> {
     dump: &'a DataDump,
     registry: &'a Registry,
     rpc: String,
-    sort: Sort,
+    category: Category,
     name: String,
 }
 
 impl CallDump<'_> {
     /// Writes the values of a message.
-    pub(super) fn message<M: Told>(&self, message: &M) {
+    pub(super) fn message<M: Dumpable>(&self, message: &M) {
         for (field, value) in message.values() {
             let field = field.as_ref();
             let Some(value) = value else { continue };
@@ -79,20 +79,20 @@ impl CallDump<'_> {
                 self.write(M::NAME, field, "empty", &[]);
                 continue;
             }
-            let shown = self.checked(field).and_then(|checked| match checked {
+            let encode_redacted = self.checked(field).and_then(|checked| match checked {
                 Some(Checked { schema, value_type }) => {
-                    self.shown(value, value_type, Some(&schema.block))
+                    self.encode_redacted(value, value_type, Some(&schema.block))
                 }
-                None => self.shown(value, self.argument_type(field)?, None),
+                None => self.encode_redacted(value, self.argument_type(field)?, None),
             });
-            match shown {
+            match encode_redacted {
                 Ok(bytes) => self.write(M::NAME, field, "msgpack", &bytes),
                 Err(faults) => self.failed(field, &format!("{faults:?}")),
             }
         }
     }
 
-    /// The schema of a value; none for what functions are about.
+    /// The schema of a message field. `None` for function arguments and results.
     fn checked(&self, field: &str) -> Result<Option<&Checked>, Diagnostics> {
         let (registry, name) = (self.registry, &self.name);
         if field == "provider_meta" {
@@ -104,15 +104,15 @@ impl CallDump<'_> {
                 )),
             };
         }
-        Ok(Some(match self.sort {
-            Sort::Provider => registry.provider_schema()?,
-            Sort::Resource => registry.resources.schema(name)?,
-            Sort::DataSource => registry.data_sources.schema(name)?,
-            Sort::Ephemeral => registry.ephemeral_resources.schema(name)?,
-            Sort::List => registry.list_resources.schema(name)?,
-            Sort::Action => registry.actions.schema(name)?,
-            Sort::StateStore => registry.state_stores.schema(name)?,
-            Sort::Function => return Ok(None),
+        Ok(Some(match self.category {
+            Category::Provider => registry.provider_schema()?,
+            Category::Resource => registry.resources.schema(name)?,
+            Category::DataSource => registry.data_sources.schema(name)?,
+            Category::Ephemeral => registry.ephemeral_resources.schema(name)?,
+            Category::List => registry.list_resources.schema(name)?,
+            Category::Action => registry.actions.schema(name)?,
+            Category::StateStore => registry.state_stores.schema(name)?,
+            Category::Function => return Ok(None),
         }))
     }
 
@@ -134,7 +134,7 @@ impl CallDump<'_> {
         }
     }
 
-    fn shown(
+    fn encode_redacted(
         &self,
         message: &proto::DynamicValue,
         value_type: &Type,
@@ -144,7 +144,7 @@ impl CallDump<'_> {
         let masked = |text: &str| self.dump.logger.masked(text);
         let value = match block {
             Some(block) => redacted(block, value, &masked),
-            None => texts(value, &masked),
+            None => map_strings(value, &masked),
         };
         msgpack::encode(&value, value_type)
             .map_err(|error| Diagnostics::from_error("Not written", error.to_string()))

@@ -1,12 +1,13 @@
-//! Calls about data sources.
+//! Handles the RPCs of data sources: validate and read. While the provider is not configured, a read is deferred, runs
+//! without it, or fails.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
 use crate::data_source::WithoutProvider;
 use crate::deferral::Deferred;
-use crate::engine::read_data_source::{put_off, read_data_source, without_provider};
-use crate::engine::registry::Standing;
+use crate::engine::read_data_source::{deferred_state, read_data_source, without_provider};
+use crate::engine::registry::ProviderStatus;
 use crate::engine::validate;
 use tfplugin6::proto;
 
@@ -14,7 +15,7 @@ impl Service {
     pub(super) async fn validate_data_resource_config(
         &self,
         request: proto::validate_data_resource_config::Request,
-    ) -> Answer<proto::validate_data_resource_config::Response> {
+    ) -> RpcResult<proto::validate_data_resource_config::Response> {
         let name = &request.type_name;
         let checked = self.registry.data_sources.schema(name)?;
         let source = self.registry.data_sources.instance(name)?;
@@ -34,33 +35,33 @@ impl Service {
     pub(super) async fn read_data_source(
         &self,
         request: proto::read_data_source::Request,
-    ) -> Answer<proto::read_data_source::Response> {
+    ) -> RpcResult<proto::read_data_source::Response> {
         let name = &request.type_name;
         let checked = self.registry.data_sources.schema(name)?;
         let wanted = &checked.value_type;
         let config = from_proto::value("configuration", request.config.as_ref(), wanted)?;
         let context = self.context_of("tf_data_source_type", name);
         let client = request.client_capabilities.as_ref();
-        let context = self.told(context, client, request.provider_meta.as_ref())?;
+        let context = self.with_request_info(context, client, request.provider_meta.as_ref())?;
         let source = self.registry.data_sources.instance(name)?;
-        let standing = self.registry.standing();
-        let readable = match standing {
-            Standing::Offline => without_provider(name, source.as_ref()),
+        let status = self.registry.status();
+        let readable = match status {
+            ProviderStatus::Offline => without_provider(name, source.as_ref()),
             _ => WithoutProvider::Unreadable,
         };
-        let (state, deferred, mut diagnostics) = match (standing, readable) {
-            (Standing::Deferred(reason), _) if context.allows_deferral() => {
-                let state = put_off(&checked.schema, config);
+        let (state, deferred, mut diagnostics) = match (status, readable) {
+            (ProviderStatus::Deferred(reason), _) if context.allows_deferral() => {
+                let state = deferred_state(&checked.schema, config);
                 (state, Some(reason), Diagnostics::new())
             }
-            (Standing::Offline, WithoutProvider::Unreadable) if context.allows_deferral() => {
+            (ProviderStatus::Offline, WithoutProvider::Unreadable) if context.allows_deferral() => {
                 let reason = Deferred::ProviderConfigUnknown;
-                let state = put_off(&checked.schema, config);
+                let state = deferred_state(&checked.schema, config);
                 (state, Some(reason), Diagnostics::new())
             }
-            (Standing::Offline, WithoutProvider::Unreadable) => return Err(unreadable(name)),
-            (standing, _) => {
-                if standing != Standing::Offline {
+            (ProviderStatus::Offline, WithoutProvider::Unreadable) => return Err(unreadable(name)),
+            (status, _) => {
+                if status != ProviderStatus::Offline {
                     self.registry.need_configured()?;
                 }
                 read_data_source(name, checked, source.as_ref(), &context, config).await
@@ -74,7 +75,7 @@ impl Service {
     }
 }
 
-/// A lookup that cannot be made while Terraform plans, and how it is made while it applies.
+/// The error for a read that needs the API while the provider's config is unknown.
 fn unreadable(name: &str) -> Diagnostics {
     Diagnostics::from_error(
         "The data source cannot be read yet",

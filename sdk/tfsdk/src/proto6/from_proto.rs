@@ -1,10 +1,10 @@
-//! From messages to the framework's own types.
+//! Decodes protocol messages into the framework's types.
 
 use crate::value::{json, msgpack};
 use crate::{Diagnostics, PrivateState, Type, Value};
 use tfplugin6::proto;
 
-/// A value of `wanted`. A message without any bytes means null.
+/// Decodes a value of type `wanted`. An empty message is null. `what` names the value in errors.
 pub(super) fn value(
     what: &str,
     message: Option<&proto::DynamicValue>,
@@ -60,7 +60,7 @@ pub(super) fn raw_state(message: Option<&proto::RawState>) -> Result<&[u8], Diag
 
 /// The JSON text of a stored identity, if the state has one.
 ///
-/// Terraform also has a missing identity upgraded, as empty text. It stores the result as `null`.
+/// Terraform requests an upgrade even for a missing identity, with empty text, and stores the result as `null`.
 pub(super) fn raw_identity(message: Option<&proto::RawState>) -> Option<&[u8]> {
     Some(message?.json.trim_ascii()).filter(|json| !matches!(*json, b"" | b"null"))
 }

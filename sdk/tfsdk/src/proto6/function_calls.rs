@@ -1,16 +1,16 @@
-//! Calls about functions.
+//! Handles the RPCs of provider functions: `GetFunctions` and `CallFunction`.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
-use crate::engine::call_function::{call, in_words};
+use crate::engine::call_function::{call, to_function_error};
 use crate::function::{FunctionError, Parameter, Passing, Signature};
 use std::collections::BTreeMap;
 use tfplugin6::proto;
 
 impl Service {
-    /// All signatures, or all faults of all of them.
-    pub(super) fn functions(&self) -> Answer<BTreeMap<String, proto::Function>> {
+    /// All signatures, or the errors of every invalid one.
+    pub(super) fn functions(&self) -> RpcResult<BTreeMap<String, proto::Function>> {
         let mut found = BTreeMap::new();
         let mut faults = self.registry.functions.faults();
         for name in self.registry.functions.names() {
@@ -31,18 +31,18 @@ impl Service {
     pub(super) async fn get_functions(
         &self,
         _: proto::get_functions::Request,
-    ) -> Answer<proto::get_functions::Response> {
+    ) -> RpcResult<proto::get_functions::Response> {
         Ok(proto::get_functions::Response {
             functions: self.functions()?,
             ..proto::get_functions::Response::default()
         })
     }
 
-    /// An answer has no room for messages, so that all goes into the function's error.
+    /// The response has no diagnostics, so every failure becomes a function error.
     pub(super) async fn call_function(
         &self,
         request: proto::call_function::Request,
-    ) -> Answer<proto::call_function::Response> {
+    ) -> RpcResult<proto::call_function::Response> {
         let (result, error) = match self.result(&request).await {
             Ok(result) => (Some(result), None),
             Err(failed) => (None, Some(error(&failed))),
@@ -56,18 +56,16 @@ impl Service {
     ) -> Result<proto::DynamicValue, FunctionError> {
         let name = &request.name;
         let found = self.registry.functions.get(name);
-        let (function, signature) = found.map_err(|faults| in_words(&faults))?;
+        let (function, signature) = found.map_err(|faults| to_function_error(&faults))?;
         let mut arguments = Vec::with_capacity(request.arguments.len());
         for (index, message) in request.arguments.iter().enumerate() {
             let Some(parameter) = signature.parameter_at(index) else {
                 break;
             };
             let value = from_proto::value("argument", Some(message), &parameter.value_type);
-            arguments.push(
-                value.map_err(|faults| {
-                    FunctionError::of_argument(index, in_words(&faults).text())
-                })?,
-            );
+            arguments.push(value.map_err(|faults| {
+                FunctionError::of_argument(index, to_function_error(&faults).text())
+            })?);
         }
         if arguments.len() < request.arguments.len() {
             let (wanted, given) = (arguments.len(), request.arguments.len());
@@ -78,13 +76,13 @@ impl Service {
         let value = call(function, signature, &context, arguments).await?;
         let mut faults = Diagnostics::new();
         let message = to_proto::value(&value, &signature.returns, &mut faults);
-        message.ok_or_else(|| in_words(&faults))
+        message.ok_or_else(|| to_function_error(&faults))
     }
 }
 
-/// What is sent when the call could not even start.
+/// The error for an RPC that failed outside the function itself.
 pub(super) fn failure(diagnostics: &Diagnostics) -> proto::FunctionError {
-    error(&in_words(diagnostics))
+    error(&to_function_error(diagnostics))
 }
 
 fn error(error: &FunctionError) -> proto::FunctionError {

@@ -1,6 +1,6 @@
-//! Calls about resource identity alone.
+//! Handles `GetResourceIdentitySchemas` and `UpgradeResourceIdentity`.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::{from_proto, schema, to_proto};
 use crate::Diagnostics;
 use crate::engine::identity;
@@ -11,7 +11,7 @@ impl Service {
     pub(super) async fn get_resource_identity_schemas(
         &self,
         _: proto::get_resource_identity_schemas::Request,
-    ) -> Answer<proto::get_resource_identity_schemas::Response> {
+    ) -> RpcResult<proto::get_resource_identity_schemas::Response> {
         let resources = &self.registry.resources;
         let mut identity_schemas = BTreeMap::new();
         let mut faults = Diagnostics::new();
@@ -33,7 +33,7 @@ impl Service {
     pub(super) async fn upgrade_resource_identity(
         &self,
         request: proto::upgrade_resource_identity::Request,
-    ) -> Answer<proto::upgrade_resource_identity::Response> {
+    ) -> RpcResult<proto::upgrade_resource_identity::Response> {
         let subject = self.subject(&request.type_name)?;
         let Some(json) = from_proto::raw_identity(request.raw_identity.as_ref()) else {
             // The next read or update supplies it.

@@ -1,14 +1,15 @@
-//! Calls that bring objects under a kind's care: import, move, and the configuration of what was imported.
+//! Handles the RPCs that adopt existing objects: `ImportResourceState`, `MoveResourceState` and
+//! `GenerateResourceConfig`.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::subject::Subject;
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
 use crate::engine::create::Applied;
 use crate::engine::generate_config::generate_config;
-use crate::engine::import::{Import, completed, import, start};
+use crate::engine::import::{Import, check_imported, fill_missing, import};
 use crate::engine::move_state::move_state;
-use crate::engine::registry::Standing;
+use crate::engine::registry::ProviderStatus;
 use crate::resource::{Imported, MoveStateRequest};
 use tfplugin6::proto;
 
@@ -16,10 +17,10 @@ impl Service {
     pub(super) async fn import_resource_state(
         &self,
         request: proto::import_resource_state::Request,
-    ) -> Answer<proto::import_resource_state::Response> {
+    ) -> RpcResult<proto::import_resource_state::Response> {
         let client = request.client_capabilities.as_ref();
-        let subject = self.told_subject(&request.type_name, client, None)?;
-        if let Standing::Deferred(reason) = self.registry.standing()
+        let subject = self.subject_with_request_info(&request.type_name, client, None)?;
+        if let ProviderStatus::Deferred(reason) = self.registry.status()
             && subject.context.allows_deferral()
         {
             return Ok(proto::import_resource_state::Response {
@@ -28,7 +29,7 @@ impl Service {
             });
         }
         self.registry.need_configured()?;
-        // A kind without identity is refused by the engine, in words.
+        // The engine reports an import by identity of a resource type that has none.
         let given = request.identity.as_ref();
         let identity = given.map(|given| subject.identity_value(Some(given)));
         let identity = identity.transpose()?;
@@ -46,15 +47,15 @@ impl Service {
         };
         for object in further {
             let type_name = object.type_name.clone();
-            let subject = self.told_subject(&type_name, client, None)?;
+            let subject = self.subject_with_request_info(&type_name, client, None)?;
             let target = subject.target();
-            let state = completed(&target, object.state);
+            let state = fill_missing(&target, object.state);
             let object = Imported { state, ..object };
-            let object = start(&target, object, &asked, Diagnostics::new());
+            let object = check_imported(&target, object, &asked, Diagnostics::new());
             diagnostics.extend(object.diagnostics.clone());
             imported.extend(message(&subject, object, &mut diagnostics));
         }
-        // All or nothing: what is left out here would be imported by nobody.
+        // Import all objects or none: nothing would import the remaining ones later.
         if diagnostics.has_errors() {
             imported.clear();
         }
@@ -68,7 +69,7 @@ impl Service {
     pub(super) async fn move_resource_state(
         &self,
         request: proto::move_resource_state::Request,
-    ) -> Answer<proto::move_resource_state::Response> {
+    ) -> RpcResult<proto::move_resource_state::Response> {
         let subject = self.subject(&request.target_type_name)?;
         let json = from_proto::raw_state(request.source_state.as_ref())?;
         let identity = from_proto::raw_identity(request.source_identity.as_ref());
@@ -82,19 +83,19 @@ impl Service {
             source_identity_json: identity.and_then(|json| std::str::from_utf8(json).ok()),
             source_identity_version: request.source_identity_schema_version,
         };
-        let mut answer = move_state(subject.target(), source).await?;
+        let mut moved = move_state(subject.target(), source).await?;
         Ok(proto::move_resource_state::Response {
-            target_state: subject.message(&answer.state, &mut answer.diagnostics),
-            target_private: answer.private.encode().into(),
-            target_identity: subject.identity_message(&answer.identity, &mut answer.diagnostics),
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            target_state: subject.message(&moved.state, &mut moved.diagnostics),
+            target_private: moved.private.encode().into(),
+            target_identity: subject.identity_message(&moved.identity, &mut moved.diagnostics),
+            diagnostics: to_proto::diagnostics(moved.diagnostics),
         })
     }
 
     pub(super) async fn generate_resource_config(
         &self,
         request: proto::generate_resource_config::Request,
-    ) -> Answer<proto::generate_resource_config::Response> {
+    ) -> RpcResult<proto::generate_resource_config::Response> {
         let subject = self.subject(&request.type_name)?;
         let state = subject.value("state", request.state.as_ref())?;
         let (config, mut diagnostics) = generate_config(subject.target(), state).await;
@@ -105,7 +106,7 @@ impl Service {
     }
 }
 
-/// An imported object as it goes on the wire.
+/// Encodes an imported object; `None` if it has errors.
 fn message(
     subject: &Subject<'_>,
     object: Applied,

@@ -1,7 +1,7 @@
-//! Calls about list resources.
+//! Handles the RPCs of list resources: validate, and `ListResource` with its stream of results.
 
-use super::service::{Answer, Service};
-use super::streams::{Ending, once};
+use super::service::{RpcResult, Service};
+use super::streams::{TaskGuard, once};
 use super::{from_proto, to_proto};
 use crate::engine::{list, validate};
 use crate::list_resource::{ListItem, ListRequest, ListResults, ValidateListRequest};
@@ -19,13 +19,13 @@ impl Service {
     pub(super) async fn validate_list_resource_config(
         &self,
         request: proto::validate_list_resource_config::Request,
-    ) -> Answer<proto::validate_list_resource_config::Response> {
+    ) -> RpcResult<proto::validate_list_resource_config::Response> {
         let name = &request.type_name;
         let kinds = &self.registry.list_resources;
         let checked = kinds.schema(name)?;
         let resource = kinds.instance(name)?;
-        let message = request.config.as_ref();
-        let config = from_proto::value("configuration", message, &checked.value_type)?;
+        let diagnostics_event = request.config.as_ref();
+        let config = from_proto::value("configuration", diagnostics_event, &checked.value_type)?;
         let include = request.include_resource_object.as_ref();
         let include_resource = from_proto::value("include_resource", include, &Type::Bool)?;
         let limit = from_proto::value("limit", request.limit.as_ref(), &Type::Number)?;
@@ -42,7 +42,7 @@ impl Service {
         })
     }
 
-    /// The found objects; a single event with messages when the list could not even start.
+    /// Handles `ListResource`: one event for each object, or a single event with diagnostics if the list cannot start.
     pub(super) async fn list_stream(
         self,
         request: proto::list_resource::Request,
@@ -52,7 +52,7 @@ impl Service {
         match self.caught("list_resource", work).await {
             Ok(stream) => stream,
             Err(diagnostics) => {
-                let mut event = message(diagnostics);
+                let mut event = diagnostics_event(diagnostics);
                 self.mask(&mut event.diagnostic);
                 once(event)
             }
@@ -62,7 +62,7 @@ impl Service {
     async fn start_list(
         self,
         request: proto::list_resource::Request,
-    ) -> Answer<BoxStream<proto::list_resource::Event>> {
+    ) -> RpcResult<BoxStream<proto::list_resource::Event>> {
         let name = request.type_name;
         let kinds = &self.registry.list_resources;
         let checked = kinds.schema(&name)?;
@@ -78,7 +78,7 @@ impl Service {
         let (results, receiver) = ListResults::new();
         let (of_list, type_name) = (context.clone(), name.clone());
         let registry = Arc::clone(&self.registry);
-        let code = tokio::spawn(
+        let task = tokio::spawn(
             async move {
                 let request = ListRequest {
                     context: &of_list,
@@ -93,7 +93,7 @@ impl Service {
             }
             .in_current_span(),
         );
-        let ending = Ending::dropping(&context, code.abort_handle());
+        let guard = TaskGuard::aborting(&context, task.abort_handle());
         let listing = Listing {
             service: self,
             name,
@@ -102,7 +102,7 @@ impl Service {
             include_resource,
             left: limit,
             ended: false,
-            _ending: ending,
+            _guard: guard,
         };
         Ok(Box::pin(stream::unfold(
             listing,
@@ -114,7 +114,7 @@ impl Service {
     }
 }
 
-/// A list under way.
+/// The state of the event stream of a running list.
 struct Listing {
     service: Service,
     name: String,
@@ -124,7 +124,7 @@ struct Listing {
     /// How many objects are still wanted.
     left: Option<u64>,
     ended: bool,
-    _ending: Ending,
+    _guard: TaskGuard,
 }
 
 impl Listing {
@@ -137,7 +137,7 @@ impl Listing {
             item = self.receiver.recv() => item?,
             () = self.context.cancelled() => stopped(),
         };
-        let mut event = self.event(item).unwrap_or_else(message);
+        let mut event = self.event(item).unwrap_or_else(diagnostics_event);
         self.service.mask(&mut event.diagnostic);
         self.ended = event.diagnostic.iter().any(|found| found.severity == 1);
         if event.identity.is_some()
@@ -148,7 +148,7 @@ impl Listing {
         Some(event)
     }
 
-    fn event(&self, item: ListItem) -> Answer<proto::list_resource::Event> {
+    fn event(&self, item: ListItem) -> RpcResult<proto::list_resource::Event> {
         let subject = self.service.subject(&self.name)?;
         let mut item = list::checked(&subject.target(), self.include_resource, item);
         let faults = &mut item.diagnostics;
@@ -172,7 +172,7 @@ fn stopped() -> ListItem {
     }
 }
 
-fn message(diagnostics: Diagnostics) -> proto::list_resource::Event {
+fn diagnostics_event(diagnostics: Diagnostics) -> proto::list_resource::Event {
     proto::list_resource::Event {
         diagnostic: to_proto::diagnostics(diagnostics),
         ..proto::list_resource::Event::default()

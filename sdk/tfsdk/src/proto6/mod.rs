@@ -1,4 +1,6 @@
-//! Protocol 6: turns calls from the wire into the engine's and its answers back. No semantics here.
+//! Implements the gRPC service of plugin protocol 6: decodes each request, calls the `engine`, and encodes its
+//! response. Start at `service`, which dispatches to the `*_calls` modules. Terraform's rules are in the engine; only
+//! this module names `tfplugin6`.
 
 mod action_calls;
 mod additions;
@@ -42,7 +44,7 @@ pub fn service<P: Provider>(
     service_logged(provider, Logger::default())
 }
 
-/// The same with a log.
+/// As [`service`], with a logger.
 pub fn service_logged<P: Provider>(
     provider: P,
     logger: Logger,
@@ -50,8 +52,8 @@ pub fn service_logged<P: Provider>(
     Service::new(provider).logging(logger)
 }
 
-/// Serves the provider that `build` makes until its host asks to stop. A panic or an error of `build`
-/// is what all calls are answered with.
+/// Serves the provider that `build` returns until Terraform shuts it down. If `build` panics or fails, every RPC
+/// returns that error.
 pub(crate) fn serve<P: Provider>(
     build: impl FnOnce() -> Result<P, crate::Diagnostics>,
     wrap: impl Fn(&P, Arc<dyn Handler>) -> Arc<dyn Handler>,

@@ -1,6 +1,6 @@
-//! Calls about the provider itself.
+//! Handles the RPCs of the provider itself: metadata, schemas, validate and configure.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::{from_proto, schema, to_proto};
 use crate::collect::IntoMap as _;
 use crate::engine::registry::Kinds;
@@ -20,7 +20,7 @@ impl Service {
     pub(super) async fn get_metadata(
         &self,
         _: proto::get_metadata::Request,
-    ) -> Answer<proto::get_metadata::Response> {
+    ) -> RpcResult<proto::get_metadata::Response> {
         use proto::get_metadata as metadata;
         let registry = &self.registry;
         let name = str::to_owned;
@@ -54,9 +54,9 @@ impl Service {
     pub(super) async fn get_provider_schema(
         &self,
         _: proto::get_provider_schema::Request,
-    ) -> Answer<proto::get_provider_schema::Response> {
+    ) -> RpcResult<proto::get_provider_schema::Response> {
         // The first call of each run.
-        self.start_anew();
+        self.reset_stop();
         let registry = &self.registry;
         let provider = registry.provider_schema()?;
         let meta = registry.meta_schema()?;
@@ -87,7 +87,7 @@ impl Service {
     pub(super) async fn validate_provider_config(
         &self,
         request: proto::validate_provider_config::Request,
-    ) -> Answer<proto::validate_provider_config::Response> {
+    ) -> RpcResult<proto::validate_provider_config::Response> {
         let wanted = &self.registry.provider_schema()?.value_type;
         let config = from_proto::value("configuration", request.config.as_ref(), wanted)?;
         let found = self.registry.validate(&self.context(), &config).await;
@@ -99,12 +99,13 @@ impl Service {
     pub(super) async fn configure_provider(
         &self,
         request: proto::configure_provider::Request,
-    ) -> Answer<proto::configure_provider::Response> {
-        self.start_anew();
+    ) -> RpcResult<proto::configure_provider::Response> {
+        self.reset_stop();
         let wanted = &self.registry.provider_schema()?.value_type;
         let config = from_proto::value("configuration", request.config.as_ref(), wanted)?;
         let version = &request.terraform_version;
-        let context = self.told(self.context(), request.client_capabilities.as_ref(), None)?;
+        let context =
+            self.with_request_info(self.context(), request.client_capabilities.as_ref(), None)?;
         let found = self.registry.configure(&context, &config, version).await;
         Ok(proto::configure_provider::Response {
             diagnostics: to_proto::diagnostics(found),
@@ -112,8 +113,8 @@ impl Service {
     }
 }
 
-/// All schemas, or all faults of all of them.
-fn schemas<I: ?Sized + 'static>(kinds: &Kinds<I>) -> Answer<BTreeMap<String, proto::Schema>> {
+/// All schemas, or the errors of every invalid one.
+fn schemas<I: ?Sized + 'static>(kinds: &Kinds<I>) -> RpcResult<BTreeMap<String, proto::Schema>> {
     let mut found = BTreeMap::new();
     let mut faults = kinds.faults();
     for name in kinds.names() {

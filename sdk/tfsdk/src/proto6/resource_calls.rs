@@ -1,16 +1,17 @@
-//! Calls about managed resources.
+//! Handles the lifecycle RPCs of managed resources: validate, upgrade, read, plan and apply. Each decodes its request,
+//! calls the engine and encodes the result.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::subject::Subject;
 use super::{from_proto, to_proto};
 use crate::deferral::Deferred;
 use crate::engine::Target;
-use crate::engine::create::{Applied, CreateOrder, create};
+use crate::engine::create::{Applied, CreateInput, create};
 use crate::engine::delete::delete;
 use crate::engine::plan::{PlanRequest, plan};
 use crate::engine::read::read;
-use crate::engine::registry::Standing;
-use crate::engine::update::{UpdateOrder, update};
+use crate::engine::registry::ProviderStatus;
+use crate::engine::update::{UpdateInput, update};
 use crate::engine::upgrade::{Upgraded, upgrade};
 use crate::engine::validate;
 use crate::schema::WriteOnlySupport;
@@ -21,7 +22,7 @@ impl Service {
     pub(super) async fn validate_resource_config(
         &self,
         request: proto::validate_resource_config::Request,
-    ) -> Answer<proto::validate_resource_config::Response> {
+    ) -> RpcResult<proto::validate_resource_config::Response> {
         let subject = self.subject(&request.type_name)?;
         let config = subject.value("configuration", request.config.as_ref())?;
         let allowed = request
@@ -41,7 +42,7 @@ impl Service {
     pub(super) async fn upgrade_resource_state(
         &self,
         request: proto::upgrade_resource_state::Request,
-    ) -> Answer<proto::upgrade_resource_state::Response> {
+    ) -> RpcResult<proto::upgrade_resource_state::Response> {
         let subject = self.subject(&request.type_name)?;
         let json = from_proto::raw_state(request.raw_state.as_ref())?;
         let Upgraded { state, added, .. } =
@@ -57,66 +58,66 @@ impl Service {
     pub(super) async fn read_resource(
         &self,
         request: proto::read_resource::Request,
-    ) -> Answer<proto::read_resource::Response> {
+    ) -> RpcResult<proto::read_resource::Response> {
         let client = request.client_capabilities.as_ref();
         let mut subject = self
-            .told_subject(&request.type_name, client, request.provider_meta.as_ref())?
-            .identified(request.current_identity.as_ref())?;
+            .subject_with_request_info(&request.type_name, client, request.provider_meta.as_ref())?
+            .with_identity(request.current_identity.as_ref())?;
         let prior = subject.value("state", request.current_state.as_ref())?;
         subject.context.added_attributes = self.additions.take(subject.name, &prior);
         let private = from_proto::private(&request.private)?;
-        let mut answer = match self.registry.standing() {
-            Standing::Deferred(reason) if subject.context.allows_deferral() => {
-                untouched(&subject, prior, private, Some(reason))
+        let mut result = match self.registry.status() {
+            ProviderStatus::Deferred(reason) if subject.context.allows_deferral() => {
+                skip_refresh(&subject, prior, private, Some(reason))
             }
-            Standing::Offline => untouched(&subject, prior, private, None),
+            ProviderStatus::Offline => skip_refresh(&subject, prior, private, None),
             _ => {
                 self.registry.need_configured()?;
                 read(subject.target(), prior, private).await
             }
         };
         Ok(proto::read_resource::Response {
-            new_state: subject.message(&answer.state, &mut answer.diagnostics),
-            new_identity: subject.identity_message(&answer.identity, &mut answer.diagnostics),
-            private: answer.private.encode().into(),
-            deferred: to_proto::deferred(answer.deferred),
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            new_state: subject.message(&result.state, &mut result.diagnostics),
+            new_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
+            private: result.private.encode().into(),
+            deferred: to_proto::deferred(result.deferred),
+            diagnostics: to_proto::diagnostics(result.diagnostics),
         })
     }
 
     pub(super) async fn plan_resource_change(
         &self,
         request: proto::plan_resource_change::Request,
-    ) -> Answer<proto::plan_resource_change::Response> {
+    ) -> RpcResult<proto::plan_resource_change::Response> {
         let client = request.client_capabilities.as_ref();
         let subject = self
-            .told_subject(&request.type_name, client, request.provider_meta.as_ref())?
-            .identified(request.prior_identity.as_ref())?;
-        // The engine proposes by itself, so all that matters is whether anything is proposed.
+            .subject_with_request_info(&request.type_name, client, request.provider_meta.as_ref())?
+            .with_identity(request.prior_identity.as_ref())?;
+        // The engine computes its own proposal; Terraform's only shows whether this is a destroy.
         let config = if from_proto::is_null(request.proposed_new_state.as_ref()) {
             Value::Null
         } else {
             subject.value("configuration", request.config.as_ref())?
         };
-        let order = PlanRequest {
+        let input = PlanRequest {
             config,
             prior: subject.value("prior state", request.prior_state.as_ref())?,
             private: from_proto::private(&request.prior_private)?,
             earlier: from_proto::private(&request.planned_private)?,
         };
-        let mut answer = plan(subject.target(), order).await;
-        if let Standing::Deferred(reason) = self.registry.standing()
+        let mut result = plan(subject.target(), input).await;
+        if let ProviderStatus::Deferred(reason) = self.registry.status()
             && subject.context.allows_deferral()
         {
-            answer.deferred = Some(reason);
+            result.deferred = Some(reason);
         }
         Ok(proto::plan_resource_change::Response {
-            planned_state: subject.message(&answer.planned, &mut answer.diagnostics),
-            requires_replace: answer.requires_replace.iter().map(to_proto::path).collect(),
-            planned_private: answer.private.encode().into(),
-            planned_identity: subject.identity_message(&answer.identity, &mut answer.diagnostics),
-            deferred: to_proto::deferred(answer.deferred),
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            planned_state: subject.message(&result.planned, &mut result.diagnostics),
+            requires_replace: result.requires_replace.iter().map(to_proto::path).collect(),
+            planned_private: result.private.encode().into(),
+            planned_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
+            deferred: to_proto::deferred(result.deferred),
+            diagnostics: to_proto::diagnostics(result.diagnostics),
             ..proto::plan_resource_change::Response::default()
         })
     }
@@ -124,46 +125,46 @@ impl Service {
     pub(super) async fn apply_resource_change(
         &self,
         request: proto::apply_resource_change::Request,
-    ) -> Answer<proto::apply_resource_change::Response> {
+    ) -> RpcResult<proto::apply_resource_change::Response> {
         self.registry.need_configured()?;
         let subject = self
-            .told_subject(&request.type_name, None, request.provider_meta.as_ref())?
-            .identified(request.planned_identity.as_ref())?;
+            .subject_with_request_info(&request.type_name, None, request.provider_meta.as_ref())?
+            .with_identity(request.planned_identity.as_ref())?;
         let prior = subject.value("prior state", request.prior_state.as_ref())?;
         let planned = subject.value("planned state", request.planned_state.as_ref())?;
         let config = subject.value("configuration", request.config.as_ref())?;
         let private = from_proto::private(&request.planned_private)?;
         let target = subject.target();
-        let mut answer = if planned.is_null() {
-            destroyed(target, prior, private).await
+        let mut result = if planned.is_null() {
+            apply_delete(target, prior, private).await
         } else if prior.is_null() {
-            let order = CreateOrder {
+            let input = CreateInput {
                 config,
                 planned,
                 private,
             };
-            create(target, order).await
+            create(target, input).await
         } else {
-            let order = UpdateOrder {
+            let input = UpdateInput {
                 config,
                 prior,
                 planned,
                 private,
             };
-            update(target, order).await
+            update(target, input).await
         };
         Ok(proto::apply_resource_change::Response {
-            new_state: subject.message(&answer.state, &mut answer.diagnostics),
-            private: answer.private.encode().into(),
-            new_identity: subject.identity_message(&answer.identity, &mut answer.diagnostics),
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            new_state: subject.message(&result.state, &mut result.diagnostics),
+            private: result.private.encode().into(),
+            new_identity: subject.identity_message(&result.identity, &mut result.diagnostics),
+            diagnostics: to_proto::diagnostics(result.diagnostics),
             ..proto::apply_resource_change::Response::default()
         })
     }
 }
 
-/// After an error the object is still there.
-async fn destroyed(target: Target<'_>, prior: Value, private: PrivateState) -> Applied {
+/// Deletes the object, and returns the prior state after an error.
+async fn apply_delete(target: Target<'_>, prior: Value, private: PrivateState) -> Applied {
     let diagnostics = delete(target, &prior, &private).await;
     let (state, identity) = if diagnostics.has_errors() {
         (prior, target.identity.stored.clone())
@@ -179,8 +180,8 @@ async fn destroyed(target: Target<'_>, prior: Value, private: PrivateState) -> A
     }
 }
 
-/// What is stored stays, because there is no configured provider that could read.
-fn untouched(
+/// The result of a read without a configured provider: the prior state, with a warning unless the read is deferred.
+fn skip_refresh(
     subject: &Subject<'_>,
     prior: Value,
     private: PrivateState,

@@ -1,4 +1,4 @@
-//! Schemas on the wire.
+//! Encodes schemas as protocol messages, for `GetProviderSchema` and `GetResourceIdentitySchemas`.
 
 use crate::identity::{ForImport, IdentitySchema};
 use crate::schema::{
@@ -10,7 +10,6 @@ use tfplugin6::proto;
 use tfplugin6::proto::schema::nested_block::NestingMode as BlockMode;
 use tfplugin6::proto::schema::object::NestingMode as ObjectMode;
 
-/// A whole schema.
 pub(super) fn schema(schema: &Schema) -> proto::Schema {
     proto::Schema {
         version: schema.version,
@@ -94,7 +93,6 @@ fn object(mode: NestingMode, members: &BTreeMap<Text, Attribute>) -> proto::sche
     }
 }
 
-/// An identity schema.
 pub(super) fn identity(schema: &IdentitySchema) -> proto::ResourceIdentitySchema {
     let attributes = schema.attributes.iter();
     proto::ResourceIdentitySchema {

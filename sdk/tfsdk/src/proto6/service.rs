@@ -1,7 +1,9 @@
-//! The service that Terraform calls: one short method for each call.
+//! The gRPC service that Terraform calls. Wraps each RPC with logging, panic handling, secret masking and the optional
+//! data dump, and passes it to its handler in a `*_calls` module.
 
 use super::additions::Additions;
-use super::data_dump::{CallDump, DataDump, Told};
+use super::data_dump::{CallDump, DataDump, Dumpable};
+use super::to_proto::protocol_name;
 use crate::engine::guard;
 use crate::engine::registry::Registry;
 use crate::log::{Level, Logger};
@@ -20,19 +22,19 @@ use tonic::{Request, Response, Status, Streaming};
 use tracing::field::Empty;
 use tracing::{Instrument as _, Span};
 
-/// How many calls the process has had, for their numbers.
+/// Counts the RPCs of this process, for request IDs.
 static CALLS: AtomicU64 = AtomicU64::new(0);
 
-/// A provider as Terraform sees it.
+/// The gRPC service of one provider. Cloned for each RPC.
 #[derive(Clone)]
 pub(crate) struct Service {
     pub(super) registry: Arc<Registry>,
     pub(super) additions: Arc<Additions>,
     stop: Arc<Mutex<CancellationToken>>,
     logger: Logger,
-    /// The log of the SDK itself.
-    wire: Logger,
-    /// All that happens in a call, for `tracing`.
+    /// The SDK's own log, module `sdk.proto`.
+    sdk_logger: Logger,
+    /// The `tracing` span of the current RPC.
     span: Span,
     dump: Option<Arc<DataDump>>,
 }
@@ -43,12 +45,12 @@ impl Service {
         Self::of(Arc::new(provider))
     }
 
-    /// The same of a provider that has other services as well, with configurations of their own.
+    /// As [`Self::new`], for a provider shared by several services that are configured separately.
     pub(crate) fn of<P: Provider>(provider: Arc<P>) -> Self {
         Self::with(Registry::new(provider))
     }
 
-    /// The service of a provider that could not even start: this is its answer to everything.
+    /// The service of a provider that failed to start. Every RPC returns `why`.
     pub(crate) fn broken(why: Diagnostics) -> Self {
         Self::with(Registry::broken(why))
     }
@@ -59,27 +61,27 @@ impl Service {
             additions: Arc::default(),
             stop: Arc::default(),
             logger: Logger::default(),
-            wire: Logger::default(),
+            sdk_logger: Logger::default(),
             span: Span::none(),
             dump: None,
         }
     }
 
-    /// The same with a log.
+    /// Sets the logger.
     pub(crate) fn logging(mut self, logger: Logger) -> Self {
-        self.wire = logger.with_module("sdk.proto");
+        self.sdk_logger = logger.with_module("sdk.proto");
         self.logger = logger;
         self
     }
 
-    /// The same, with the values of all calls in files.
+    /// Sets the protocol data dump.
     pub(super) fn dumping(mut self, dump: Option<Arc<DataDump>>) -> Self {
         self.dump = dump;
         self
     }
 
-    /// The service as one call uses it: whatever is logged names the call.
-    fn of_call(&self, call: &'static str) -> Self {
+    /// A clone for one RPC, whose log entries carry the RPC's name and request ID.
+    fn for_rpc(&self, call: &'static str) -> Self {
         let mut service = self.clone();
         let number = CALLS.fetch_add(1, Ordering::Relaxed) + 1;
         let id = || format!("{}-{number}", std::process::id());
@@ -89,9 +91,9 @@ impl Service {
                 logger.with_field("tf_req_id", id())
             };
             service.logger = named(&self.logger);
-            service.wire = named(&self.wire);
+            service.sdk_logger = named(&self.sdk_logger);
         }
-        // Nothing of it is made unless somebody listens.
+        // The fields are evaluated only if there is a subscriber.
         service.span = tracing::error_span!(
             target: CALL,
             "call",
@@ -108,21 +110,21 @@ impl Service {
         service
     }
 
-    /// What writes the values of one call, after those of its request.
-    fn dump<M: Told>(&self, call: &str, request: &M) -> Option<CallDump<'_>> {
+    /// Dumps the request, if dumping is on, and returns the writer for the response.
+    fn dump<M: Dumpable>(&self, call: &str, request: &M) -> Option<CallDump<'_>> {
         let dump = self.dump.as_deref()?;
         Some(dump.call(&self.registry, call, request))
     }
 
-    /// What an answer says and holds.
-    fn answered<M: Told>(
+    /// Dumps a response and logs its diagnostics.
+    fn record_response<M: Dumpable>(
         &self,
         dump: Option<&CallDump<'_>>,
-        answer: &M,
+        reply: &M,
         diagnostics: &[proto::Diagnostic],
     ) {
         if let Some(dump) = dump {
-            dump.message(answer);
+            dump.message(reply);
         }
         for found in diagnostics {
             let is_error = found.severity() == proto::diagnostic::Severity::Error;
@@ -130,7 +132,7 @@ impl Service {
                 true => (Level::Error, "ERROR"),
                 false => (Level::Warn, "WARNING"),
             };
-            self.wire
+            self.sdk_logger
                 .at(level)
                 .field("diagnostic_severity", name)
                 .field_with("diagnostic_summary", || found.summary.as_str().into())
@@ -139,7 +141,7 @@ impl Service {
         }
     }
 
-    /// Messages without what is masked in the log: a panic, say, may tell more than its author meant to.
+    /// Masks the logger's secrets in diagnostics: a panic message, for example, may contain one.
     pub(super) fn mask(&self, diagnostics: &mut [proto::Diagnostic]) {
         for found in diagnostics {
             found.summary = self.logger.masked(&found.summary);
@@ -147,18 +149,18 @@ impl Service {
         }
     }
 
-    /// A text without what is masked in the log.
+    /// Masks the logger's secrets in a string.
     pub(super) fn masked(&self, text: &str) -> String {
         self.logger.masked(text)
     }
 
-    /// The context of one call. It ends when Terraform asks the provider to stop.
+    /// The context of one RPC, cancelled by `StopProvider`.
     pub(super) fn context(&self) -> Context {
         let stop = self.stop.lock().unwrap_or_else(PoisonError::into_inner);
         Context::new(stop.child_token()).with_logger(self.logger.clone())
     }
 
-    /// The context of a call about one type.
+    /// As [`Self::context`], with the type name in the log field `kind`.
     pub(super) fn context_of(&self, kind: &str, type_name: &str) -> Context {
         let context = self.context();
         Span::current().record(kind, type_name);
@@ -166,13 +168,13 @@ impl Service {
         context.with_logger(logger)
     }
 
-    /// The same context with what the call says about its client and its module.
-    pub(super) fn told(
+    /// Adds the request's client capabilities and `provider_meta` to a context.
+    pub(super) fn with_request_info(
         &self,
         context: Context,
         client: Option<&proto::ClientCapabilities>,
         meta: Option<&proto::DynamicValue>,
-    ) -> Answer<Context> {
+    ) -> RpcResult<Context> {
         let context = match client {
             Some(client) if client.deferral_allowed => context.allowing_deferral(),
             _ => context,
@@ -184,14 +186,14 @@ impl Service {
         Ok(context.with_provider_meta(meta))
     }
 
-    /// Cancels all calls under way.
+    /// Cancels all running RPCs.
     fn stop(&self) {
         let stop = self.stop.lock().unwrap_or_else(PoisonError::into_inner);
         stop.cancel();
     }
 
     /// Forgets an earlier stop: in debug mode one process serves many runs.
-    pub(super) fn start_anew(&self) {
+    pub(super) fn reset_stop(&self) {
         let mut stop = self.stop.lock().unwrap_or_else(PoisonError::into_inner);
         if stop.is_cancelled() {
             *stop = CancellationToken::new();
@@ -199,17 +201,8 @@ impl Service {
     }
 }
 
-/// `ReadResource` for `read_resource`: calls have the protocol's names in the log.
-pub(super) fn protocol_name(method: &str) -> String {
-    let capitalised = |word: &str| word[..1].to_uppercase() + &word[1..];
-    method
-        .split('_')
-        .filter(|word| word.is_char_boundary(1))
-        .map(capitalised)
-        .collect()
-}
-
-/// Writes one method of the service: the named call, made by the method of the same name below.
+/// Implements the gRPC trait. Each `method: message` row forwards to the inherent method of the same name; the RPCs
+/// that stream or fail differently are written out.
 macro_rules! calls {
     ($($method:ident: $message:ident),* $(,)?) => {
         #[allow(clippy::field_reassign_with_default, reason = "some answers have more fields")]
@@ -219,18 +212,18 @@ macro_rules! calls {
                 &self,
                 request: Request<proto::$message::Request>,
             ) -> Result<Response<proto::$message::Response>, Status> {
-                let service = self.of_call(stringify!($method));
+                let service = self.for_rpc(stringify!($method));
                 let request = request.into_inner();
                 let dump = service.dump(stringify!($method), &request);
-                let answer = service.caught(stringify!($method), service.$method(request)).await;
-                let mut answer = answer.unwrap_or_else(|diagnostics| {
+                let reply = service.caught(stringify!($method), service.$method(request)).await;
+                let mut reply = reply.unwrap_or_else(|diagnostics| {
                     let mut response = proto::$message::Response::default();
                     response.diagnostics = super::to_proto::diagnostics(diagnostics);
                     response
                 });
-                service.mask(&mut answer.diagnostics);
-                service.answered(dump.as_ref(), &answer, &answer.diagnostics);
-                Ok(Response::new(answer))
+                service.mask(&mut reply.diagnostics);
+                service.record_response(dump.as_ref(), &reply, &reply.diagnostics);
+                Ok(Response::new(reply))
             })*
 
             async fn stop_provider(
@@ -245,7 +238,7 @@ macro_rules! calls {
                 &self,
                 request: Request<proto::list_resource::Request>,
             ) -> Result<Response<BoxStream<proto::list_resource::Event>>, Status> {
-                let service = self.of_call("list_resource");
+                let service = self.for_rpc("list_resource");
                 let request = request.into_inner();
                 service.dump("list_resource", &request);
                 Ok(Response::new(service.list_stream(request).await))
@@ -255,7 +248,7 @@ macro_rules! calls {
                 &self,
                 request: Request<proto::invoke_action::Request>,
             ) -> Result<Response<BoxStream<proto::invoke_action::Event>>, Status> {
-                let service = self.of_call("invoke_action");
+                let service = self.for_rpc("invoke_action");
                 let request = request.into_inner();
                 service.dump("invoke_action", &request);
                 Ok(Response::new(service.action_stream(request).await))
@@ -265,7 +258,7 @@ macro_rules! calls {
                 &self,
                 request: Request<proto::read_state_bytes::Request>,
             ) -> Result<Response<BoxStream<proto::read_state_bytes::Response>>, Status> {
-                let service = self.of_call("read_state_bytes");
+                let service = self.for_rpc("read_state_bytes");
                 Ok(Response::new(service.state_stream(request.into_inner()).await))
             }
 
@@ -273,37 +266,37 @@ macro_rules! calls {
                 &self,
                 request: Request<Streaming<proto::write_state_bytes::RequestChunk>>,
             ) -> Result<Response<proto::write_state_bytes::Response>, Status> {
-                let service = self.of_call("write_state_bytes");
+                let service = self.for_rpc("write_state_bytes");
                 let work = service.write_state_bytes(request.into_inner());
-                let answer = service.caught("write_state_bytes", work).await;
-                let mut answer = answer.unwrap_or_else(|diagnostics| {
+                let reply = service.caught("write_state_bytes", work).await;
+                let mut reply = reply.unwrap_or_else(|diagnostics| {
                     proto::write_state_bytes::Response {
                         diagnostics: super::to_proto::diagnostics(diagnostics),
                     }
                 });
-                service.mask(&mut answer.diagnostics);
-                Ok(Response::new(answer))
+                service.mask(&mut reply.diagnostics);
+                Ok(Response::new(reply))
             }
 
             async fn call_function(
                 &self,
                 request: Request<proto::call_function::Request>,
             ) -> Result<Response<proto::call_function::Response>, Status> {
-                let service = self.of_call("call_function");
+                let service = self.for_rpc("call_function");
                 let request = request.into_inner();
                 let dump = service.dump("call_function", &request);
-                let answer = service.caught("call_function", service.call_function(request)).await;
-                let mut answer = answer.unwrap_or_else(|diagnostics| {
+                let reply = service.caught("call_function", service.call_function(request)).await;
+                let mut reply = reply.unwrap_or_else(|diagnostics| {
                     proto::call_function::Response {
                         error: Some(super::function_calls::failure(&diagnostics)),
                         ..Default::default()
                     }
                 });
-                if let Some(error) = &mut answer.error {
+                if let Some(error) = &mut reply.error {
                     error.text = service.logger.masked(&error.text);
                 }
-                service.answered(dump.as_ref(), &answer, &[]);
-                Ok(Response::new(answer))
+                service.record_response(dump.as_ref(), &reply, &[]);
+                Ok(Response::new(reply))
             }
 
             async fn apply_resource_change(
@@ -311,14 +304,14 @@ macro_rules! calls {
                 request: Request<proto::apply_resource_change::Request>,
             ) -> Result<Response<proto::apply_resource_change::Response>, Status> {
                 let request = request.into_inner();
-                // What Terraform keeps when the call could not even start.
+                // Terraform must keep the prior state if the RPC fails outside the operation.
                 let prior = request.prior_state.clone();
                 let private = request.planned_private.clone();
-                let service = self.of_call("apply_resource_change");
+                let service = self.for_rpc("apply_resource_change");
                 let dump = service.dump("apply_resource_change", &request);
                 let work = service.apply_resource_change(request);
-                let answer = service.caught("apply_resource_change", work).await;
-                let mut answer = answer.unwrap_or_else(|diagnostics| {
+                let reply = service.caught("apply_resource_change", work).await;
+                let mut reply = reply.unwrap_or_else(|diagnostics| {
                     proto::apply_resource_change::Response {
                         new_state: prior,
                         private,
@@ -326,9 +319,9 @@ macro_rules! calls {
                         ..Default::default()
                     }
                 });
-                service.mask(&mut answer.diagnostics);
-                service.answered(dump.as_ref(), &answer, &answer.diagnostics);
-                Ok(Response::new(answer))
+                service.mask(&mut reply.diagnostics);
+                service.record_response(dump.as_ref(), &reply, &reply.diagnostics);
+                Ok(Response::new(reply))
             }
         }
     };
@@ -367,30 +360,29 @@ calls! {
 }
 
 impl Service {
-    /// The answer of a call. Code of an author that is not guarded by itself, such as a validator,
-    /// may panic as well.
+    /// Runs a handler and catches panics in provider code that the engine does not guard, such as validators.
     pub(super) async fn caught<T: Send>(
         &self,
         call: &str,
-        work: impl Future<Output = Answer<T>> + Send,
-    ) -> Answer<T> {
-        let mut answer = Err(Diagnostics::default());
-        self.guarded(call, work.map(|done| answer = done).boxed())
+        work: impl Future<Output = RpcResult<T>> + Send,
+    ) -> RpcResult<T> {
+        let mut reply = Err(Diagnostics::default());
+        self.guarded(call, work.map(|done| reply = done).boxed())
             .await?;
-        answer
+        reply
     }
 
-    /// The part of [`Self::caught`] that is compiled once for all calls.
-    async fn guarded(&self, call: &str, work: BoxFuture<'_, ()>) -> Answer<()> {
+    /// The non-generic part of [`Self::caught`], compiled once for all RPCs.
+    async fn guarded(&self, call: &str, work: BoxFuture<'_, ()>) -> RpcResult<()> {
         let started = Instant::now();
-        self.wire.at(Level::Trace).emit("call received");
+        self.sdk_logger.at(Level::Trace).emit("call received");
         let work = work.instrument(self.span.clone());
-        let answer = match self.registry.started() {
+        let reply = match self.registry.started() {
             Ok(()) => guard::run(call, "responding to Terraform", work).await,
             Err(faults) => Err(faults),
         };
         let entry = self
-            .wire
+            .sdk_logger
             .at(Level::Trace)
             .field_with("tf_req_duration_ms", || {
                 u64::try_from(started.elapsed().as_millis())
@@ -398,9 +390,9 @@ impl Service {
                     .into()
             });
         entry.emit("call answered");
-        answer
+        reply
     }
 }
 
-/// What a call comes to: an answer, or nothing but messages.
-pub(super) type Answer<T> = Result<T, Diagnostics>;
+/// A handler's response, or the diagnostics to send in an otherwise empty one.
+pub(super) type RpcResult<T> = Result<T, Diagnostics>;

@@ -1,10 +1,11 @@
-//! Calls about state stores.
+//! Handles the RPCs of state stores: validate, configure, lock, unlock, list, delete, and reading and writing a state
+//! in chunks.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::streams::once;
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
-use crate::engine::chunks::{Arriving, parts};
+use crate::engine::chunks::{Assembler, parts};
 use crate::engine::{state_stores, validate};
 use crate::state_store::{
     LockStateRequest, StateRequest, UnlockStateRequest, ValidateStateStoreRequest,
@@ -22,7 +23,7 @@ impl Service {
     pub(super) async fn validate_state_store_config(
         &self,
         request: proto::validate_state_store::Request,
-    ) -> Answer<proto::validate_state_store::Response> {
+    ) -> RpcResult<proto::validate_state_store::Response> {
         let name = &request.type_name;
         let kinds = &self.registry.state_stores;
         let checked = kinds.schema(name)?;
@@ -43,7 +44,7 @@ impl Service {
     pub(super) async fn configure_state_store(
         &self,
         request: proto::configure_state_store::Request,
-    ) -> Answer<proto::configure_state_store::Response> {
+    ) -> RpcResult<proto::configure_state_store::Response> {
         let name = &request.type_name;
         let kinds = &self.registry.state_stores;
         let checked = kinds.schema(name)?;
@@ -63,7 +64,7 @@ impl Service {
         })
     }
 
-    /// The state in chunks: none when there is no state, or an empty one.
+    /// Handles `ReadStateBytes`. A missing or empty state has no chunks.
     pub(super) async fn state_stream(
         self,
         request: proto::read_state_bytes::Request,
@@ -72,9 +73,9 @@ impl Service {
         match self.caught("read_state_bytes", work).await {
             Ok(stream) => stream,
             Err(diagnostics) => {
-                let mut answer = message(diagnostics);
-                self.mask(&mut answer.diagnostics);
-                once(answer)
+                let mut response = message(diagnostics);
+                self.mask(&mut response.diagnostics);
+                once(response)
             }
         }
     }
@@ -82,7 +83,7 @@ impl Service {
     async fn read_state(
         &self,
         request: &proto::read_state_bytes::Request,
-    ) -> Answer<BoxStream<proto::read_state_bytes::Response>> {
+    ) -> RpcResult<BoxStream<proto::read_state_bytes::Response>> {
         let name = &request.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
@@ -90,11 +91,11 @@ impl Service {
             context: &context,
             state_id: &request.state_id,
         };
-        let answer = state_stores::read(name, ready.states.as_ref(), request).await;
-        let bytes = Bytes::from(answer.state.unwrap_or_default());
+        let response = state_stores::read(name, ready.states.as_ref(), request).await;
+        let bytes = Bytes::from(response.state.unwrap_or_default());
         let length = |bytes: usize| i64::try_from(bytes).unwrap_or(i64::MAX);
         let total_length = length(bytes.len());
-        let mut found = to_proto::diagnostics(answer.diagnostics);
+        let mut found = to_proto::diagnostics(response.diagnostics);
         self.mask(&mut found);
         if bytes.is_empty() && !found.is_empty() {
             return Ok(once(proto::read_state_bytes::Response {
@@ -104,7 +105,7 @@ impl Service {
         }
         let chunks = parts(bytes.len(), ready.chunk_size).map(move |part| {
             Ok(proto::read_state_bytes::Response {
-                // The end of a range is its last byte.
+                // The protocol's ranges include their end.
                 range: Some(proto::StateRange {
                     start: length(part.start),
                     end: length(part.end) - 1,
@@ -120,21 +121,21 @@ impl Service {
     pub(super) async fn write_state_bytes(
         &self,
         mut chunks: Streaming<proto::write_state_bytes::RequestChunk>,
-    ) -> Answer<proto::write_state_bytes::Response> {
+    ) -> RpcResult<proto::write_state_bytes::Response> {
         let mut meta = None;
-        let mut state = Arriving::default();
+        let mut state = Assembler::default();
         loop {
             let next = chunks.message().await;
-            let Some(chunk) = next.map_err(|status| broken(status.message()))? else {
+            let Some(chunk) = next.map_err(|status| not_saved(status.message()))? else {
                 break;
             };
             meta = meta.or(chunk.meta);
             let start = chunk.range.map_or(0, |range| range.start);
             let taken = state.take(&chunk.bytes, start, chunk.total_length);
-            taken.map_err(|what| broken(&what))?;
+            taken.map_err(|what| not_saved(&what))?;
         }
-        let meta = meta.ok_or_else(|| broken("no chunk identifies the state"))?;
-        let state = state.whole().map_err(|what| broken(&what))?;
+        let meta = meta.ok_or_else(|| not_saved("no chunk identifies the state"))?;
+        let state = state.whole().map_err(|what| not_saved(&what))?;
         let name = &meta.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
@@ -152,35 +153,35 @@ impl Service {
     pub(super) async fn lock_state(
         &self,
         request: proto::lock_state::Request,
-    ) -> Answer<proto::lock_state::Response> {
+    ) -> RpcResult<proto::lock_state::Response> {
         let name = &request.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
-        let order = LockStateRequest {
+        let store_request = LockStateRequest {
             context: &context,
             state_id: &request.state_id,
             operation: &request.operation,
         };
-        let answer = state_stores::lock(name, ready.states.as_ref(), order).await;
+        let response = state_stores::lock(name, ready.states.as_ref(), store_request).await;
         Ok(proto::lock_state::Response {
-            lock_id: answer.lock_id,
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            lock_id: response.lock_id,
+            diagnostics: to_proto::diagnostics(response.diagnostics),
         })
     }
 
     pub(super) async fn unlock_state(
         &self,
         request: proto::unlock_state::Request,
-    ) -> Answer<proto::unlock_state::Response> {
+    ) -> RpcResult<proto::unlock_state::Response> {
         let name = &request.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
-        let order = UnlockStateRequest {
+        let store_request = UnlockStateRequest {
             context: &context,
             state_id: &request.state_id,
             lock_id: &request.lock_id,
         };
-        let found = state_stores::unlock(name, ready.states.as_ref(), order).await;
+        let found = state_stores::unlock(name, ready.states.as_ref(), store_request).await;
         Ok(proto::unlock_state::Response {
             diagnostics: to_proto::diagnostics(found),
         })
@@ -189,36 +190,36 @@ impl Service {
     pub(super) async fn get_states(
         &self,
         request: proto::get_states::Request,
-    ) -> Answer<proto::get_states::Response> {
+    ) -> RpcResult<proto::get_states::Response> {
         let name = &request.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
-        let answer = state_stores::list(name, ready.states.as_ref(), &context).await;
+        let response = state_stores::list(name, ready.states.as_ref(), &context).await;
         Ok(proto::get_states::Response {
-            state_id: answer.state_ids,
-            diagnostics: to_proto::diagnostics(answer.diagnostics),
+            state_id: response.state_ids,
+            diagnostics: to_proto::diagnostics(response.diagnostics),
         })
     }
 
     pub(super) async fn delete_state(
         &self,
         request: proto::delete_state::Request,
-    ) -> Answer<proto::delete_state::Response> {
+    ) -> RpcResult<proto::delete_state::Response> {
         let name = &request.type_name;
         let ready = self.registry.configured_stores.get(name)?;
         let context = self.context_of(FIELD, name);
-        let order = StateRequest {
+        let store_request = StateRequest {
             context: &context,
             state_id: &request.state_id,
         };
-        let found = state_stores::delete(name, ready.states.as_ref(), order).await;
+        let found = state_stores::delete(name, ready.states.as_ref(), store_request).await;
         Ok(proto::delete_state::Response {
             diagnostics: to_proto::diagnostics(found),
         })
     }
 }
 
-fn broken(what: &str) -> Diagnostics {
+fn not_saved(what: &str) -> Diagnostics {
     Diagnostics::from_error(
         "The state was not saved",
         format!(

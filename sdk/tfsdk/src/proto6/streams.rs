@@ -1,4 +1,5 @@
-//! Answers that come bit by bit, made by an author's code that runs beside them.
+//! Helpers for the streaming RPCs (`ListResource`, `InvokeAction`), whose events come from provider code in a spawned
+//! task.
 
 use crate::Context;
 use futures_util::stream;
@@ -7,34 +8,34 @@ use tokio_util::sync::DropGuard;
 use tonic::Status;
 use tonic::codegen::BoxStream;
 
-/// Ends an author's code with its stream.
-pub(super) struct Ending {
+/// Stops that task when the response stream is dropped.
+pub(super) struct TaskGuard {
     _cancel: DropGuard,
     abort: Option<AbortHandle>,
 }
 
-impl Ending {
-    /// Only asks the code to stop: what it does must not be left half done.
-    pub(super) fn asking(context: &Context) -> Self {
+impl TaskGuard {
+    /// Only cancels the context, for work that must not be left half done.
+    pub(super) fn cancelling(context: &Context) -> Self {
         Self {
             _cancel: context.cancellation().clone().drop_guard(),
             abort: None,
         }
     }
 
-    /// Also drops the code at its next wait: it changes nothing.
-    pub(super) fn dropping(context: &Context, code: AbortHandle) -> Self {
+    /// Also aborts the task, for work without side effects.
+    pub(super) fn aborting(context: &Context, task: AbortHandle) -> Self {
         Self {
-            abort: Some(code),
+            abort: Some(task),
             _cancel: context.cancellation().clone().drop_guard(),
         }
     }
 }
 
-impl Drop for Ending {
+impl Drop for TaskGuard {
     fn drop(&mut self) {
-        if let Some(code) = &self.abort {
-            code.abort();
+        if let Some(task) = &self.abort {
+            task.abort();
         }
     }
 }

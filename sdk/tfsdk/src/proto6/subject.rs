@@ -1,17 +1,18 @@
-//! What a call about a managed resource is about, owned for as long as the call lasts.
+//! Gathers what every RPC of a managed resource needs: the type's schemas, a `Resource` instance, the context and the
+//! identity. Also decodes and encodes values with those schemas.
 
-use super::service::{Answer, Service};
+use super::service::{RpcResult, Service};
 use super::{from_proto, to_proto};
 use crate::engine::Target;
 use crate::engine::guard::Owned;
-use crate::engine::identity::Identified;
+use crate::engine::identity::RequestIdentity;
 use crate::engine::registry::Checked;
 use crate::identity::IdentitySchema;
 use crate::resource::Resource;
 use crate::{Context, Diagnostics, Type, Value};
 use tfplugin6::proto;
 
-/// One kind, its author's code, and the identity of the object.
+/// Owns the data that the engine's [`Target`] borrows during one RPC.
 pub(super) struct Subject<'a> {
     pub(super) name: &'a str,
     pub(super) checked: &'a Checked,
@@ -30,18 +31,18 @@ impl Subject<'_> {
             value_type: &self.checked.value_type,
             resource: &*self.resource,
             context: &self.context,
-            identity: Identified {
+            identity: RequestIdentity {
                 schema: self.identity_schema,
                 stored: &self.identity,
             },
         }
     }
 
-    /// The same subject with an object's identity.
-    pub(super) fn identified(
+    /// Sets the identity from the request.
+    pub(super) fn with_identity(
         mut self,
         message: Option<&proto::ResourceIdentityData>,
-    ) -> Answer<Self> {
+    ) -> RpcResult<Self> {
         self.identity = self.identity_value(message)?;
         Ok(self)
     }
@@ -49,7 +50,7 @@ impl Subject<'_> {
     pub(super) fn identity_value(
         &self,
         message: Option<&proto::ResourceIdentityData>,
-    ) -> Answer<Value> {
+    ) -> RpcResult<Value> {
         from_proto::identity(message, self.identity_type.as_ref())
     }
 
@@ -61,10 +62,16 @@ impl Subject<'_> {
         to_proto::identity(identity, self.identity_type.as_ref(), diagnostics)
     }
 
-    pub(super) fn value(&self, what: &str, message: Option<&proto::DynamicValue>) -> Answer<Value> {
+    /// Decodes a config or state. `what` names it in errors.
+    pub(super) fn value(
+        &self,
+        what: &str,
+        message: Option<&proto::DynamicValue>,
+    ) -> RpcResult<Value> {
         from_proto::value(what, message, &self.checked.value_type)
     }
 
+    /// Encodes a config or state.
     pub(super) fn message(
         &self,
         value: &Value,
@@ -75,8 +82,8 @@ impl Subject<'_> {
 }
 
 impl Service {
-    /// For calls that may come before the provider is configured.
-    pub(super) fn subject<'a>(&'a self, name: &'a str) -> Answer<Subject<'a>> {
+    /// Looks up a resource type. Works before the provider is configured.
+    pub(super) fn subject<'a>(&'a self, name: &'a str) -> RpcResult<Subject<'a>> {
         let resources = &self.registry.resources;
         let checked = resources.schema(name)?;
         let identity_schema = resources.identity_schema(name)?;
@@ -91,15 +98,15 @@ impl Service {
         })
     }
 
-    /// A subject with what the call says about its client and its module.
-    pub(super) fn told_subject<'a>(
+    /// As [`Self::subject`], with the request's client capabilities and `provider_meta`.
+    pub(super) fn subject_with_request_info<'a>(
         &'a self,
         name: &'a str,
         client: Option<&proto::ClientCapabilities>,
         meta: Option<&proto::DynamicValue>,
-    ) -> Answer<Subject<'a>> {
+    ) -> RpcResult<Subject<'a>> {
         let mut subject = self.subject(name)?;
-        subject.context = self.told(subject.context, client, meta)?;
+        subject.context = self.with_request_info(subject.context, client, meta)?;
         Ok(subject)
     }
 }

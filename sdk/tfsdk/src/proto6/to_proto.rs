@@ -1,4 +1,4 @@
-//! From the framework's own types to messages.
+//! Encodes the framework's types as protocol messages.
 
 use crate::deferral::Deferred;
 use crate::value::msgpack;
@@ -7,7 +7,7 @@ use tfplugin6::proto;
 use tfplugin6::proto::attribute_path::step::Selector;
 use tfplugin6::proto::deferred::Reason;
 
-/// A value of `wanted`. What does not fit is reported and becomes no value.
+/// Encodes a value of type `wanted`. Reports a mismatch and returns `None`.
 pub(super) fn value(
     value: &Value,
     wanted: &Type,
@@ -42,7 +42,6 @@ pub(super) fn identity(
     })
 }
 
-/// Why something is put off.
 pub(super) fn deferred(reason: Option<Deferred>) -> Option<proto::Deferred> {
     let reason = match reason? {
         Deferred::ResourceConfigUnknown => Reason::ResourceConfigUnknown,
@@ -54,17 +53,17 @@ pub(super) fn deferred(reason: Option<Deferred>) -> Option<proto::Deferred> {
     })
 }
 
-/// How long one message may be, and how many there may be. Terraform takes no answer of more than
-/// 64 MB, and with one that it does not take it would lose the object that the answer tells of.
-const TEXT: usize = 64 << 10;
-const COUNT: usize = 200;
+/// Limits on the length and number of diagnostics. Terraform rejects a response over 64 MB, and would lose the object
+/// in it.
+const MAX_TEXT_BYTES: usize = 64 << 10;
+const MAX_DIAGNOSTICS: usize = 200;
 
-/// All messages, or as many as anyone can read: errors before warnings then.
+/// Encodes the diagnostics. If there are too many, keeps errors before warnings.
 pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
     let mut all: Vec<_> = diagnostics.into_iter().collect();
-    if all.len() > COUNT {
+    if all.len() > MAX_DIAGNOSTICS {
         all.sort_by_key(|found| found.severity != Severity::Error);
-        let rest = all.split_off(COUNT);
+        let rest = all.split_off(MAX_DIAGNOSTICS);
         let severity = rest
             .first()
             .map_or(Severity::Warning, |found| found.severity);
@@ -81,18 +80,18 @@ pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
     all.into_iter().map(diagnostic).collect()
 }
 
-/// The beginning of a text that is too long for a message.
+/// Truncates a string that exceeds the limit.
 fn cut(mut text: String) -> String {
     let length = text.len();
-    if length > TEXT {
-        text.truncate(text.floor_char_boundary(TEXT));
+    if length > MAX_TEXT_BYTES {
+        text.truncate(text.floor_char_boundary(MAX_TEXT_BYTES));
         text.push_str(&format!("… ({length} bytes)"));
     }
     text
 }
 
-/// Terraform shows no more than the resource's line for nested attributes, so the detail spells
-/// the path out. It is never sent empty: old versions of Terraform do not take that.
+/// The detail repeats the path, since for nested attributes Terraform points only at the resource's line. An empty path
+/// is not sent: old versions of Terraform reject it.
 fn diagnostic(diagnostic: Diagnostic) -> proto::Diagnostic {
     let severity = match diagnostic.severity {
         Severity::Error => proto::diagnostic::Severity::Error,
@@ -118,6 +117,16 @@ fn diagnostic(diagnostic: Diagnostic) -> proto::Diagnostic {
             .map(path)
             .filter(|path| !path.steps.is_empty()),
     }
+}
+
+/// Converts `read_resource` to `ReadResource`, the RPC's name in logs.
+pub(super) fn protocol_name(method: &str) -> String {
+    let capitalised = |word: &str| word[..1].to_uppercase() + &word[1..];
+    method
+        .split('_')
+        .filter(|word| word.is_char_boundary(1))
+        .map(capitalised)
+        .collect()
 }
 
 /// A path, cut at the first element of a set.

@@ -1,4 +1,4 @@
-//! Planned changes and their execution: create, update, delete.
+//! The requests and responses of `Resource::modify_plan`, `create`, `update` and `delete`.
 
 use crate::collect::IntoMap as _;
 use crate::deferral::Deferred;
@@ -66,9 +66,9 @@ pub struct CreateRequest<'a> {
 #[derive(Debug, Default)]
 pub struct CreateResponse {
     state: Option<Value>,
-    /// What was recorded before that, for when the last record cannot be stored.
+    /// The known attributes of earlier records, as a fallback if the last one cannot be stored.
     earlier: Value,
-    /// Tells the engine, while an author's code holds the response, that there is an object.
+    /// Lets the engine see that an object exists while `create` still borrows the response.
     recorded: Arc<AtomicBool>,
     /// Private data to store.
     pub private: PrivateState,
@@ -87,7 +87,7 @@ impl CreateResponse {
     pub fn created(&mut self, mut state: Value) {
         self.recorded.store(!state.is_null(), Ordering::Release);
         if let Some(before) = self.state.take().filter(|_| !state.is_null()) {
-            // The newer of two records of an attribute counts.
+            // The newer record of an attribute wins.
             let records = [&self.earlier, &before].map(Value::as_object);
             let known: BTreeMap<_, _> = (records.into_iter().flatten().flatten())
                 .filter(|(_, value)| !value.is_unknown())
@@ -113,7 +113,7 @@ impl CreateResponse {
         &self.earlier
     }
 
-    /// Whether there is an object, to be asked while the response is lent out.
+    /// A flag that is set while an object is recorded.
     pub(crate) fn recorded(&self) -> Arc<AtomicBool> {
         Arc::clone(&self.recorded)
     }

@@ -1,4 +1,4 @@
-//! Configurations of resources: checked, and made out of states.
+//! The requests and responses of `Resource::validate` and `Resource::generate_config`.
 
 use crate::{Context, Diagnostics, Value};
 

@@ -1,4 +1,5 @@
-//! Import: taking over an object that exists already.
+//! The request and response of `Resource::import_state`, with helpers that copy an import ID or identity into the
+//! state.
 
 use crate::deferral::Deferred;
 use crate::import_id::ImportId;
@@ -106,8 +107,7 @@ impl ImportResponse {
         }
     }
 
-    /// Makes the id the value of `attribute`. In an import by identity the value is that of the
-    /// identity's attribute of the same name.
+    /// Sets `attribute` to the import ID or, in an import by identity, to the identity's attribute of the same name.
     pub fn pass_through(&mut self, request: &ImportRequest<'_>, attribute: &str) {
         match request.identity {
             None if request.id.is_empty() => self.diagnostics.error(
@@ -115,7 +115,7 @@ impl ImportResponse {
                 "The import ID is empty. Specify the ID of the object to import.",
             ),
             None => self.set(attribute, Value::string(request.id)),
-            Some(identity) => self.take(identity, [attribute]),
+            Some(identity) => self.copy_from_identity(identity, [attribute]),
         }
     }
 
@@ -143,7 +143,7 @@ impl ImportResponse {
             .map(|all| all.attribute(identity_attribute));
         match given {
             Some(Some(value)) => self.set(attribute, value.clone()),
-            Some(None) => self.lacks(identity_attribute),
+            Some(None) => self.report_missing(identity_attribute),
             None => self.pass_through(request, attribute),
         }
     }
@@ -158,7 +158,7 @@ impl ImportResponse {
                 Ok(parts) => self.set_all(parts),
                 Err(diagnostics) => self.diagnostics.extend(diagnostics),
             },
-            Some(identity) => self.take(identity, template.names()),
+            Some(identity) => self.copy_from_identity(identity, template.names()),
         }
     }
 
@@ -192,17 +192,21 @@ impl ImportResponse {
         }
     }
 
-    fn take<'a>(&mut self, identity: &Value, names: impl IntoIterator<Item = &'a str>) {
+    fn copy_from_identity<'a>(
+        &mut self,
+        identity: &Value,
+        names: impl IntoIterator<Item = &'a str>,
+    ) {
         for name in names {
             match identity.attribute(name) {
-                // Optional attributes that were not given are the author's to fill in.
+                // An optional attribute that was omitted stays null, for the provider to fill in.
                 Some(value) => self.set(name, value.clone()),
-                None => self.lacks(name),
+                None => self.report_missing(name),
             }
         }
     }
 
-    fn lacks(&mut self, name: &str) {
+    fn report_missing(&mut self, name: &str) {
         self.diagnostics.error(
             "The import by identity failed",
             format!("The identity has no attribute {name:?}. Import by ID instead."),

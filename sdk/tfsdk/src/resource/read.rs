@@ -1,4 +1,4 @@
-//! Reading: what Terraform calls a refresh.
+//! The request and response of `Resource::read`, which refreshes the state.
 
 use crate::deferral::Deferred;
 use crate::{Context, Diagnostics, PrivateState, Value};

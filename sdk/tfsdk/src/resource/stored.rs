@@ -1,4 +1,5 @@
-//! What Terraform has stored, from older releases of the provider or from other kinds of resources.
+//! The requests and responses that convert stored data: `Resource::upgrade_state`, `reconcile_state`,
+//! `upgrade_identity` and `move_state`.
 
 use crate::schema::{Schema, implied_type};
 use crate::value::json::{Json, Members, decode};

@@ -1,4 +1,4 @@
-//! Attributes written as one expression: `Attribute::string().required().sensitive()`.
+//! Builder methods of `Attribute`: `Attribute::string().required().sensitive()`.
 
 use super::{Attribute, AttributeKind, DefaultValue, Equality, MadeDefault, NestingMode, Presence};
 use super::{Text, Validator};
@@ -6,7 +6,7 @@ use crate::{Type, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Starting points. Each makes an optional attribute.
+/// Constructors. Each attribute is optional by default.
 impl Attribute {
     /// `string`
     pub fn string() -> Self {
@@ -83,7 +83,6 @@ impl Attribute {
     }
 }
 
-/// Rules.
 impl Attribute {
     /// The user must set it.
     #[must_use]
@@ -182,7 +181,6 @@ impl Attribute {
     }
 }
 
-/// Questions.
 impl Attribute {
     /// Whether the provider may set it.
     pub fn is_computed(&self) -> bool {

@@ -1,4 +1,4 @@
-//! Blocks: the older way to nest, written without `=`.
+//! The schema of a block, and of nested blocks, which a config writes without `=`: `rule { … }`.
 
 use super::{Attribute, Text, Validator};
 use std::collections::BTreeMap;
@@ -97,7 +97,7 @@ pub enum OnChange {
     Replaces,
 }
 
-/// The key that all blocks share.
+/// A placeholder key that is equal for all blocks, so that a list's only block always matches its prior one.
 pub(crate) const ONE_OBJECT: &str = "";
 
 impl NestedBlock {

@@ -67,9 +67,9 @@ pub fn check(owner: &str, kind: SchemaKind, schema: &Schema) -> Diagnostics {
         report.fault("", "the schema version is negative");
     }
     name::check_reserved(&mut report, Members::Block(&schema.block));
-    block::check_contents(&mut report, "", &schema.block, block::Place::default());
+    block::check_contents(&mut report, "", &schema.block, Enclosing::default());
     let root = PathExpression::root();
-    planning::mentioned(&mut report, &root, &schema.validators);
+    planning::check_references(&mut report, &root, &schema.validators);
     planning::check_mentions(&mut report, &root, Members::Block(&schema.block));
     report.diagnostics
 }
@@ -114,6 +114,15 @@ pub fn check_all<P: Provider>(provider: &P) -> Diagnostics {
         diagnostics.extend(check("provider meta", SchemaKind::ProviderMeta, &schema));
     }
     diagnostics
+}
+
+/// The restrictions that a member inherits from the attributes and blocks around it.
+#[derive(Clone, Copy, Debug, Default)]
+struct Enclosing {
+    /// Inside a set, whose elements are identified by their stored value.
+    in_set: bool,
+    /// Inside a write-only attribute: nothing there is ever stored.
+    in_write_only: bool,
 }
 
 /// Collects faults of one schema.

@@ -1,4 +1,4 @@
-//! Values for attributes that the configuration leaves out.
+//! Default values of attributes: static, or computed by a function.
 
 use crate::Value;
 use std::fmt;
@@ -37,7 +37,7 @@ impl MadeDefault {
     }
 }
 
-/// The same function, not another that makes the same.
+/// Equal only if both share the same closure.
 impl PartialEq for MadeDefault {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.make, &other.make)

@@ -1,4 +1,4 @@
-//! When two spellings mean the same.
+//! The trait for semantic equality: whether two different values mean the same, such as `"1h"` and `"60m"`.
 
 use crate::Value;
 use std::fmt::Debug;

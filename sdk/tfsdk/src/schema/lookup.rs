@@ -1,11 +1,11 @@
-//! Finds what a path is about.
+//! Looks up the schema attribute for an attribute path.
 
 use super::members::Members;
 use super::{Attribute, Block};
 use crate::{AttributePath, Step};
 
-/// The attribute at `path`, or the one that holds the value there: `tags["team"]` is about `tags`.
-/// `None` for blocks and for paths that the block does not have.
+/// The attribute at `path`, or the one that contains the value there: `tags` for `tags["team"]`. `None` for blocks and
+/// for paths that the block does not have.
 pub fn attribute_at<'a>(block: &'a Block, path: &AttributePath) -> Option<&'a Attribute> {
     let mut members = Members::Block(block);
     let mut found = None;

@@ -1,4 +1,5 @@
-//! One view of attributes and nested blocks, so that each walk over a value is written once.
+//! Treats attributes and nested blocks alike, as "members" of an object, so that each walk over a value is written
+//! once.
 
 use super::{Attribute, AttributeKind, Block, BlockNestingMode, NestedBlock, NestingMode, Text};
 use std::collections::BTreeMap;
@@ -18,7 +19,7 @@ pub(crate) enum Nesting {
     Map,
 }
 
-/// What the members of an object are.
+/// The schema of an object's members.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Members<'a> {
     /// A block's attributes and nested blocks.
@@ -54,7 +55,7 @@ impl<'a> Members<'a> {
             )
     }
 
-    /// Whether anything inside is hidden, at any depth.
+    /// Whether any member is sensitive, at any depth.
     pub(crate) fn has_sensitive(self) -> bool {
         self.iter().any(|(_, member)| {
             member.is_sensitive()
@@ -91,7 +92,7 @@ impl<'a> Member<'a> {
         self.attribute().is_some_and(Attribute::is_computed)
     }
 
-    /// The attributes by which its objects are told apart.
+    /// The key attributes (`keyed_by`) that identify its elements.
     pub(crate) fn keys(self) -> &'a [Text] {
         match self {
             Self::Attribute(attribute) => attribute.keys(),
@@ -99,7 +100,6 @@ impl<'a> Member<'a> {
         }
     }
 
-    /// Whether its values are hidden.
     pub(crate) fn is_sensitive(self) -> bool {
         self.attribute().is_some_and(|a| a.sensitive)
     }

@@ -1,4 +1,5 @@
-//! How the plan of an attribute comes about.
+//! Plan rules: the counterpart of the Go framework's plan modifiers, such as `UseStateForUnknown` and
+//! `RequiresReplace`.
 
 use super::Text;
 use crate::{AttributePath, PathExpression, Value};

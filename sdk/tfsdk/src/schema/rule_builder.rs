@@ -1,10 +1,10 @@
-//! Rules about the plan of an attribute, written as one expression with the rest.
+//! The builder methods and getters of an `Attribute`'s plan rules:
+//! `Attribute::string().computed().depends_on(["name"])`.
 
 use super::plan_rule::RareRules;
 use super::{Attribute, Change, PlanRule, ReplaceCondition, Text};
 use crate::PathExpression;
 
-/// Rules about the plan.
 impl Attribute {
     /// Adds a plan rule.
     #[must_use]
@@ -111,7 +111,6 @@ impl Attribute {
     }
 }
 
-/// Questions about the plan.
 impl Attribute {
     /// Whether it follows `rule`.
     pub fn follows(&self, rule: PlanRule) -> bool {

@@ -1,4 +1,4 @@
-//! Checks of configured values.
+//! The `Validator` trait, which checks config values, and its input.
 
 use crate::{AttributePath, Diagnostics, PathExpression, Value};
 use std::fmt::Debug;
@@ -53,19 +53,19 @@ pub enum WriteOnlySupport {
     Missing,
 }
 
-/// Configured attributes that an expression stands for.
+/// The attributes that some path expressions match, sorted by whether they are set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Configured {
     /// Attributes that have a value.
     pub(crate) set: Vec<AttributePath>,
-    /// What has none, in words.
+    /// The paths of those that are null or absent, for messages.
     pub(crate) unset: Vec<String>,
-    /// Attributes that may turn out either way.
+    /// Attributes that are unknown, and so may be set or null.
     pub(crate) undecided: Vec<AttributePath>,
 }
 
 impl Validation<'_> {
-    /// What is configured of the attributes that `expressions` stand for, without the own one.
+    /// Classifies the attributes that `expressions` match, except the one being validated.
     pub(crate) fn configured(&self, expressions: &[PathExpression]) -> Configured {
         let mut configured = Configured::default();
         for expression in expressions {
@@ -90,7 +90,7 @@ impl Validation<'_> {
         configured
     }
 
-    /// The same with the own attribute in front, unless the whole schema is validated.
+    /// As [`Self::configured`], with the validated attribute first, unless the whole schema is validated.
     pub(crate) fn configured_with_own(&self, expressions: &[PathExpression]) -> Configured {
         let mut all = Configured::default();
         if !self.path.is_root() {

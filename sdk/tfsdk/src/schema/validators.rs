@@ -32,7 +32,7 @@ pub use unique::Unique;
 use crate::path::ExpressionStep;
 use crate::{AttributePath, Diagnostics, PathExpression, Step};
 
-/// `least` to `most` of something, in words.
+/// Describes a range: "between 1 and 5 elements". `what` is the plural unit.
 fn limits(least: Option<&str>, most: Option<&str>, what: &str) -> String {
     let what = match what {
         "" => String::new(),
@@ -48,8 +48,8 @@ fn limits(least: Option<&str>, most: Option<&str>, what: &str) -> String {
     }
 }
 
-/// Adds the error that every validator gives.
-fn refuse(path: &AttributePath, wanted: &str, diagnostics: &mut Diagnostics) {
+/// Adds the standard "Invalid value" error.
+pub(crate) fn report_invalid(path: &AttributePath, wanted: &str, diagnostics: &mut Diagnostics) {
     diagnostics.attribute_error(
         path.clone(),
         "Invalid value",
@@ -57,7 +57,7 @@ fn refuse(path: &AttributePath, wanted: &str, diagnostics: &mut Diagnostics) {
     );
 }
 
-/// What expressions stand for, in words: neighbours by their name.
+/// Lists expressions for a message, siblings by their bare name.
 fn names(expressions: &[PathExpression]) -> String {
     let each: Vec<_> = expressions
         .iter()

@@ -1,4 +1,5 @@
-//! A time limit at work.
+//! The resolved timeout of one operation: its duration, the attribute that sets it, and the message when it is
+//! exceeded.
 
 use super::{NAME, Operation, Timeouts};
 use crate::schema::{Block, attribute_at};
@@ -26,14 +27,14 @@ impl From<Duration> for Limit {
 }
 
 impl Limit {
-    /// The limit of an operation with these values; none when the author has given no default.
+    /// The timeout that `values` configure, or else `default`. `None` if the provider has no default.
     pub(crate) fn of(
         default: Option<Duration>,
         operation: Operation,
         block: &Block,
         values: &Value,
     ) -> Option<Self> {
-        // Values that are no durations were refused in validation; states may be older.
+        // Validation rejects invalid durations, but an old state may have one.
         let timeouts = Timeouts::of(values).unwrap_or_default();
         let path = AttributePath::root()
             .attribute(NAME)
@@ -43,7 +44,7 @@ impl Limit {
         Some(limit)
     }
 
-    /// What to say about something that took longer; `how` is how it ended.
+    /// The message for an operation that exceeded the timeout. `how` says how it ended.
     pub(crate) fn overrun(&self, type_name: &str, doing: &str, how: &str) -> String {
         let length = crate::custom::Duration::from(self.duration);
         let retry = || " Check the result in the API before you try again.".to_owned();
@@ -53,12 +54,10 @@ impl Limit {
         format!("{type_name}: {doing} took longer than {length}, {how}{advice}")
     }
 
-    /// Runs `work` with this timeout. `what` completes the phrase "waited for":
-    /// `the disk to be attached`.
+    /// Runs `work` with this timeout. `what` completes the phrase "waited for": `the disk to be attached`.
     ///
     /// # Errors
-    /// The work was not done in time, its whole operation was not, or Terraform asked to stop. It
-    /// is dropped then, wherever it was.
+    /// This timeout or the operation's passed, or Terraform asked to stop. The work is then dropped.
     pub async fn run<T>(
         &self,
         context: &Context,

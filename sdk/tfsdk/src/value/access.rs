@@ -1,4 +1,4 @@
-//! Looking into values. All of it sees through the type that a value of type `any` brings.
+//! Accessors of `Value`. All of them look through the wrapper of a dynamic (`any`) value.
 
 use super::{Number, Value};
 use std::collections::BTreeMap;
@@ -116,9 +116,8 @@ impl Value {
         self.as_object()?.get(name)
     }
 
-    /// Whether both are certainly equal (`Some(true)`), certainly different (`Some(false)`), or it
-    /// depends on something unknown (`None`). The types that values of type `any` bring count, as
-    /// they do for Terraform.
+    /// Whether both are certainly equal (`Some(true)`), certainly different (`Some(false)`), or it depends on something
+    /// unknown (`None`). Dynamic values must also have the same type, as in Terraform.
     pub fn known_equal(&self, other: &Value) -> Option<bool> {
         match (self, other) {
             (Value::Unknown(known), other) | (other, Value::Unknown(known)) => {

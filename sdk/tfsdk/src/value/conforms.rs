@@ -1,4 +1,4 @@
-//! Whether a value is of a type.
+//! Checks that a `Value` has a given `Type`. The codecs share its errors.
 
 use super::type_json::TYPE_DEPTH;
 use super::{DEPTH, Type, Value, ValueError, Within};
@@ -31,7 +31,7 @@ impl Value {
     }
 }
 
-/// A value of another type than wanted.
+/// The error for a value of the wrong type.
 pub(crate) fn mismatch(value: &Value, wanted: &Type) -> ValueError {
     ValueError::new(format!(
         "{} is required, not {}",
@@ -65,7 +65,7 @@ pub(crate) fn check_length(given: usize, wanted: usize) -> Result<(), ValueError
     }
 }
 
-/// As deep as a value may be to be sent.
+/// `depth` is the nesting that is still allowed, as in the encoders.
 fn conforms(value: &Value, wanted: &Type, depth: usize) -> Result<(), ValueError> {
     let Some(depth) = depth.checked_sub(1) else {
         return Err(ValueError::new("the value is nested too deeply"));
@@ -75,7 +75,7 @@ fn conforms(value: &Value, wanted: &Type, depth: usize) -> Result<(), ValueError
         | (Value::Bool(_), Type::Bool)
         | (Value::Number(_), Type::Number)
         | (Value::String(_), Type::String) => Ok(()),
-        // Terraform would take it, but it could not be read back.
+        // Terraform would accept this type, but the provider could not decode it again.
         (Value::Dynamic(inner), Type::Dynamic) if inner.0.json_depth() > TYPE_DEPTH => {
             Err(ValueError::new("the value is nested too deeply"))
         }

@@ -1,4 +1,4 @@
-//! Making values.
+//! Constructors of `Value` and conversions from Rust types. They normalise strings and sort sets.
 
 use super::{Number, Refinement, Type, Value};
 use std::collections::BTreeMap;
@@ -13,8 +13,8 @@ pub(crate) fn normalized(text: String) -> String {
     }
 }
 
-/// Members by their names. Collecting into a map of this kind sorts, and the compiler writes that sort anew for each
-/// iterator that it meets, seven kilobytes in a provider's binary each time; this is its one place.
+/// Collects members into a map. Not generic, because `collect` compiles about 7 kB of sorting code for each iterator
+/// type.
 fn by_name(members: Vec<(String, Value)>) -> BTreeMap<String, Value> {
     members.into_iter().collect()
 }
@@ -62,8 +62,8 @@ impl Value {
         ))
     }
 
-    /// Restores what the constructors promise of values that were made without them: text in
-    /// normalisation form C, and sets that are sorted and hold no element twice.
+    /// Restores the invariants of a value built without the constructors: strings in normalisation form C, and sets
+    /// sorted without duplicates.
     pub(crate) fn normalize(&mut self) {
         match self {
             Self::String(text) => *text = normalized(std::mem::take(text)),
@@ -99,8 +99,8 @@ impl Value {
         Refinement::not_null().into()
     }
 
-    /// `value` for an attribute of type `any`, together with the type that it shows: lists become
-    /// tuples and maps objects, because their elements may differ.
+    /// Wraps `value` for an attribute of type `any`, inferring its type: lists become tuples and maps objects, because
+    /// their elements may differ.
     pub fn dynamic(value: Value) -> Self {
         match value {
             Value::Null | Value::Unknown(_) | Value::Dynamic(_) => value,
@@ -127,7 +127,7 @@ impl Value {
     }
 }
 
-/// An unknown value of which so much is known.
+/// An unknown value with these refinements.
 impl From<Refinement> for Value {
     fn from(known: Refinement) -> Self {
         Self::Unknown(Box::new(known))

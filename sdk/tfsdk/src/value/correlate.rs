@@ -1,8 +1,11 @@
-//! Finds which element of one collection continues which element of another.
+//! Matches the elements of two collections one to one, such as a planned set and the set after apply.
 //!
-//! A template is an element with unknowns where anything may stand. Candidates are hashed once for
-//! each shape of template, so that ten thousand elements cost ten thousand look-ups and not their
-//! square; what is inside their sets is looked up likewise.
+//! One side has templates: values in which an unknown is a wildcard. The other has candidates. A candidate fits a
+//! template if it is equal everywhere else: `{name = "a", id = "7"}` fits `{name = "a", id = unknown}`. A template's
+//! shape is the positions of its unknowns. Candidates are hashed once for each shape, so matching takes about linear
+//! time.
+//!
+//! `classes` finds which candidates fit, helped by `mask` and `features`; `matching` chooses the pairs.
 
 mod classes;
 mod features;
@@ -26,8 +29,7 @@ std::thread_local! {
     pub(crate) static PROJECTIONS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }
 
-/// Pairs of templates and candidates, found step by step. Each candidate is used once, and `None`
-/// among the templates fits nothing.
+/// A matching that is built in several passes. Each candidate is used once, and a `None` template fits nothing.
 pub(crate) struct Pairs {
     found: Vec<Option<usize>>,
     free: Vec<bool>,
@@ -53,17 +55,18 @@ impl Pairs {
         }
     }
 
-    /// Gives up the pairs that are not certain: `open` templates, which are nobody's pairs yet, may
-    /// want their candidates. Who loses one may want another's, which is not certain either then.
-    /// `choices` says of every template what it leaves open, and each of `sides` what fits what.
-    pub(crate) fn give_up(
+    /// Removes the pairs that may change once unknown config values are known; see [`Reserved`].
+    ///
+    /// `open` has the templates of the elements that are not wholly known, `choices` the shape of every template's
+    /// omitted computed attributes, and `sides` the templates and candidates of each comparison.
+    pub(crate) fn unpair_uncertain(
         &mut self,
         open: &[Option<Value>],
         choices: &[Value],
         sides: &[(&[Option<Value>], &[Value])],
     ) {
         if let Some((_, candidates)) = sides.last() {
-            Reserved::new(open, choices, candidates).give_up(&mut self.found, sides);
+            Reserved::new(open, choices, candidates).unpair(&mut self.found, sides);
         }
     }
 
@@ -77,14 +80,14 @@ impl Pairs {
         self.found.iter().all(Option::is_some) || !self.free.contains(&true)
     }
 
-    /// Pairs those at the same position, whatever they are.
+    /// Pairs the free templates and candidates at the same position, whether or not they fit.
     pub(crate) fn by_position_alone(&mut self) {
         for position in 0..self.found.len().min(self.free.len()) {
             self.pair(position, position);
         }
     }
 
-    /// Pairs those at the same position that fit.
+    /// Pairs each free template with the candidate at its position, if that fits.
     pub(crate) fn by_position(&mut self, templates: &[Option<Value>], candidates: &[Value]) {
         for (position, (template, candidate)) in templates.iter().zip(candidates).enumerate() {
             if self.found[position].is_none()
@@ -97,8 +100,8 @@ impl Pairs {
         }
     }
 
-    /// Pairs those that fit, wherever they are: as many as possible, and the templates that leave
-    /// the least open first.
+    /// Pairs as many templates as possible with fitting candidates at any position. Templates with fewer unknowns
+    /// choose first.
     pub(crate) fn by_value(&mut self, templates: &[Option<Value>], candidates: &[Value]) {
         if self.is_complete() {
             return;
@@ -136,25 +139,25 @@ impl Pairs {
     }
 }
 
-/// Whether the candidate is what the template says, unknowns apart.
+/// Whether the candidate equals the template wherever the template is known.
 pub(crate) fn fit(template: &Value, candidate: &Value) -> bool {
     project(template, candidate) == *template
 }
 
-/// Whether these can be the elements of the set that the template describes. Elements that are not
-/// wholly known may turn out equal to others.
+/// Whether a set of candidates fits a set of templates. Templates with unknowns may turn out equal, so several may fit
+/// one candidate.
 pub(crate) fn fit_set(templates: &[Value], candidates: &[Value]) -> bool {
     if templates.len() < candidates.len() {
         return false;
     }
     let wanted: Vec<_> = templates.iter().cloned().map(Some).collect();
     let found = correlate(&wanted, candidates);
-    let falls_together = |template: &Value| {
+    let may_merge = |template: &Value| {
         !template.is_wholly_known() && candidates.iter().any(|other| fit(template, other))
     };
     found.iter().flatten().count() == candidates.len()
         && templates
             .iter()
             .zip(&found)
-            .all(|(template, found)| found.is_some() || falls_together(template))
+            .all(|(template, found)| found.is_some() || may_merge(template))
 }

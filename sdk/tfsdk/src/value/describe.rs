@@ -1,9 +1,9 @@
-//! Short text for messages.
+//! Formats a value briefly for a diagnostic.
 
 use super::Value;
 use std::fmt::Write;
 
-/// How many characters of text and how much of a collection a message shows.
+/// The most characters shown of a string, and the length after which a collection is cut.
 const TEXT: usize = 60;
 const LENGTH: usize = 120;
 

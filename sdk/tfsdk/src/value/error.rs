@@ -1,4 +1,4 @@
-//! A value that is not what it should be.
+//! The error of converting, decoding or encoding a value, with the path of the part that is wrong.
 
 use crate::{AttributePath, Step};
 use std::fmt;
@@ -28,10 +28,9 @@ impl ValueError {
     }
 }
 
-/// Says where in the value around it a part was found wrong.
+/// Builds an error's path while it propagates out of nested values.
 pub(crate) trait Within {
-    /// The same result, with an error's path seen from the value around. Steps are made only when
-    /// something is wrong, so that reading costs nothing for them.
+    /// Prepends `step` to an error's path. Lazy, so that success allocates nothing.
     fn within(self, step: impl FnOnce() -> Step) -> Self;
 }
 

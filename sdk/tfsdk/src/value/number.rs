@@ -88,10 +88,10 @@ impl Number {
         Self::parse(&format!("{float:e}"))
     }
 
-    /// The decimal that a double on the wire stands for.
+    /// Converts a MessagePack double.
     ///
-    /// A double there is either an exact fraction (`3/1024`) or another program's rounded decimal
-    /// (`0.1`), and Terraform compares by decimal text. Few significant bits tell the first kind.
+    /// It is either an exact fraction (`3/1024`) or another program's rounded decimal (`0.1`), and Terraform compares
+    /// by decimal text. A short mantissa identifies an exact fraction.
     pub(crate) fn from_wire(float: f64) -> Result<Self, NumberError> {
         match fraction_bits(float) {
             Some((mantissa, places)) if mantissa < SHORT_MANTISSA => {
@@ -140,7 +140,7 @@ impl Number {
         Self((&self.0 + &other.0).normalized())
     }
 
-    /// The exact product, unless it is out of all proportion.
+    /// The exact product; `None` if it is too large to hold.
     pub(crate) fn times(&self, other: &Number) -> Option<Number> {
         let product = Self((&self.0 * &other.0).normalized());
         let (digits, scale) = product.0.as_bigint_and_scale();
@@ -169,7 +169,7 @@ impl Number {
         format!("{digits}e{}", -scale).parse().unwrap_or(f64::NAN)
     }
 
-    /// The whole number, if it is one and not out of all proportion.
+    /// The value as an integer; `None` for a fraction, or with 40 or more trailing zeros.
     fn to_whole(&self) -> Option<BigInt> {
         let (digits, scale) = self.0.as_bigint_and_scale();
         let zeros = u32::try_from(-scale).ok().filter(|zeros| *zeros < 40)?;

@@ -23,11 +23,10 @@ impl Value {
             })
     }
 
-    /// Replaces the part at `path`. A map gets a new key; all else must be there already. A set is
-    /// re-sorted.
+    /// Replaces the part at `path`. A map gets a new key; all else must be there already. A set is re-sorted.
     ///
     /// # Errors
-    /// When `path` leads nowhere; nothing is changed then.
+    /// `path` cannot be resolved; nothing is changed then.
     pub fn set_at(&mut self, path: &AttributePath, value: Value) -> Result<(), ValueError> {
         set_at(self, path.steps(), value)
     }

@@ -1,4 +1,5 @@
-//! What is known of an unknown value.
+//! Refinements: constraints on an unknown value, such as "not null" or a string prefix, which Terraform can use while
+//! it plans.
 
 use super::{Number, Value};
 
@@ -58,10 +59,10 @@ impl Refinement {
         }
     }
 
-    /// Checks that `value` keeps what was promised. Unknown values are not checked.
+    /// Checks that `value` satisfies the refinements. Unknown values are not checked.
     ///
     /// # Errors
-    /// The promise that is broken, in words that follow "the value".
+    /// The violated constraint, as a phrase that follows "the value".
     pub fn check(&self, value: &Value) -> Result<(), String> {
         match value.undynamic() {
             Value::Unknown(_) => return Ok(()),

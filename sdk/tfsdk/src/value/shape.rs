@@ -1,4 +1,4 @@
-//! What logs may show of a value: its shape. A value does not know whether it is a secret.
+//! Formats a value for logs and `Debug` with only its structure, since any value may be a secret.
 
 use super::Value;
 use std::fmt;
@@ -22,7 +22,7 @@ impl fmt::Debug for Shape<'_> {
             Value::String(_) => f.write_str("string"),
             Value::List(elements) => f.debug_list().entries(elements.iter().map(Shape)).finish(),
             Value::Set(elements) => f.debug_set().entries(elements.iter().map(Shape)).finish(),
-            // Its keys are the practitioner's.
+            // Map keys are user data, so they are not shown.
             Value::Map(members) => write!(f, "map of {}", members.len()),
             Value::Object(members) => {
                 let mut object = f.debug_struct("");

@@ -62,6 +62,16 @@ impl Type {
         }
     }
 
+    /// Whether the type contains a collection with `any` in its elements, which Terraform rejects.
+    pub(crate) fn has_dynamic_elements(&self) -> bool {
+        match self {
+            Self::Bool | Self::Number | Self::String | Self::Dynamic => false,
+            Self::List(element) | Self::Set(element) | Self::Map(element) => element.has_dynamic(),
+            Self::Tuple(elements) => elements.iter().any(Self::has_dynamic_elements),
+            Self::Object(members) => members.values().any(Self::has_dynamic_elements),
+        }
+    }
+
     /// What a value of this type is called in a message: `a list`.
     pub(crate) fn noun(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Going through all parts of a value.
+//! Visits or transforms every nested part of a value, with its path.
 
 use super::Value;
 use crate::{AttributePath, Step};
@@ -8,9 +8,9 @@ use std::convert::Infallible;
 /// Whether a walk descends into a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Walk {
-    /// Its elements and members too.
+    /// Descend into its elements and attributes.
     Into,
-    /// On to the next one.
+    /// Skip its contents.
     Past,
 }
 

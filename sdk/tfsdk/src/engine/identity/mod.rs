@@ -1,5 +1,5 @@
-//! The rules of resource identity: it has its schema's type, is there once there is an object,
-//! and stays what it was.
+//! Computes and checks the resource identity of each response. An identity must have its schema's type, must be set
+//! once the object exists, and must not change unless it is declared mutable.
 
 mod schema;
 mod upgrade;
@@ -12,17 +12,17 @@ use super::faults::Faults;
 use crate::identity::{ForImport, IdentitySchema, Stability};
 use crate::{AttributePath, Diagnostics, Value};
 
-/// An object's identity as a call finds it.
+/// The identity schema and the identity that a request carries.
 #[derive(Clone, Copy)]
-pub(crate) struct Identified<'a> {
-    /// `None` when the kind has no identity.
+pub(crate) struct RequestIdentity<'a> {
+    /// `None` if the resource type has no identity.
     pub(crate) schema: Option<&'a IdentitySchema>,
     /// As stored or planned; null when there is none.
     pub(crate) stored: &'a Value,
 }
 
-impl Identified<'_> {
-    /// What a kind without identity has.
+impl RequestIdentity<'_> {
+    /// For a resource type without identity.
     #[cfg(test)]
     pub(crate) fn none() -> Self {
         Self {
@@ -31,7 +31,7 @@ impl Identified<'_> {
         }
     }
 
-    /// What an answer starts from: unknown parts are for the provider to decide.
+    /// The initial identity of a response: the request's, or null if that is not wholly known.
     pub(super) fn planned(self) -> Value {
         if self.stored.is_wholly_known() {
             self.stored.clone()
@@ -43,10 +43,10 @@ impl Identified<'_> {
 
 const INVALID: &str = "The provider returned an invalid identity";
 
-/// The identity to store with `state`: the given one, or what the state shows.
+/// The identity to store with `state`: `given` by the provider, or else derived from the state.
 ///
-/// Checked unless the call failed anyway; after a failure what can be stored is kept.
-pub(super) fn settle(
+/// An invalid one is replaced by the request's, and reported unless the operation has already failed.
+pub(super) fn to_store(
     target: &Target<'_>,
     mut given: Value,
     state: &Value,
@@ -54,7 +54,7 @@ pub(super) fn settle(
 ) -> Value {
     given.normalize();
     let Some(schema) = target.identity.schema else {
-        diagnostics.extend(unwanted(target, &given));
+        diagnostics.extend(check_absent(target, &given));
         return Value::Null;
     };
     if state.is_null() {
@@ -63,8 +63,8 @@ pub(super) fn settle(
     let stored = target.identity.stored;
     let unset = given.is_null() || (schema.stability == Stability::Mutable && given == *stored);
     let given = match schema.of_state(state) {
-        Some(shown) if unset => shown,
-        Some(shown) => filled(given, &shown),
+        Some(derived) if unset => derived,
+        Some(derived) => fill_nulls(given, &derived),
         None => given,
     };
     let faults = check(target, schema, &given, stored);
@@ -77,11 +77,11 @@ pub(super) fn settle(
     target.identity.planned()
 }
 
-/// An import by identity leaves out what is optional; the read supplies it.
-fn filled(mut given: Value, shown: &Value) -> Value {
+/// Fills the null attributes of `given` from the derived identity: an import by identity may omit optional ones.
+fn fill_nulls(mut given: Value, derived: &Value) -> Value {
     for (name, value) in given.as_object_mut().into_iter().flatten() {
         if value.is_null() {
-            *value = shown.attribute(name).cloned().unwrap_or_default();
+            *value = derived.attribute(name).cloned().unwrap_or_default();
         }
     }
     given
@@ -95,7 +95,7 @@ pub(super) fn plan(
     diagnostics: &mut Diagnostics,
 ) -> Value {
     let Some(schema) = target.identity.schema else {
-        diagnostics.extend(unwanted(target, &given));
+        diagnostics.extend(check_absent(target, &given));
         return Value::Null;
     };
     if given.is_null() {
@@ -103,7 +103,7 @@ pub(super) fn plan(
     }
     let follows = schema.stability == Stability::Mutable && given == *target.identity.stored;
     let given = match schema.of_state(planned) {
-        Some(shown) if follows && schema.knows(planned) => shown,
+        Some(derived) if follows && schema.is_known_in(planned) => derived,
         _ => given,
     };
     let mut faults = Faults::new(target.type_name, INVALID);
@@ -122,14 +122,14 @@ pub(super) fn plan(
 }
 
 /// The identity of an object that is being imported, as far as it is known before the read.
-pub(super) fn start(
+pub(super) fn for_import(
     target: &Target<'_>,
     given: Value,
     state: &Value,
     diagnostics: &mut Diagnostics,
 ) -> Value {
     let Some(schema) = target.identity.schema else {
-        diagnostics.extend(unwanted(target, &given));
+        diagnostics.extend(check_absent(target, &given));
         return Value::Null;
     };
     if given.is_null() {
@@ -173,22 +173,26 @@ pub(super) fn check_import(target: &Target<'_>, given: &Value) -> Diagnostics {
     diagnostics
 }
 
-/// A complete identity that is no other than before.
+/// Checks that the identity is complete and, if one is stored, unchanged.
 fn check(
     target: &Target<'_>,
     schema: &IdentitySchema,
     given: &Value,
     stored: &Value,
 ) -> Diagnostics {
-    let mut faults = complete(target.type_name, schema, given);
+    let mut faults = check_complete(target.type_name, schema, given);
     if !faults.has_errors() && !stored.is_null() {
         faults.extend(check_stable(target, schema, given));
     }
     faults
 }
 
-/// Checks that an identity is of its schema's type, and that it is known and there.
-pub(super) fn complete(type_name: &str, schema: &IdentitySchema, given: &Value) -> Diagnostics {
+/// Checks that an identity is set, wholly known and of its schema's type.
+pub(super) fn check_complete(
+    type_name: &str,
+    schema: &IdentitySchema,
+    given: &Value,
+) -> Diagnostics {
     let mut faults = Faults::new(type_name, INVALID);
     let root = AttributePath::root;
     if given
@@ -209,7 +213,7 @@ pub(super) fn complete(type_name: &str, schema: &IdentitySchema, given: &Value) 
     faults.diagnostics
 }
 
-/// Parts that were null may be filled in: an import gives no more than it must.
+/// Checks that an immutable identity is unchanged. Null attributes may be filled in, since an import may omit them.
 fn check_stable(target: &Target<'_>, schema: &IdentitySchema, given: &Value) -> Diagnostics {
     let mut faults = Faults::new(target.type_name, "The identity of the object has changed");
     if schema.stability == Stability::Mutable {
@@ -234,7 +238,7 @@ fn check_stable(target: &Target<'_>, schema: &IdentitySchema, given: &Value) -> 
     faults.diagnostics
 }
 
-fn unwanted(target: &Target<'_>, given: &Value) -> Diagnostics {
+fn check_absent(target: &Target<'_>, given: &Value) -> Diagnostics {
     let mut faults = Faults::new(target.type_name, INVALID);
     if !given.is_null() {
         let what =

@@ -1,10 +1,10 @@
-//! What Terraform accepts as an identity schema.
+//! Checks a resource's identity schema against Terraform's rules, when the registry first builds it.
 
 use crate::engine::faults::Faults;
 use crate::identity::IdentitySchema;
 use crate::{AttributePath, Diagnostics, Type};
 
-/// Checks an identity schema against what Terraform accepts.
+/// Checks the version, and the names and types of the attributes.
 pub(crate) fn check_schema(owner: &str, schema: &IdentitySchema) -> Diagnostics {
     let mut faults = Faults::new(owner, "The provider has an invalid identity schema");
     let mut fault = |what: String| faults.at_path(AttributePath::root(), what);

@@ -1,14 +1,14 @@
-//! Brings stored identities up to date.
+//! Upgrades a stored identity to the current identity schema, for `UpgradeResourceIdentity`.
 
 use crate::engine::{Target, guard};
 use crate::resource::{UpgradeIdentityRequest, UpgradeIdentityResponse};
 use crate::value::json::{Members, decode};
 use crate::{Diagnostics, Value};
 
-/// Brings a stored identity up to date, one version after the other.
+/// Calls `Resource::upgrade_identity` for one version after the other.
 ///
 /// # Errors
-/// An identity that cannot be read, or that the author's code does not bring up to date.
+/// The identity cannot be decoded, or the provider does not upgrade it.
 pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,

@@ -1,4 +1,4 @@
-//! All functions by name, with signatures built once and when first asked for.
+//! Holds a provider's functions by name. Each signature is built and checked on first use.
 
 use crate::Diagnostics;
 use crate::engine::call_function::check_signature;
@@ -13,8 +13,7 @@ type Entry = (Box<dyn Function>, OnceLock<Result<Signature, Diagnostics>>);
 /// All functions of a provider.
 pub(crate) struct Functions {
     all: BTreeMap<String, Entry>,
-    /// Names that more than one function claims.
-    twice: BTreeSet<String>,
+    duplicates: BTreeSet<String>,
 }
 
 impl Functions {
@@ -23,7 +22,7 @@ impl Functions {
         faults: &mut Diagnostics,
     ) -> Self {
         let mut all = BTreeMap::new();
-        let mut twice = BTreeSet::new();
+        let mut duplicates = BTreeSet::new();
         let doing = "listing its functions";
         let named = guard::run_now("provider", doing, || {
             let functions = functions().into_iter();
@@ -36,16 +35,16 @@ impl Functions {
                     slot.insert((function, OnceLock::new()));
                 }
                 Slot::Occupied(slot) => {
-                    twice.insert(slot.key().clone());
+                    duplicates.insert(slot.key().clone());
                 }
             }
         }
-        Self { all, twice }
+        Self { all, duplicates }
     }
 
-    /// What is wrong with the functions taken together.
+    /// An error for each duplicate name.
     pub(crate) fn faults(&self) -> Diagnostics {
-        super::kinds::twice("function", &self.twice)
+        super::kinds::duplicates("function", &self.duplicates)
     }
 
     /// All names, sorted.

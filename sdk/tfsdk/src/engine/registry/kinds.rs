@@ -1,4 +1,5 @@
-//! All kinds of one sort, by name: schemas built when first asked for, instances made for each call.
+//! Holds a provider's types of one category (resource types, data sources, actions...) by name. Each such type is a
+//! "kind". Its schema is built and checked on first use, and an instance is created for each RPC.
 
 use super::slot::Slot;
 use crate::engine::faults::BUG;
@@ -14,14 +15,14 @@ use std::sync::{Arc, OnceLock};
 
 const BUILDING: &str = "building its schema";
 
-/// A schema that was found good, and the type of its values.
+/// A validated schema, and the type of its values.
 pub(crate) struct Checked {
     pub(crate) schema: Schema,
     pub(crate) value_type: Type,
 }
 
 impl Checked {
-    /// With the type of its values.
+    /// Derives the value type from the schema.
     pub(crate) fn new(schema: Schema) -> Self {
         Self {
             value_type: implied_type(&schema.block),
@@ -30,26 +31,27 @@ impl Checked {
     }
 }
 
-/// A schema, once it was built.
+/// A lazily built schema, or the errors from building it.
 pub(super) type Cell = OnceLock<Result<Checked, Diagnostics>>;
 
-/// What an author says about one kind, whatever the provider's data.
-trait Author<I: ?Sized>: Send + Sync {
+/// A `ResourceType`, `DataSourceType` or the like, with the type of the provider's data erased. `I` is the instance
+/// trait.
+trait Factory<I: ?Sized>: Send + Sync {
     fn schema(&self) -> Schema;
     fn can_rebuild_schema(&self) -> bool;
     fn identity_schema(&self) -> Option<IdentitySchema>;
     fn instance(&self) -> Box<I>;
 }
 
-/// An author's kind with where the provider's data will be.
+/// A kind with the shared slot from which its instances get the provider's data.
 struct Bound<T: ?Sized, I: ?Sized, Data> {
     kind: Box<T>,
     data: Slot<Data>,
-    how: Calls<T, I, Data>,
+    methods: Methods<T, I, Data>,
 }
 
-/// Which methods of an author's kind do what.
-pub(super) struct Calls<T: ?Sized, I: ?Sized, Data> {
+/// Accessors for the methods of `T`, since the traits of the categories share no supertrait.
+pub(super) struct Methods<T: ?Sized, I: ?Sized, Data> {
     pub(super) name: fn(&T) -> &str,
     pub(super) schema: fn(&T) -> Schema,
     pub(super) can_rebuild_schema: fn(&T) -> bool,
@@ -57,71 +59,70 @@ pub(super) struct Calls<T: ?Sized, I: ?Sized, Data> {
     pub(super) instance: fn(&T, Option<Arc<Data>>) -> Box<I>,
 }
 
-impl<T: ?Sized, I: ?Sized, Data> Clone for Calls<T, I, Data> {
+impl<T: ?Sized, I: ?Sized, Data> Clone for Methods<T, I, Data> {
     fn clone(&self) -> Self {
         *self
     }
 }
 
-impl<T: ?Sized, I: ?Sized, Data> Copy for Calls<T, I, Data> {}
+impl<T: ?Sized, I: ?Sized, Data> Copy for Methods<T, I, Data> {}
 
-impl<T, I, Data> Author<I> for Bound<T, I, Data>
+impl<T, I, Data> Factory<I> for Bound<T, I, Data>
 where
     T: ?Sized + Send + Sync,
     I: ?Sized,
     Data: Send + Sync,
 {
     fn schema(&self) -> Schema {
-        (self.how.schema)(&self.kind)
+        (self.methods.schema)(&self.kind)
     }
 
     fn can_rebuild_schema(&self) -> bool {
-        (self.how.can_rebuild_schema)(&self.kind)
+        (self.methods.can_rebuild_schema)(&self.kind)
     }
 
     fn identity_schema(&self) -> Option<IdentitySchema> {
-        (self.how.identity_schema)(&self.kind)
+        (self.methods.identity_schema)(&self.kind)
     }
 
     fn instance(&self) -> Box<I> {
-        (self.how.instance)(&self.kind, self.data.get())
+        (self.methods.instance)(&self.kind, self.data.get())
     }
 }
 
 struct Kind<I: ?Sized> {
-    author: Box<dyn Author<I>>,
+    factory: Box<dyn Factory<I>>,
     schema: Cell,
     identity: OnceLock<Result<Option<IdentitySchema>, Diagnostics>>,
 }
 
-/// All kinds of one sort.
+/// All kinds of one category, such as all resource types.
 pub(crate) struct Kinds<I: ?Sized> {
-    sort: SchemaKind,
+    category: SchemaKind,
     all: BTreeMap<String, Kind<I>>,
-    /// Names that more than one kind claims.
-    twice: BTreeSet<String>,
+    duplicates: BTreeSet<String>,
 }
 
 impl<I: ?Sized + 'static> Kinds<I> {
     pub(super) fn new<T, Data>(
-        sort: SchemaKind,
+        category: SchemaKind,
         kinds: Result<Vec<Box<T>>, Diagnostics>,
         faults: &mut Diagnostics,
         data: &Slot<Data>,
-        how: Calls<T, I, Data>,
+        methods: Methods<T, I, Data>,
     ) -> Self
     where
         T: ?Sized + Send + Sync + 'static,
         Data: Send + Sync + 'static,
     {
-        // Inserted one by one: collecting would compile a sort for each sort of kind.
+        // Inserted one by one: `collect` would compile a sorting routine for each category.
         let mut all = BTreeMap::new();
-        let mut twice = BTreeSet::new();
+        let mut duplicates = BTreeSet::new();
         let named = kinds.and_then(|kinds| {
-            listed(sort, || {
+            list_guarded(category, || {
                 let mut named = Vec::new();
                 for kind in kinds {
-                    named.push(((how.name)(&kind).to_owned(), kind));
+                    named.push(((methods.name)(&kind).to_owned(), kind));
                 }
                 named
             })
@@ -129,7 +130,11 @@ impl<I: ?Sized + 'static> Kinds<I> {
         for (name, kind) in faults.accept(named).unwrap_or_default() {
             let data = data.clone();
             let kind = Kind {
-                author: Box::new(Bound { kind, data, how }) as Box<dyn Author<I>>,
+                factory: Box::new(Bound {
+                    kind,
+                    data,
+                    methods,
+                }) as Box<dyn Factory<I>>,
                 schema: Cell::new(),
                 identity: OnceLock::new(),
             };
@@ -138,16 +143,20 @@ impl<I: ?Sized + 'static> Kinds<I> {
                     slot.insert(kind);
                 }
                 Entry::Occupied(slot) => {
-                    twice.insert(slot.key().clone());
+                    duplicates.insert(slot.key().clone());
                 }
             }
         }
-        Self { sort, all, twice }
+        Self {
+            category,
+            all,
+            duplicates,
+        }
     }
 
-    /// What is wrong with the kinds taken together.
+    /// An error for each duplicate name.
     pub(crate) fn faults(&self) -> Diagnostics {
-        twice(self.noun(), &self.twice)
+        duplicates(self.noun(), &self.duplicates)
     }
 
     /// All names, sorted.
@@ -164,10 +173,13 @@ impl<I: ?Sized + 'static> Kinds<I> {
     pub(crate) fn schema(&self, name: &str) -> Result<&Checked, Diagnostics> {
         let kind = self.kind(name)?;
         let owner = format!("{} {name}", self.noun());
-        built(&kind.schema, &owner, self.sort, || kind.author.schema())
+        get_or_build(&kind.schema, &owner, self.category, || {
+            kind.factory.schema()
+        })
     }
 
-    /// The schema of a kind that may never be used: it is kept only if it cannot be built again.
+    /// Applies `look` to a kind's schema, without caching the schema if it can be rebuilt: most kinds are never used in
+    /// a run.
     pub(crate) fn with_schema<T>(
         &self,
         name: &str,
@@ -175,9 +187,11 @@ impl<I: ?Sized + 'static> Kinds<I> {
     ) -> Result<T, Diagnostics> {
         let kind = self.kind(name)?;
         let owner = format!("{} {name}", self.noun());
-        let can_rebuild = || kind.author.can_rebuild_schema();
+        let can_rebuild = || kind.factory.can_rebuild_schema();
         if kind.schema.get().is_none() && guard::run_now(&owner, BUILDING, can_rebuild)? {
-            return Ok(look(&valid(&owner, self.sort, || kind.author.schema())?));
+            return Ok(look(&build_checked(&owner, self.category, || {
+                kind.factory.schema()
+            })?));
         }
         Ok(look(&self.schema(name)?.schema))
     }
@@ -190,7 +204,7 @@ impl<I: ?Sized + 'static> Kinds<I> {
         let kind = self.kind(name)?;
         let outcome = kind.identity.get_or_init(|| {
             let owner = format!("{} {name}", self.noun());
-            let build = || kind.author.identity_schema();
+            let build = || kind.factory.identity_schema();
             let schema = guard::run_now(&owner, "building its identity schema", build)?;
             if let Some(schema) = &schema {
                 let faults = identity::check_schema(&owner, schema);
@@ -203,10 +217,10 @@ impl<I: ?Sized + 'static> Kinds<I> {
         outcome.as_ref().map(Option::as_ref).map_err(Clone::clone)
     }
 
-    /// What acts on instances of one kind, with the provider's data if there is any yet.
+    /// Creates an instance of a kind, with the provider's data if it is configured.
     pub(crate) fn instance(&self, name: &str) -> Result<Owned<I>, Diagnostics> {
         let kind = self.kind(name)?;
-        guard::run_now(name, "starting", || kind.author.instance()).map(Owned::new)
+        guard::run_now(name, "starting", || kind.factory.instance()).map(Owned::new)
     }
 
     fn kind(&self, name: &str) -> Result<&Kind<I>, Diagnostics> {
@@ -220,21 +234,24 @@ impl<I: ?Sized + 'static> Kinds<I> {
     }
 
     fn noun(&self) -> &'static str {
-        self.sort.noun()
+        self.category.noun()
     }
 }
 
-/// What an author's code makes while it tells which kinds of one sort there are.
+/// Runs the provider's code that lists the kinds of one category.
 ///
 /// # Errors
 /// It panicked.
-pub(super) fn listed<T>(sort: SchemaKind, list: impl FnOnce() -> T) -> Result<T, Diagnostics> {
-    let doing = format!("listing each {} that it supports", sort.noun());
+pub(super) fn list_guarded<T>(
+    category: SchemaKind,
+    list: impl FnOnce() -> T,
+) -> Result<T, Diagnostics> {
+    let doing = format!("listing each {} that it supports", category.noun());
     guard::run_now("provider", &doing, list)
 }
 
-/// Terraform would see one of them only.
-pub(super) fn twice(noun: &str, names: &BTreeSet<String>) -> Diagnostics {
+/// Reports duplicate names, of which Terraform would see only one.
+pub(super) fn duplicates(noun: &str, names: &BTreeSet<String>) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for name in names {
         diagnostics.error(
@@ -245,24 +262,24 @@ pub(super) fn twice(noun: &str, names: &BTreeSet<String>) -> Diagnostics {
     diagnostics
 }
 
-/// The schema in `cell`, built and checked by the first who asks.
-pub(super) fn built<'a>(
+/// Returns the schema in `cell`, building and checking it on first use.
+pub(super) fn get_or_build<'a>(
     cell: &'a Cell,
     owner: &str,
-    sort: SchemaKind,
+    category: SchemaKind,
     build: impl FnOnce() -> Schema,
 ) -> Result<&'a Checked, Diagnostics> {
-    let outcome = cell.get_or_init(|| valid(owner, sort, build).map(Checked::new));
+    let outcome = cell.get_or_init(|| build_checked(owner, category, build).map(Checked::new));
     outcome.as_ref().map_err(Clone::clone)
 }
 
-fn valid(
+fn build_checked(
     owner: &str,
-    sort: SchemaKind,
+    category: SchemaKind,
     build: impl FnOnce() -> Schema,
 ) -> Result<Schema, Diagnostics> {
     let schema = guard::run_now(owner, BUILDING, build)?;
-    let faults = check(owner, sort, &schema);
+    let faults = check(owner, category, &schema);
     if faults.has_errors() {
         return Err(faults);
     }

@@ -1,15 +1,16 @@
-//! What a provider offers, by name, and how far it has come with its configuration.
+//! Holds a provider's resource types, data sources, functions and so on by name, and whether the provider is
+//! configured. Every RPC looks up its target here.
 
+mod dyn_provider;
+mod empty_provider;
 mod functions;
 mod kinds;
-mod nothing;
-mod owner;
 mod slot;
-mod standing;
+mod status;
 
 pub(crate) use functions::Functions;
 pub(crate) use kinds::{Checked, Kinds};
-pub(crate) use standing::Standing;
+pub(crate) use status::ProviderStatus;
 
 use super::list::no_identity;
 use super::state_stores::Configured;
@@ -22,17 +23,17 @@ use crate::resource::Resource;
 use crate::schema::check::SchemaKind;
 use crate::state_store::StateStore;
 use crate::{Context, Diagnostics, Value};
-use kinds::{Calls, listed};
-use nothing::Nothing;
-use owner::{Of, Owner};
+use dyn_provider::{DynProvider, ProviderAdapter};
+use empty_provider::EmptyProvider;
+use kinds::{Methods, list_guarded};
 use slot::Slot;
-use standing::Standings;
+use status::SharedStatus;
 use std::sync::Arc;
 
-/// All that one provider offers.
+/// Everything that one provider implements.
 pub(crate) struct Registry {
-    provider: Box<dyn Owner>,
-    standing: Standings,
+    provider: Box<dyn DynProvider>,
+    status: SharedStatus,
     pub(crate) resources: Kinds<dyn Resource>,
     pub(crate) data_sources: Kinds<dyn DataSource>,
     pub(crate) ephemeral_resources: Kinds<dyn EphemeralResource>,
@@ -41,7 +42,7 @@ pub(crate) struct Registry {
     pub(crate) state_stores: Kinds<dyn StateStore>,
     pub(crate) configured_stores: Configured,
     pub(crate) functions: Functions,
-    /// What went wrong while the provider said what it offers.
+    /// Errors from constructing the provider or listing its types.
     faults: Diagnostics,
 }
 
@@ -52,10 +53,10 @@ impl Registry {
         let mut registry = Self {
             resources: Kinds::new(
                 SchemaKind::Resource,
-                listed(SchemaKind::Resource, || provider.resource_types()),
+                list_guarded(SchemaKind::Resource, || provider.resource_types()),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |kind| kind.can_rebuild_schema(),
@@ -65,10 +66,10 @@ impl Registry {
             ),
             data_sources: Kinds::new(
                 SchemaKind::DataSource,
-                listed(SchemaKind::DataSource, || provider.data_source_types()),
+                list_guarded(SchemaKind::DataSource, || provider.data_source_types()),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |kind| kind.can_rebuild_schema(),
@@ -78,12 +79,12 @@ impl Registry {
             ),
             ephemeral_resources: Kinds::new(
                 SchemaKind::EphemeralResource,
-                listed(SchemaKind::EphemeralResource, || {
+                list_guarded(SchemaKind::EphemeralResource, || {
                     provider.ephemeral_resource_types()
                 }),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |_| false,
@@ -93,10 +94,10 @@ impl Registry {
             ),
             list_resources: Kinds::new(
                 SchemaKind::ListResource,
-                listed(SchemaKind::ListResource, || provider.list_resource_types()),
+                list_guarded(SchemaKind::ListResource, || provider.list_resource_types()),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |_| false,
@@ -106,10 +107,10 @@ impl Registry {
             ),
             actions: Kinds::new(
                 SchemaKind::Action,
-                listed(SchemaKind::Action, || provider.action_types()),
+                list_guarded(SchemaKind::Action, || provider.action_types()),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |_| false,
@@ -119,10 +120,10 @@ impl Registry {
             ),
             state_stores: Kinds::new(
                 SchemaKind::StateStore,
-                listed(SchemaKind::StateStore, || provider.state_store_types()),
+                list_guarded(SchemaKind::StateStore, || provider.state_store_types()),
                 &mut faults,
                 &data,
-                Calls {
+                Methods {
                     name: |kind| kind.type_name(),
                     schema: |kind| kind.schema(),
                     can_rebuild_schema: |_| false,
@@ -131,8 +132,8 @@ impl Registry {
                 },
             ),
             functions: Functions::new(|| provider.functions(), &mut faults),
-            provider: Box::new(Of::new(provider, data)),
-            standing: Standings::default(),
+            provider: Box::new(ProviderAdapter::new(provider, data)),
+            status: SharedStatus::default(),
             configured_stores: Configured::default(),
             faults: Diagnostics::new(),
         };
@@ -140,14 +141,14 @@ impl Registry {
         registry
     }
 
-    /// What is left of a provider that could not even be made.
+    /// An empty registry for a provider whose constructor failed. [`Self::started`] returns `why`.
     pub(crate) fn broken(why: Diagnostics) -> Self {
-        let mut registry = Self::new(Arc::new(Nothing));
+        let mut registry = Self::new(Arc::new(EmptyProvider));
         registry.faults = why;
         registry
     }
 
-    /// Whether the provider could say what it offers.
+    /// Fails if constructing the provider or listing its types failed.
     pub(crate) fn started(&self) -> Result<(), Diagnostics> {
         if self.faults.has_errors() {
             Err(self.faults.clone())
@@ -156,12 +157,12 @@ impl Registry {
         }
     }
 
-    /// What a `provider` block may hold.
+    /// The schema of the `provider` block.
     pub(crate) fn provider_schema(&self) -> Result<&Checked, Diagnostics> {
         self.provider.schema()
     }
 
-    /// What a `provider_meta` block may hold.
+    /// The schema of the `provider_meta` block.
     pub(crate) fn meta_schema(&self) -> Result<Option<&Checked>, Diagnostics> {
         self.provider.meta_schema()
     }
@@ -178,22 +179,22 @@ impl Registry {
         config: &Value,
         version: &str,
     ) -> Diagnostics {
-        let (standing, diagnostics) = self.provider.configure(context, config, version).await;
-        self.standing.set(standing);
+        let (status, diagnostics) = self.provider.configure(context, config, version).await;
+        self.status.set(status);
         diagnostics
     }
 
-    /// Whether the provider is configured, and what stands for it otherwise.
-    pub(crate) fn standing(&self) -> Standing {
-        self.standing.get()
+    /// Whether the provider is configured, and why not.
+    pub(crate) fn status(&self) -> ProviderStatus {
+        self.status.get()
     }
 
-    /// Refuses calls that need the configured provider while there is none.
+    /// Fails unless the provider is configured.
     pub(crate) fn need_configured(&self) -> Result<(), Diagnostics> {
-        self.standing().refuse()
+        self.status().require_ready()
     }
 
-    /// Checks that a list resource finds objects that can be told apart.
+    /// Checks that a list resource's results can have an identity.
     ///
     /// # Errors
     /// There is no managed resource type of the name, or it has no identity.

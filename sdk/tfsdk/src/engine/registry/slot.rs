@@ -1,8 +1,8 @@
-//! Where the configured provider's data is, once there is any.
+//! Shares the data that `Provider::configure` returns with the resource types, which are registered earlier.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
-/// A place for data. Clones share it.
+/// Empty until the provider is configured. Clones share the content.
 pub(super) struct Slot<Data> {
     data: Arc<RwLock<Option<Arc<Data>>>>,
 }

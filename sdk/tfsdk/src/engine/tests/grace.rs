@@ -2,8 +2,8 @@
 
 use super::toy::{object, schema, text};
 use crate::engine::Target;
-use crate::engine::create::{Applied, CreateOrder, create};
-use crate::engine::identity::Identified;
+use crate::engine::create::{Applied, CreateInput, create};
+use crate::engine::identity::RequestIdentity;
 use crate::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ReadRequest, ReadResponse,
     Resource, UpdateRequest, UpdateResponse,
@@ -107,9 +107,9 @@ async fn build(manner: Manner, context: &Context) -> (Applied, u64) {
         value_type: &implied_type(&schema.block),
         resource: &Author(manner),
         context,
-        identity: Identified::none(),
+        identity: RequestIdentity::none(),
     };
-    let order = CreateOrder {
+    let order = CreateInput {
         config: object([("id", Value::Null)]),
         planned: object([("id", Value::unknown())]),
         private: PrivateState::new(),

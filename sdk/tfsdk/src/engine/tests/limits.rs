@@ -3,14 +3,14 @@
 use super::toy::{object, schema, text};
 use crate::data_source::{DataSource, ReadDataSourceRequest, ReadDataSourceResponse};
 use crate::engine::Target;
-use crate::engine::create::{CreateOrder, create};
+use crate::engine::create::{CreateInput, create};
 use crate::engine::delete::delete;
-use crate::engine::identity::Identified;
-use crate::engine::patience::GRACE;
+use crate::engine::identity::RequestIdentity;
 use crate::engine::read::read;
 use crate::engine::read_data_source::read_data_source;
 use crate::engine::registry::Checked;
-use crate::engine::update::{UpdateOrder, update};
+use crate::engine::supervisor::GRACE;
+use crate::engine::update::{UpdateInput, update};
 use crate::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ReadRequest, ReadResponse,
     Resource, UpdateRequest, UpdateResponse,
@@ -95,14 +95,14 @@ fn target<'a>(schema: &'a Schema, context: &'a Context) -> Target<'a> {
         value_type: VALUE_TYPE.get_or_init(|| implied_type(&schema.block)),
         resource: &Slow,
         context,
-        identity: Identified::none(),
+        identity: RequestIdentity::none(),
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_create_that_takes_too_long_keeps_what_it_recorded() {
     let (schema, context, started) = (slow_thing(), Context::default(), Instant::now());
-    let order = CreateOrder {
+    let order = CreateInput {
         config: value(Value::Null),
         planned: value(Value::unknown()),
         private: PrivateState::new(),
@@ -140,7 +140,7 @@ async fn a_read_that_takes_too_long_keeps_the_state() {
 async fn updates_and_deletes_have_the_authors_limit_by_default() {
     let (schema, context, started) = (slow_thing(), Context::default(), Instant::now());
     let prior = value(Value::from("x"));
-    let order = UpdateOrder {
+    let order = UpdateInput {
         config: value(Value::Null),
         prior: prior.clone(),
         planned: prior.clone(),

@@ -1,10 +1,10 @@
 //! A resource whose behaviour each test chooses.
 
 use crate::engine::Target;
-use crate::engine::create::{Applied, CreateOrder, create};
-use crate::engine::plan::{PlanAnswer, PlanRequest, plan};
+use crate::engine::create::{Applied, CreateInput, create};
+use crate::engine::plan::{PlanRequest, PlanResponse, plan};
 use crate::engine::read::read;
-use crate::engine::update::{UpdateOrder, update};
+use crate::engine::update::{UpdateInput, update};
 use crate::engine::validate;
 use crate::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ModifyPlanRequest,
@@ -137,11 +137,11 @@ impl<'a> Run<'a> {
             value_type: &self.value_type,
             resource: &self.toy,
             context: &self.context,
-            identity: crate::engine::identity::Identified::none(),
+            identity: crate::engine::identity::RequestIdentity::none(),
         }
     }
 
-    pub(super) fn plan(&self, config: Value, prior: Value) -> PlanAnswer {
+    pub(super) fn plan(&self, config: Value, prior: Value) -> PlanResponse {
         let request = PlanRequest {
             config,
             prior,
@@ -171,7 +171,7 @@ impl<'a> Run<'a> {
     }
 
     pub(super) fn create(&self, planned: Value) -> Applied {
-        let order = CreateOrder {
+        let order = CreateInput {
             config: planned.clone(),
             planned,
             private: PrivateState::new(),
@@ -180,7 +180,7 @@ impl<'a> Run<'a> {
     }
 
     pub(super) fn update(&self, planned: Value, prior: Value) -> Applied {
-        let order = UpdateOrder {
+        let order = UpdateInput {
             config: planned.clone(),
             prior,
             planned,

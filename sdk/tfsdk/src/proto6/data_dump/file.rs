@@ -1,11 +1,11 @@
-//! Files of the dump: for their owner only, and never in place of another.
+//! Creates the files of the protocol data dump: readable by their owner only, and never overwriting a file.
 
 use std::fs::{DirBuilder, OpenOptions};
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-const MOST_AT_ONCE: u32 = 1000;
+const MAX_NAME_ATTEMPTS: u32 = 1000;
 
 /// Writes `{milliseconds}_{name}.{extension}`, with a number before the dot where there is such a
 /// file already.
@@ -13,7 +13,7 @@ pub(super) fn write(folder: &Path, name: &str, extension: &str, bytes: &[u8]) ->
     directory().create(folder)?;
     let since = SystemTime::now().duration_since(UNIX_EPOCH);
     let milliseconds = since.unwrap_or_default().as_millis();
-    for number in 1..MOST_AT_ONCE {
+    for number in 1..MAX_NAME_ATTEMPTS {
         let number = match number {
             1 => String::new(),
             number => format!("-{number}"),

@@ -1,26 +1,31 @@
-//! The rules of one attribute, which may contradict each other.
+//! Checks one attribute of a schema for contradictory settings, such as write-only and computed, and for types that
+//! Terraform rejects.
 
-use super::block::Place;
-use super::{Report, SchemaKind, join, name, planning};
+use super::{Enclosing, Report, SchemaKind, join, name, planning};
 use crate::Type;
 use crate::schema::members::Members;
 use crate::schema::{Attribute, AttributeKind, DefaultValue, NestingMode, PlanRule, Presence};
 
 /// Checks an attribute and those nested in it.
-pub(super) fn check(report: &mut Report<'_>, path: &str, attribute: &Attribute, place: Place) {
+pub(super) fn check(
+    report: &mut Report<'_>,
+    path: &str,
+    attribute: &Attribute,
+    enclosing: Enclosing,
+) {
     check_rules(report, path, attribute);
-    check_write_only(report, path, attribute, place);
+    check_write_only(report, path, attribute, enclosing);
     match &attribute.kind {
-        AttributeKind::Type(plain) => check_type(report, path, plain, place),
+        AttributeKind::Type(plain) => check_type(report, path, plain, enclosing),
         AttributeKind::Nested(mode, attributes) => {
-            let inside = Place {
-                in_set: place.in_set || *mode == NestingMode::Set,
-                in_write_only: place.in_write_only || attribute.write_only,
+            let inside = Enclosing {
+                in_set: enclosing.in_set || *mode == NestingMode::Set,
+                in_write_only: enclosing.in_write_only || attribute.write_only,
             };
             planning::check(report, path, Members::Attributes(attributes));
             for (name, member) in attributes {
                 let path = join(path, name);
-                name::check_form(report, &path, name);
+                name::check_syntax(report, &path, name);
                 check(report, &path, member, inside);
             }
         }
@@ -28,11 +33,11 @@ pub(super) fn check(report: &mut Report<'_>, path: &str, attribute: &Attribute, 
 }
 
 fn check_rules(report: &mut Report<'_>, path: &str, attribute: &Attribute) {
-    let answers = !matches!(
+    let returns_values = !matches!(
         report.kind,
         SchemaKind::ListResource | SchemaKind::Action | SchemaKind::StateStore
     );
-    if attribute.is_computed() && !answers {
+    if attribute.is_computed() && !returns_values {
         report.fault(
             path,
             "attributes of this block cannot be computed, because the provider returns no values for it",
@@ -78,8 +83,13 @@ fn check_rules(report: &mut Report<'_>, path: &str, attribute: &Attribute) {
     }
 }
 
-fn check_write_only(report: &mut Report<'_>, path: &str, attribute: &Attribute, place: Place) {
-    if place.in_write_only && !attribute.write_only {
+fn check_write_only(
+    report: &mut Report<'_>,
+    path: &str,
+    attribute: &Attribute,
+    enclosing: Enclosing,
+) {
+    if enclosing.in_write_only && !attribute.write_only {
         report.fault(
             path,
             "everything inside a write-only attribute must be write-only as well",
@@ -91,7 +101,7 @@ fn check_write_only(report: &mut Report<'_>, path: &str, attribute: &Attribute, 
     if attribute.is_computed() {
         report.fault(path, "a write-only attribute cannot be computed");
     }
-    if place.in_set {
+    if enclosing.in_set {
         report.fault(path, "a set cannot hold write-only attributes");
     }
     let replaces = attribute.follows(PlanRule::RequiresReplace)
@@ -105,30 +115,11 @@ fn check_write_only(report: &mut Report<'_>, path: &str, attribute: &Attribute, 
     }
 }
 
-fn check_type(report: &mut Report<'_>, path: &str, plain: &Type, place: Place) {
-    if place.in_set && holds_dynamic(plain) {
+fn check_type(report: &mut Report<'_>, path: &str, plain: &Type, enclosing: Enclosing) {
+    if enclosing.in_set && plain.has_dynamic() {
         report.fault(path, "a set cannot contain dynamic values");
     }
-    if dynamic_in_collection(plain) {
+    if plain.has_dynamic_elements() {
         report.fault(path, "a collection cannot contain dynamic values");
-    }
-}
-
-fn holds_dynamic(plain: &Type) -> bool {
-    match plain {
-        Type::Dynamic => true,
-        Type::Bool | Type::Number | Type::String => false,
-        Type::List(element) | Type::Set(element) | Type::Map(element) => holds_dynamic(element),
-        Type::Tuple(elements) => elements.iter().any(holds_dynamic),
-        Type::Object(members) => members.values().any(holds_dynamic),
-    }
-}
-
-fn dynamic_in_collection(plain: &Type) -> bool {
-    match plain {
-        Type::Dynamic | Type::Bool | Type::Number | Type::String => false,
-        Type::List(element) | Type::Set(element) | Type::Map(element) => holds_dynamic(element),
-        Type::Tuple(elements) => elements.iter().any(dynamic_in_collection),
-        Type::Object(members) => members.values().any(dynamic_in_collection),
     }
 }

@@ -1,36 +1,32 @@
-//! The contents of blocks and how often a block may occur.
+//! Checks the attributes and nested blocks of a block's schema, and each nested block's `min_items` and `max_items`.
 
-use super::{Report, attribute, join, name, planning};
+use super::{Enclosing, Report, attribute, join, name, planning};
 use crate::schema::members::Members;
 use crate::schema::{Block, BlockNestingMode, NestedBlock};
 
-/// What stands around a member.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Place {
-    /// Inside a set: elements are known by their value, which then must be complete and stored.
-    pub(super) in_set: bool,
-    /// Inside a write-only attribute: nothing there is ever stored.
-    pub(super) in_write_only: bool,
-}
-
 /// Checks all members of a block.
-pub(super) fn check_contents(report: &mut Report<'_>, parent: &str, block: &Block, place: Place) {
+pub(super) fn check_contents(
+    report: &mut Report<'_>,
+    parent: &str,
+    block: &Block,
+    enclosing: Enclosing,
+) {
     planning::check(report, parent, Members::Block(block));
     for (name, member) in &block.attributes {
         let path = join(parent, name);
-        name::check_form(report, &path, name);
-        attribute::check(report, &path, member, place);
+        name::check_syntax(report, &path, name);
+        attribute::check(report, &path, member, enclosing);
     }
     for (name, nested) in &block.blocks {
         let path = join(parent, name);
-        name::check_form(report, &path, name);
+        name::check_syntax(report, &path, name);
         if block.attributes.contains_key(name) {
             report.fault(&path, "there is both an attribute and a block of this name");
         }
         check_limits(report, &path, nested);
-        let inside = Place {
-            in_set: place.in_set || nested.nesting == BlockNestingMode::Set,
-            ..place
+        let inside = Enclosing {
+            in_set: enclosing.in_set || nested.nesting == BlockNestingMode::Set,
+            ..enclosing
         };
         check_contents(report, &path, &nested.block, inside);
     }

@@ -1,4 +1,4 @@
-//! Names that Terraform accepts and does not keep for itself.
+//! Checks that the names in a schema are valid identifiers, and not meta-arguments that Terraform reserves.
 
 use super::{Report, SchemaKind};
 use crate::schema::members::Members;
@@ -25,7 +25,7 @@ pub(super) fn check_reserved(report: &mut Report<'_>, members: Members<'_>) {
             &OF_RESOURCES
         }
         SchemaKind::StateStore => &["provider"],
-        // Their attributes stand in a block of their own.
+        // Their attributes are in a separate block without meta-arguments.
         SchemaKind::ListResource | SchemaKind::Action | SchemaKind::ProviderMeta => &[],
     };
     for (name, _) in members.iter() {
@@ -38,8 +38,8 @@ pub(super) fn check_reserved(report: &mut Report<'_>, members: Members<'_>) {
     }
 }
 
-/// Reports a name that a configuration could not spell.
-pub(super) fn check_form(report: &mut Report<'_>, path: &str, name: &str) {
+/// Reports a name that is not a lower-case identifier.
+pub(super) fn check_syntax(report: &mut Report<'_>, path: &str, name: &str) {
     let mut characters = name.chars();
     let starts_well = characters
         .next()

@@ -1,4 +1,5 @@
-//! Plan rules that name other attributes.
+//! Checks the parts of a schema that refer to other attributes (`depends_on`, `keyed_by`, validators), and
+//! `known_prefix`.
 
 use super::Report;
 use crate::path::ExpressionStep;
@@ -7,8 +8,7 @@ use crate::schema::{Attribute, PlanRule, Validator};
 use crate::{PathExpression, Step, Type};
 use std::sync::Arc;
 
-/// Checks that validators of the members of one object, which stands at `base`, mention what there
-/// is, at any depth.
+/// Checks that every attribute referenced by a validator exists, for the object at `base` and at any depth.
 pub(super) fn check_mentions(report: &mut Report<'_>, base: &PathExpression, members: Members<'_>) {
     for (name, member) in members.iter() {
         let path = base.clone().attribute(name);
@@ -16,7 +16,7 @@ pub(super) fn check_mentions(report: &mut Report<'_>, base: &PathExpression, mem
             Member::Attribute(attribute) => &attribute.validators,
             Member::Block(block) => &block.validators,
         };
-        mentioned(report, &path, validators);
+        check_references(report, &path, validators);
         if let Some((nesting, inside)) = member.nested() {
             let inner = match nesting {
                 Nesting::Single | Nesting::Group => path,
@@ -29,22 +29,22 @@ pub(super) fn check_mentions(report: &mut Report<'_>, base: &PathExpression, mem
     }
 }
 
-/// Checks that the validators at `path` mention what there is.
-pub(super) fn mentioned(
+/// Checks that the attributes referenced by the validators at `path` exist.
+pub(super) fn check_references(
     report: &mut Report<'_>,
     path: &PathExpression,
     validators: &[Arc<dyn Validator>],
 ) {
-    for mentioned in validators.iter().flat_map(|validator| validator.mentions()) {
-        let place = path.merge(&mentioned).resolve();
-        if !leads_somewhere(report.root, place.steps()) {
+    for check_references in validators.iter().flat_map(|validator| validator.mentions()) {
+        let place = path.merge(&check_references).resolve();
+        if !path_exists(report.root, place.steps()) {
             let what = format!("a validator refers to \"{place}\", which the schema does not have");
             report.fault(&path.to_string(), &what);
         }
     }
 }
 
-/// Checks the rules of the members of one object.
+/// Checks the plan rules of the members of one object.
 pub(super) fn check(report: &mut Report<'_>, parent: &str, members: Members<'_>) {
     for (name, member) in members.iter() {
         let path = super::join(parent, name);
@@ -105,10 +105,10 @@ fn check_dependencies(
         );
     }
     for dependency in dependencies {
-        let exists = match neighbour(dependency) {
-            Some(steps) => leads_somewhere(members, steps),
+        let exists = match sibling_steps(dependency) {
+            Some(steps) => path_exists(members, steps),
             None if dependency.is_relative() => false,
-            None => leads_somewhere(report.root, dependency.resolve().steps()),
+            None => path_exists(report.root, dependency.resolve().steps()),
         };
         if !exists {
             let what = format!(
@@ -119,8 +119,8 @@ fn check_dependencies(
     }
 }
 
-/// The steps of a relative expression that leads to a neighbour or into one, from what holds both.
-pub(crate) fn neighbour(expression: &PathExpression) -> Option<&[ExpressionStep]> {
+/// For an expression such as `../owner.email`, the steps after the `..`. `None` unless it starts at a sibling.
+pub(crate) fn sibling_steps(expression: &PathExpression) -> Option<&[ExpressionStep]> {
     match expression.steps() {
         [ExpressionStep::Parent, rest @ ..]
             if expression.is_relative() && !rest.contains(&ExpressionStep::Parent) =>
@@ -131,7 +131,7 @@ pub(crate) fn neighbour(expression: &PathExpression) -> Option<&[ExpressionStep]
     }
 }
 
-fn leads_somewhere(members: Members<'_>, steps: &[ExpressionStep]) -> bool {
+fn path_exists(members: Members<'_>, steps: &[ExpressionStep]) -> bool {
     let Some((ExpressionStep::Exact(Step::Attribute(name)), rest)) = steps.split_first() else {
         return false;
     };
@@ -139,7 +139,7 @@ fn leads_somewhere(members: Members<'_>, steps: &[ExpressionStep]) -> bool {
         return false;
     };
     let Some((nesting, inside)) = member.nested() else {
-        // Whatever a plain type holds.
+        // Paths into a type without a nested schema are not checked.
         return true;
     };
     let rest = match (nesting, rest) {
@@ -152,7 +152,7 @@ fn leads_somewhere(members: Members<'_>, steps: &[ExpressionStep]) -> bool {
         | (Nesting::Set, [ExpressionStep::AnyElement, rest @ ..]) => rest,
         _ => return false,
     };
-    rest.is_empty() || leads_somewhere(inside, rest)
+    rest.is_empty() || path_exists(inside, rest)
 }
 
 fn check_prefix(report: &mut Report<'_>, path: &str, attribute: &Attribute) {

@@ -1,4 +1,4 @@
-//! JSON text.
+//! Semantic equality of JSON strings.
 
 use crate::Value;
 use crate::schema::Equality;

@@ -1,4 +1,4 @@
-//! Plain text.
+//! Semantic equality of strings that differ in case or surrounding whitespace.
 
 use crate::Value;
 use crate::schema::Equality;

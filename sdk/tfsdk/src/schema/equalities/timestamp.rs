@@ -1,4 +1,4 @@
-//! Points in time.
+//! Semantic equality of RFC 3339 timestamps.
 
 use crate::Value;
 use crate::schema::Equality;
@@ -73,7 +73,7 @@ fn digits(text: &str, at: usize, count: usize) -> Option<i64> {
     }
 }
 
-/// The place after one of `allowed` at `at`.
+/// The next position, if the character at `at` is one of `allowed`.
 fn after(text: &str, at: usize, allowed: &str) -> Option<usize> {
     let found = text.get(at..)?.chars().next()?;
     allowed.contains(found).then_some(at + 1)

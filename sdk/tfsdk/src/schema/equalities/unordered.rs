@@ -1,4 +1,4 @@
-//! Lists that an API gives back in an order of its own.
+//! Semantic equality of lists that an API returns in its own order.
 
 use crate::Value;
 use crate::schema::Equality;

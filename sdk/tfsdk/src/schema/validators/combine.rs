@@ -1,4 +1,4 @@
-//! Several checks as one.
+//! Validators that combine other validators with "and" or "or".
 
 use crate::schema::{Validation, Validator};
 use crate::{Diagnostics, PathExpression, Severity};

@@ -1,6 +1,6 @@
-//! Checks of what a collection holds.
+//! Validators of the elements and keys of a collection.
 
-use super::refuse;
+use super::report_invalid;
 use crate::schema::{Validation, Validator};
 use crate::{AttributePath, Diagnostics, Step, Value};
 
@@ -93,7 +93,7 @@ impl Validator for NoNulls {
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
         for (step, element) in elements(value) {
             if element.is_null() {
-                refuse(&path.with(step), "set and not null", diagnostics);
+                report_invalid(&path.with(step), "set and not null", diagnostics);
             }
         }
     }

@@ -1,6 +1,6 @@
-//! How long text may be.
+//! Validates the length of a string.
 
-use super::{limits, refuse};
+use super::{limits, report_invalid};
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 
@@ -80,7 +80,7 @@ impl Validator for Length {
             || self.most.is_some_and(|most| length > most)
         {
             let wanted = format!("{}, but it has {length}", self.describe());
-            refuse(path, &wanted, diagnostics);
+            report_invalid(path, &wanted, diagnostics);
         }
     }
 }

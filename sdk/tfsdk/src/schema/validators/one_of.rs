@@ -1,10 +1,10 @@
-//! Values from a list, or any others.
+//! Validators that allow or forbid the values in a list.
 
-use super::refuse;
+use super::report_invalid;
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 
-/// Values, and whether upper and lower case differ.
+/// The listed values, and their lower-case forms if case is ignored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Listed {
     values: Vec<Value>,
@@ -67,7 +67,7 @@ impl Validator for OneOf {
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
         let value = value.undynamic();
         if value.is_wholly_known() && !self.0.has(value) {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }
@@ -97,7 +97,7 @@ impl Validator for NoneOf {
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
         if self.0.has(value.undynamic()) {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }
@@ -124,7 +124,7 @@ impl Validator for Equals {
             .as_bool()
             .is_some_and(|value| value != (*self == Self::True))
         {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }

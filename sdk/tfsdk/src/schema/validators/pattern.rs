@@ -1,6 +1,6 @@
-//! Regular expressions as JSON Schema has them.
+//! Validates a string against a regular expression, in the dialect of JSON Schema's `pattern`.
 
-use super::refuse;
+use super::report_invalid;
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 
@@ -46,7 +46,7 @@ impl Validator for Pattern {
             return;
         };
         if self.regex.find(text).is_none() {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }

@@ -1,14 +1,12 @@
-//! Which attributes may and must be given together.
+//! Validators of which attributes must or must not be set together.
 //!
-//! Each of these also works for a whole schema, where it speaks of the attributes that its
-//! expressions stand for; on an attribute that one counts as well. Attributes that are not known
-//! yet may turn out null, so they are neither given nor missing.
+//! On a whole schema, each applies to the attributes that its expressions match; on an attribute, to that attribute as
+//! well. An unknown value may turn out null, so it counts as neither set nor missing.
 
 use super::names;
 use crate::schema::{Validation, Validator};
 use crate::{AttributePath, Diagnostics, PathExpression};
 
-/// The attributes that a rule is about.
 fn collect<E: Into<PathExpression>>(
     expressions: impl IntoIterator<Item = E>,
 ) -> Vec<PathExpression> {

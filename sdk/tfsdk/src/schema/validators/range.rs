@@ -1,6 +1,6 @@
-//! How large a number may be.
+//! Validates that a number is within inclusive bounds.
 
-use super::{limits, refuse};
+use super::{limits, report_invalid};
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Number, Value};
 
@@ -50,7 +50,7 @@ impl Validator for Range {
         if self.least.as_ref().is_some_and(|least| number < least)
             || self.most.as_ref().is_some_and(|most| number > most)
         {
-            refuse(path, &self.describe(), diagnostics);
+            report_invalid(path, &self.describe(), diagnostics);
         }
     }
 }

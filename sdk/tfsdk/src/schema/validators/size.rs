@@ -1,6 +1,6 @@
-//! How many elements a collection may have.
+//! Validates the number of elements of a collection.
 
-use super::{limits, refuse};
+use super::{limits, report_invalid};
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 
@@ -55,7 +55,7 @@ impl Validator for Size {
         let too_many = self.most.is_some_and(|most| size > most);
         if too_few || (too_many && !may_shrink) {
             let wanted = format!("{}, but it has {size}", self.describe());
-            refuse(path, &wanted, diagnostics);
+            report_invalid(path, &wanted, diagnostics);
         }
     }
 }

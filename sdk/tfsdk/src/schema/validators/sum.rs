@@ -1,13 +1,12 @@
-//! Numbers that depend on other numbers.
+//! Validates a number against the sum or product of other attributes.
 
-use super::{names, refuse};
+use super::{names, report_invalid};
 use crate::schema::{Validation, Validator};
 use crate::{Diagnostics, Number, PathExpression};
 use std::cmp::Ordering;
 
-/// How the other numbers become one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Of {
+enum Operator {
     Sum,
     Product,
 }
@@ -16,7 +15,7 @@ enum Of {
 /// validation is skipped while any is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Total {
-    of: Of,
+    of: Operator,
     allowed: &'static [Ordering],
     others: Vec<PathExpression>,
 }
@@ -24,26 +23,26 @@ pub struct Total {
 impl Total {
     /// At least the sum of these attributes. A string names a sibling.
     pub fn at_least_sum_of<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
-        Self::new(Of::Sum, &[Ordering::Greater, Ordering::Equal], others)
+        Self::new(Operator::Sum, &[Ordering::Greater, Ordering::Equal], others)
     }
 
     /// At most the sum of these.
     pub fn at_most_sum_of<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
-        Self::new(Of::Sum, &[Ordering::Less, Ordering::Equal], others)
+        Self::new(Operator::Sum, &[Ordering::Less, Ordering::Equal], others)
     }
 
     /// Exactly the sum of these.
     pub fn sum_of<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
-        Self::new(Of::Sum, &[Ordering::Equal], others)
+        Self::new(Operator::Sum, &[Ordering::Equal], others)
     }
 
     /// Exactly the product of these.
     pub fn product_of<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
-        Self::new(Of::Product, &[Ordering::Equal], others)
+        Self::new(Operator::Product, &[Ordering::Equal], others)
     }
 
     fn new<E: Into<PathExpression>>(
-        of: Of,
+        of: Operator,
         allowed: &'static [Ordering],
         others: impl IntoIterator<Item = E>,
     ) -> Self {
@@ -63,8 +62,8 @@ impl Validator for Total {
             _ => "",
         };
         let of = match self.of {
-            Of::Sum => "sum",
-            Of::Product => "product",
+            Operator::Sum => "sum",
+            Operator::Product => "product",
         };
         format!("{relation}the {of} of {}", names(&self.others))
     }
@@ -91,8 +90,8 @@ impl Validator for Total {
                 };
                 let next = match (total, self.of) {
                     (None, _) => Some(other.clone()),
-                    (Some(total), Of::Sum) => Some(total.plus(other)),
-                    (Some(total), Of::Product) => total.times(other),
+                    (Some(total), Operator::Sum) => Some(total.plus(other)),
+                    (Some(total), Operator::Product) => total.times(other),
                 };
                 let Some(next) = next else {
                     return;
@@ -103,7 +102,7 @@ impl Validator for Total {
         if let Some(total) = total
             && !self.allowed.contains(&number.cmp(&total))
         {
-            refuse(validation.path, &self.describe(), diagnostics);
+            report_invalid(validation.path, &self.describe(), diagnostics);
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Lists without repetition.
+//! Validates that a list has no duplicate elements.
 
-use super::refuse;
+use super::report_invalid;
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 use std::collections::HashSet;
@@ -18,7 +18,7 @@ impl Validator for Unique {
         let mut seen = HashSet::new();
         for (index, element) in (0..).zip(value.as_list().unwrap_or_default()) {
             if element.is_wholly_known() && !seen.insert(element) {
-                refuse(&path.index(index), &self.describe(), diagnostics);
+                report_invalid(&path.index(index), &self.describe(), diagnostics);
             }
         }
     }

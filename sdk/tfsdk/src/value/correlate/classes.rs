@@ -1,4 +1,8 @@
-//! Which candidates templates fit: found by look-ups, for all templates of one shape together.
+//! Finds which candidates each template fits, without comparing every pair.
+//!
+//! A template is a value whose unknowns are wildcards, and its shape is where they are. For each shape, the candidates
+//! are hashed with those positions blanked; each bucket is a class, which a template finds with one lookup. With many
+//! shapes, or unknowns inside sets, a [`Mask`] and an [`Index`] narrow the candidates first.
 
 use super::features::{By, Index};
 use super::fit;
@@ -8,15 +12,14 @@ use super::template::{coarse, project, shape};
 use crate::Value;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-/// How many shapes templates may have before elements are told apart by what is certain of all.
+/// Above this many shapes, elements are first grouped by the parts that all templates know.
 const SHAPES: usize = 4;
 
-/// How many shapes templates may have before it is asked whether there is a better way than an
-/// index of all candidates for each.
+/// Above this many shapes, an [`Index`] is tried instead of hashing all candidates for each shape.
 const MANY_SHAPES: usize = 8;
 
-/// A template at its position, with itself as far as candidates can be looked up by it.
-type Open<'a> = (usize, &'a Value, Value);
+/// A template's position, the template, and its hashable form from [`coarse`].
+type Pending<'a> = (usize, &'a Value, Value);
 
 /// Which candidates each template fits.
 pub(super) fn fits(templates: &[Option<Value>], candidates: &[Value]) -> Fits {
@@ -25,77 +28,82 @@ pub(super) fn fits(templates: &[Option<Value>], candidates: &[Value]) -> Fits {
         candidates: Vec::new(),
     };
     let mut shapes = HashSet::new();
-    let mut open: Vec<Open<'_>> = Vec::new();
+    let mut pending: Vec<Pending<'_>> = Vec::new();
     for (position, template) in templates.iter().enumerate() {
         if let Some(template) = template {
             let coarse = coarse(template);
             shapes.insert(shape(&coarse));
-            open.push((position, template, coarse));
+            pending.push((position, template, coarse));
         }
     }
-    let inside_sets = open.iter().any(|(_, template, coarse)| *template != coarse);
+    let inside_sets = pending
+        .iter()
+        .any(|(_, template, coarse)| *template != coarse);
     if shapes.len() <= SHAPES && !inside_sets {
         let all: Vec<_> = (0..candidates.len()).collect();
-        fits.add(open, candidates, &all);
+        fits.add(pending, candidates, &all);
         return fits;
     }
-    // Templates of one shape, sets and all, leave the same open; one that leaves more must not
-    // keep the others from being told apart.
-    let mut kinds: BTreeMap<Value, Vec<Open<'_>>> = BTreeMap::new();
-    for template in open {
-        kinds.entry(shape(template.1)).or_default().push(template);
+    // Mask each shape separately, so that a template with many unknowns does not weaken the mask of the others.
+    let mut by_shape: BTreeMap<Value, Vec<Pending<'_>>> = BTreeMap::new();
+    for template in pending {
+        by_shape
+            .entry(shape(template.1))
+            .or_default()
+            .push(template);
     }
-    let kinds: Vec<_> = match kinds.len() {
-        0..=SHAPES => kinds.into_values().collect(),
-        _ => vec![kinds.into_values().flatten().collect()],
+    let by_shape: Vec<_> = match by_shape.len() {
+        0..=SHAPES => by_shape.into_values().collect(),
+        _ => vec![by_shape.into_values().flatten().collect()],
     };
-    for kind in kinds {
-        fits.add_kind(kind, candidates);
+    for same_shape in by_shape {
+        fits.add_masked(same_shape, candidates);
     }
     fits
 }
 
 impl Fits {
-    /// Adds what the `open` templates fit, told apart by what is certain of all of them first.
-    fn add_kind(&mut self, open: Vec<Open<'_>>, candidates: &[Value]) {
-        let mask = Mask::of(open.iter().map(|(_, template, _)| *template));
-        let mut groups: HashMap<Value, (Vec<Open<'_>>, Vec<usize>)> = HashMap::new();
-        for template in open {
-            let group = groups.entry(mask.certain(template.1)).or_default();
+    /// Groups templates and candidates by the parts that all these templates know, and classifies each group.
+    fn add_masked(&mut self, pending: Vec<Pending<'_>>, candidates: &[Value]) {
+        let mask = Mask::of(pending.iter().map(|(_, template, _)| *template));
+        let mut groups: HashMap<Value, (Vec<Pending<'_>>, Vec<usize>)> = HashMap::new();
+        for template in pending {
+            let group = groups.entry(mask.apply(template.1)).or_default();
             group.0.push(template);
         }
         for (place, candidate) in candidates.iter().enumerate() {
-            if let Some(group) = groups.get_mut(&mask.certain(candidate)) {
+            if let Some(group) = groups.get_mut(&mask.apply(candidate)) {
                 group.1.push(place);
             }
         }
         // Classes are numbered as they are found, so the order must not depend on hashes.
         let mut groups: Vec<_> = groups.into_values().collect();
-        groups.sort_by_key(|(open, _)| open.first().map(|(position, ..)| *position));
-        for (open, places) in groups {
-            self.add(open, candidates, &places);
+        groups.sort_by_key(|(pending, _)| pending.first().map(|(position, ..)| *position));
+        for (pending, places) in groups {
+            self.add(pending, candidates, &places);
         }
     }
 
-    /// Adds what the `open` templates fit of the candidates at `places`.
-    fn add(&mut self, open: Vec<Open<'_>>, candidates: &[Value], places: &[usize]) {
-        let differ: HashSet<_> = open.iter().map(|(_, _, coarse)| shape(coarse)).collect();
-        if differ.len() > MANY_SHAPES {
-            let open: Vec<_> = open
+    /// Classifies the `pending` templates against the candidates at the indexes `places`.
+    fn add(&mut self, pending: Vec<Pending<'_>>, candidates: &[Value], places: &[usize]) {
+        let distinct_shapes: HashSet<_> =
+            pending.iter().map(|(_, _, coarse)| shape(coarse)).collect();
+        if distinct_shapes.len() > MANY_SHAPES {
+            let pending: Vec<_> = pending
                 .iter()
                 .map(|(at, template, _)| (*at, *template))
                 .collect();
-            let index = Index::new(By::Parts, &open, candidates, places);
-            let likely = open
+            let index = Index::new(By::Parts, &pending, candidates, places);
+            let likely = pending
                 .iter()
                 .map(|(_, template)| index.likely(template).len());
-            if likely.sum::<usize>() < differ.len() * places.len() {
-                return self.narrow(&index, &open, candidates);
+            if likely.sum::<usize>() < distinct_shapes.len() * places.len() {
+                return self.narrow(&index, &pending, candidates);
             }
         }
         let mut shapes: HashMap<Value, HashMap<Value, usize>> = HashMap::new();
         let mut narrow: BTreeMap<usize, Vec<(usize, &Value)>> = BTreeMap::new();
-        for (position, template, coarse) in open {
+        for (position, template, coarse) in pending {
             let classes = shapes.entry(shape(&coarse)).or_insert_with(|| {
                 let mut classes = HashMap::new();
                 for place in places {
@@ -119,7 +127,7 @@ impl Fits {
         }
     }
 
-    /// Gives each of the templates a class of its own, of those that the index finds likely.
+    /// Gives each distinct template its own class, by testing the candidates that the index returns.
     fn narrow(&mut self, index: &Index, templates: &[(usize, &Value)], candidates: &[Value]) {
         let mut narrowed: HashMap<&Value, usize> = HashMap::new();
         for (position, template) in templates {

@@ -1,27 +1,27 @@
-//! Looks candidates up by the elements of their sets, or by any part that is certain.
+//! An inverted index that shortlists the candidates for a template (a value whose unknowns are wildcards) when one hash
+//! of the whole value cannot.
 //!
-//! Each element that a template has in a set fits some element of a candidate's set, so the
-//! candidates of a template are among those of its rarest element. So it is with its rarest
-//! attribute, where templates leave so different attributes open that no look-up serves many.
+//! A feature is an element of a nested set, or a known attribute. A fitting candidate has every feature of the
+//! template, so only the candidates with its rarest feature need to be compared.
 
 use super::template::{coarse, project, shape};
 use crate::Value;
 use std::collections::HashMap;
 
-/// How many kinds of elements are looked up; of others candidates are only compared.
-const KINDS: usize = 8;
-const PARTS: usize = 32;
+/// How many kinds of feature are indexed for [`By::Elements`], and for [`By::Parts`].
+const MAX_ELEMENT_KINDS: usize = 8;
+const MAX_PART_KINDS: usize = 32;
 
-/// By what candidates are looked up.
+/// Which features are indexed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum By {
-    /// By the elements of sets that are not wholly known.
+    /// The elements of sets that are not wholly known.
     Elements,
-    /// By those and by all attributes that are certain.
+    /// Those, and all wholly known attributes.
     Parts,
 }
 
-/// A step to a set inside a candidate.
+/// A step of the path to a feature.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Step {
     Name(String),
@@ -30,10 +30,10 @@ enum Step {
     Element,
 }
 
-/// Where a set is, and what the templates leave open in some of its elements.
+/// A kind of feature: its path, and its shape (where it has unknowns).
 type Kind = (Vec<Step>, Value);
 
-/// Candidates by the elements of their sets.
+/// The positions of the candidates, by kind and value of feature.
 pub(super) struct Index {
     by: By,
     all: Vec<usize>,
@@ -41,7 +41,7 @@ pub(super) struct Index {
 }
 
 impl Index {
-    /// An index of the candidates at `places` by what the `templates`, at their positions, have in sets.
+    /// Indexes the candidates at the positions `places` by the kinds of feature that `templates` have.
     pub(super) fn new(
         by: By,
         templates: &[(usize, &Value)],
@@ -49,23 +49,23 @@ impl Index {
         places: &[usize],
     ) -> Self {
         let most = match by {
-            By::Elements => KINDS,
-            By::Parts => PARTS,
+            By::Elements => MAX_ELEMENT_KINDS,
+            By::Parts => MAX_PART_KINDS,
         };
         let mut index = Self {
             by,
             all: places.to_vec(),
             kinds: HashMap::new(),
         };
-        // A few candidates are sooner compared.
-        if places.len() <= KINDS {
+        // Comparing a few candidates is cheaper than indexing them.
+        if places.len() <= MAX_ELEMENT_KINDS {
             return index;
         }
         for (_, template) in templates {
-            each_part(by, template, &mut Vec::new(), &mut |path, element| {
+            visit_features(by, template, &mut Vec::new(), &mut |path, element| {
                 let kind = (path.to_vec(), shape(&element));
                 if index.kinds.len() < most && !index.kinds.contains_key(&kind) {
-                    let entries = by_element(path, &element, candidates, places);
+                    let entries = index_feature(path, &element, candidates, places);
                     index.kinds.insert(kind, entries);
                 }
             });
@@ -76,10 +76,10 @@ impl Index {
         index
     }
 
-    /// The fewest candidates among which all are that the template fits.
+    /// The shortest indexed list that contains every candidate that fits the template.
     pub(super) fn likely(&self, template: &Value) -> &[usize] {
         let mut likely = self.all.as_slice();
-        each_part(self.by, template, &mut Vec::new(), &mut |path, element| {
+        visit_features(self.by, template, &mut Vec::new(), &mut |path, element| {
             let Some(entries) = self.kinds.get(&(path.to_vec(), shape(&element))) else {
                 return;
             };
@@ -92,8 +92,8 @@ impl Index {
     }
 }
 
-/// The candidates by what `like` says of the elements of their sets at `path`.
-fn by_element(
+/// Groups the candidates by their features at `path`, blanked where `like` is unknown.
+fn index_feature(
     path: &[Step],
     like: &Value,
     candidates: &[Value],
@@ -125,9 +125,8 @@ fn parts<'a>(value: &'a Value, step: &Step) -> &'a [Value] {
     one.map_or(&[], std::slice::from_ref)
 }
 
-/// Shows each element of the template's sets that are not wholly known, those inside others too,
-/// as far as it can be looked up; and what else is certain, if that is wanted.
-fn each_part(
+/// Visits each feature of the template, at any depth, with its path.
+fn visit_features(
     by: By,
     template: &Value,
     path: &mut Vec<Step>,
@@ -141,7 +140,7 @@ fn each_part(
     }
     let mut inside = |step: Step, part: &Value| {
         path.push(step);
-        each_part(by, part, path, visit);
+        visit_features(by, part, path, visit);
         path.pop();
     };
     match template {
@@ -153,7 +152,7 @@ fn each_part(
                 }
             }
             for element in elements {
-                each_part(By::Elements, element, path, visit);
+                visit_features(By::Elements, element, path, visit);
             }
             path.pop();
         }

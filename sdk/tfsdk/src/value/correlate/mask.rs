@@ -1,14 +1,14 @@
-//! What no template leaves open: a first, cheap way to tell elements apart when templates have
-//! many shapes.
+//! Blanks every position at which any template has an unknown (a wildcard). The rest is a cheap hash key that groups
+//! templates with the candidates that may fit them.
 
 use crate::Value;
 use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 
-/// Where some template has unknowns: by attribute, whatever the position in a list, map or set.
+/// The attributes at which some template is unknown. All elements of a collection share one mask.
 #[derive(Debug, Default)]
 pub(super) struct Mask {
-    open: bool,
+    masked: bool,
     attributes: BTreeMap<String, Mask>,
     elements: Option<Box<Mask>>,
 }
@@ -25,8 +25,8 @@ impl Mask {
 
     fn add(&mut self, template: &Value) {
         match template {
-            Value::Unknown(_) => self.open = true,
-            Value::Dynamic(_) if !template.is_wholly_known() => self.open = true,
+            Value::Unknown(_) => self.masked = true,
+            Value::Dynamic(_) if !template.is_wholly_known() => self.masked = true,
             Value::List(elements) | Value::Set(elements) => {
                 let inside = self.elements.get_or_insert_default();
                 elements.iter().for_each(|element| inside.add(element));
@@ -48,13 +48,13 @@ impl Mask {
         }
     }
 
-    /// What is certain of a value: the same for a template and for each candidate that fits it.
-    pub(super) fn certain(&self, value: &Value) -> Value {
-        if self.open {
+    /// The value with the masked parts null: equal for a template and each candidate that fits it.
+    pub(super) fn apply(&self, value: &Value) -> Value {
+        if self.masked {
             return Value::Null;
         }
         let inside = |value: &Value| match &self.elements {
-            Some(mask) => mask.certain(value),
+            Some(mask) => mask.apply(value),
             None => value.clone(),
         };
         match value {
@@ -71,7 +71,7 @@ impl Mask {
                     .iter()
                     .map(|(name, member)| {
                         let member = match self.attributes.get(name) {
-                            Some(mask) => mask.certain(member),
+                            Some(mask) => mask.apply(member),
                             None => member.clone(),
                         };
                         (name.clone(), member)

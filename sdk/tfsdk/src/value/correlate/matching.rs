@@ -1,4 +1,5 @@
-//! A largest matching: gives as many templates as possible a candidate of their own.
+//! Finds a maximum bipartite matching by augmenting paths: pairs as many templates (element patterns) as possible with
+//! a candidate element that fits them.
 
 /// Which candidates each template fits. Templates that fit the same ones share a class.
 pub(super) struct Fits {
@@ -15,8 +16,8 @@ impl Fits {
         self.candidates.len() - 1
     }
 
-    /// Adds to `found` what is missing for a largest matching. Every template that has a candidate
-    /// keeps one, if need be another. The result depends on the order of the arguments only.
+    /// Extends `found` to a maximum matching. A matched template stays matched, possibly to another candidate. The
+    /// result is deterministic.
     pub(super) fn complete(&self, found: &mut [Option<usize>], candidate_count: usize) {
         let mut owners = vec![None; candidate_count];
         for (template, place) in found.iter().enumerate() {
@@ -43,7 +44,7 @@ impl Fits {
     }
 }
 
-/// One round: no candidate is looked at twice.
+/// One round of depth-first search, which visits each candidate at most once.
 struct Search<'a> {
     fits: &'a Fits,
     next: Vec<usize>,
@@ -51,33 +52,33 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Finds a candidate for `template` by moving others to candidates that fit them as well.
+    /// Searches for an augmenting path from `template`, and applies it.
     fn place(
         &mut self,
         template: usize,
         found: &mut [Option<usize>],
         owners: &mut [Option<usize>],
     ) -> bool {
-        // Each entry wants the candidate of the template after it.
-        let mut wishes = Vec::new();
+        // Each entry is a template, and the candidate that it would take from the next entry's template.
+        let mut path = Vec::new();
         let mut current = template;
         loop {
-            match self.unseen(current) {
+            match self.next_unseen(current) {
                 Some(candidate) => match owners[candidate] {
                     Some(owner) => {
-                        wishes.push((current, candidate));
+                        path.push((current, candidate));
                         current = owner;
                     }
                     None => {
-                        wishes.push((current, candidate));
-                        for (template, candidate) in wishes {
+                        path.push((current, candidate));
+                        for (template, candidate) in path {
                             owners[candidate] = Some(template);
                             found[template] = Some(candidate);
                         }
                         return true;
                     }
                 },
-                None => match wishes.pop() {
+                None => match path.pop() {
                     Some((previous, _)) => current = previous,
                     None => return false,
                 },
@@ -85,7 +86,7 @@ impl Search<'_> {
         }
     }
 
-    fn unseen(&mut self, template: usize) -> Option<usize> {
+    fn next_unseen(&mut self, template: usize) -> Option<usize> {
         let class = self.fits.classes[template]?;
         let candidates = &self.fits.candidates[class];
         while let Some(candidate) = candidates.get(self.next[class]) {

@@ -1,16 +1,20 @@
-//! Which pairs are not certain while some templates are not known yet.
+//! Keeps a plan stable while some configured elements are not yet known.
+//!
+//! Such an element may turn out to match a prior element (a candidate) that another configured element (a template) has
+//! matched. If that other one omits computed attributes that the unknown one sets, it would plan prior values that
+//! change during apply. So the candidate is reserved, and the pair is removed.
 
 use super::classes::fits;
 use crate::Value;
 use std::collections::HashMap;
 
-/// Which candidates are kept from which templates.
+/// Which candidates are reserved, and against which templates.
 pub(super) struct Reserved {
-    /// For each candidate the kinds of the templates that may turn out to want it.
+    /// For each candidate, the kinds of the not yet known templates that it may fit.
     wanted: Vec<Vec<usize>>,
-    /// The kind of each template: one for all that leave the same open.
+    /// The kind of each template. Templates that omit the same computed attributes share a kind.
     kinds: Vec<usize>,
-    /// Of each kind, which others it must leave a candidate to.
+    /// `yields[a][b]`: kind `a` omits something that `b` sets, so it must leave candidates to `b`.
     yields: Vec<Vec<bool>>,
 }
 
@@ -33,7 +37,7 @@ impl Reserved {
             .collect();
         let yields = distinct.iter().map(|own| {
             let others = distinct.iter();
-            others.map(|other| leaves_more(own, other)).collect()
+            others.map(|other| omits_more(own, other)).collect()
         });
         let mut wanted = vec![Vec::new(); candidates.len()];
         let fits = fits(templates, candidates);
@@ -51,19 +55,20 @@ impl Reserved {
         }
     }
 
-    fn is_for(&self, template: usize, candidate: usize) -> bool {
+    fn may_keep(&self, template: usize, candidate: usize) -> bool {
         let yields = &self.yields[self.kinds[template]];
         !self.wanted[candidate].iter().any(|other| yields[*other])
     }
 
-    /// Gives up the pairs of candidates that are kept for others, and what follows from that.
-    pub(super) fn give_up(
+    /// Removes the pairs with reserved candidates. A template that loses its pair may fit other candidates, so their
+    /// pairs are removed as well, transitively.
+    pub(super) fn unpair(
         &self,
         found: &mut [Option<usize>],
         sides: &[(&[Option<Value>], &[Value])],
     ) {
         let mut lost: Vec<_> = (0..found.len())
-            .filter(|at| found[*at].is_some_and(|place| !self.is_for(*at, place)))
+            .filter(|at| found[*at].is_some_and(|place| !self.may_keep(*at, place)))
             .collect();
         if lost.is_empty() {
             return;
@@ -88,13 +93,13 @@ impl Reserved {
 }
 
 /// Whether `own` has an unknown where `other` has none.
-fn leaves_more(own: &Value, other: &Value) -> bool {
+fn omits_more(own: &Value, other: &Value) -> bool {
     match (own, other) {
         (_, Value::Unknown(_)) => false,
         (Value::Unknown(_), _) => true,
         (Value::Object(own), Value::Object(other)) => own
             .iter()
-            .any(|(name, own)| leaves_more(own, other.get(name).unwrap_or(&Value::Null))),
+            .any(|(name, own)| omits_more(own, other.get(name).unwrap_or(&Value::Null))),
         _ => !own.is_wholly_known() && own != other,
     }
 }

@@ -1,12 +1,13 @@
-//! A template: what is certain of an element, with unknowns where anything may stand.
+//! Operations on templates, which are collection elements whose unknown values act as wildcards. A candidate element
+//! fits a template if [`project`] turns it into that template.
 
 use super::fit_set;
 use crate::Value;
 use crate::collect::IntoMap as _;
 use std::collections::BTreeMap;
 
-/// The template with an unknown for each set that is not wholly known: elements of sets have no
-/// place by which a candidate's could be looked up.
+/// Replaces each set that is not wholly known with an unknown. Set elements have no position, so such a set cannot be
+/// part of a hash key.
 pub(super) fn coarse(template: &Value) -> Value {
     let entries = |entries: &BTreeMap<String, Value>| {
         let entries = entries.iter();
@@ -23,7 +24,7 @@ pub(super) fn coarse(template: &Value) -> Value {
     }
 }
 
-/// How much a template leaves open.
+/// Counts the template's unknowns.
 pub(super) fn unknowns(template: &Value) -> usize {
     match template {
         Value::Unknown(_) => 1,
@@ -33,7 +34,7 @@ pub(super) fn unknowns(template: &Value) -> usize {
     }
 }
 
-/// The candidate with the template's unknowns where the template has them.
+/// Copies the template's unknowns into the candidate.
 pub(super) fn project(template: &Value, candidate: &Value) -> Value {
     #[cfg(test)]
     super::PROJECTIONS.with(|count| count.set(count.get() + 1));
@@ -75,7 +76,7 @@ fn project_entries(
         .into_map()
 }
 
-/// Where the template has unknowns: templates of one shape share an index.
+/// The template with its known parts null, which leaves where its unknowns are. Templates of one shape share an index.
 pub(crate) fn shape(template: &Value) -> Value {
     if template.is_wholly_known() {
         return Value::Null;
@@ -83,7 +84,7 @@ pub(crate) fn shape(template: &Value) -> Value {
     match template {
         Value::Unknown(_) => template.clone(),
         Value::List(elements) => Value::List(elements.iter().map(shape).collect()),
-        // Elements have no place, and those of one shape are looked up in one index.
+        // The order of set elements is no part of the shape.
         Value::Set(elements) => Value::set(elements.iter().map(shape)),
         Value::Object(members) => Value::Object(shapes(members)),
         Value::Map(entries) => Value::Map(shapes(entries)),

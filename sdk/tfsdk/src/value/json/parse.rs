@@ -12,7 +12,7 @@ use struson::reader::{
 /// How deep arrays and objects may be nested.
 const DEPTH: u32 = 160;
 
-/// How many values a text may have: two bytes of it become a hundred in memory.
+/// The most values in one document: two bytes of JSON can take a hundred in memory.
 const VALUES: usize = 4_000_000;
 
 /// What is wrong with a JSON text.
@@ -79,7 +79,9 @@ impl JsonError {
 impl From<ReaderError> for JsonError {
     fn from(error: ReaderError) -> Self {
         match error {
-            ReaderError::SyntaxError(error) => Self::at(in_words(&error.kind), &error.location),
+            ReaderError::SyntaxError(error) => {
+                Self::at(syntax_message(&error.kind), &error.location)
+            }
             ReaderError::MaxNestingDepthExceeded { location, .. } => {
                 Self::at("nested more than 160 levels deep", &location)
             }
@@ -93,7 +95,7 @@ impl From<ReaderError> for JsonError {
     }
 }
 
-fn in_words(kind: &SyntaxErrorKind) -> &'static str {
+fn syntax_message(kind: &SyntaxErrorKind) -> &'static str {
     use SyntaxErrorKind as Kind;
     match kind {
         Kind::IncompleteDocument => "unexpected end of input",

@@ -1,4 +1,4 @@
-//! From JSON to values: the form in which states are stored.
+//! Decodes the JSON of a stored state into a typed `Value`.
 
 use super::Json;
 use crate::value::conforms::check_length;

@@ -1,4 +1,4 @@
-//! From values to JSON: the form in which states are stored.
+//! Encodes a typed `Value` as the JSON of a stored state.
 
 use super::Json;
 use crate::value::conforms::{check_length, check_members, mismatch};

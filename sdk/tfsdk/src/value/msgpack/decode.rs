@@ -7,7 +7,7 @@ use crate::value::{DEPTH, DecodeError, ValueError, Within, normalized};
 use crate::{Step, Type, Value};
 use std::collections::BTreeMap;
 
-/// How many elements are made room for before they have been read.
+/// The most elements to preallocate, since the declared length is untrusted.
 const RESERVE: usize = 1024;
 
 /// Reads a value of type `wanted`.

@@ -1,4 +1,4 @@
-//! Writing values, byte for byte as Terraform does.
+//! Encodes values as MessagePack, byte for byte as Terraform does.
 
 use super::refinement::write_unknown;
 use crate::value::conforms::{check_length, check_members, mismatch};
@@ -7,7 +7,7 @@ use crate::{Number, Step, Type, Value};
 use rmp::encode as rmp;
 use std::convert::Infallible;
 
-/// What is written to, and cannot fail.
+/// The output buffer. Writing to it cannot fail.
 pub(super) type Buffer = rmp::ByteBuf;
 
 /// Writes `value`, which must be of type `wanted`.

@@ -1,15 +1,15 @@
-//! Reading the parts of MessagePack that values are made of.
+//! Splits MessagePack bytes into tokens, for `decode`.
 
 use crate::Number;
 use crate::value::{DecodeError, ValueError};
 use rmp::Marker;
 
-/// The bytes that are still to be read. No length is believed before so many bytes are there.
+/// The unread bytes. Every declared length is checked against them.
 pub(super) struct Reader<'a> {
     rest: &'a [u8],
 }
 
-/// What comes next.
+/// A scalar, or the header of an array or map.
 pub(super) enum Token<'a> {
     Nil,
     Bool(bool),
@@ -144,7 +144,7 @@ impl<'a> Reader<'a> {
         usize::try_from(u32::from_be_bytes(self.array()?)).map_err(|_| too_short())
     }
 
-    /// Each element takes a byte or more, so an honest count is never above the bytes left.
+    /// Checks a declared count against the bytes left: each element takes at least `bytes`.
     fn counted(&self, count: usize, bytes: usize) -> Result<usize, DecodeError> {
         if count.saturating_mul(bytes) <= self.rest.len() {
             Ok(count)

@@ -1,4 +1,4 @@
-//! Unknown values and what is known of them.
+//! Encodes and decodes unknown values as MessagePack extensions, with their refinements (not null, prefix, bounds).
 
 use super::encode::{Buffer, length, write_number, write_text};
 use super::reader::{Reader, Token, utf8};
@@ -40,7 +40,7 @@ pub(super) fn write_unknown(
     Ok(())
 }
 
-/// Only what makes sense for the type: Terraform refuses the rest.
+/// Encodes only the refinements that apply to the type: Terraform rejects others.
 fn refined_body(known: &Refinement, wanted: &Type) -> Result<Vec<u8>, EncodeError> {
     let mut count = 0;
     let mut entries = Buffer::new();
@@ -113,7 +113,7 @@ pub(super) fn read_unknown(code: i8, body: &[u8]) -> Result<Value, DecodeError> 
 fn read_refined(body: &[u8]) -> Result<Value, DecodeError> {
     let mut reader = Reader::new(body);
     let Token::Map(entries) = reader.next()? else {
-        return Err(wrong());
+        return Err(malformed());
     };
     let mut known = Refinement::default();
     let mut is_null = false;
@@ -121,7 +121,7 @@ fn read_refined(body: &[u8]) -> Result<Value, DecodeError> {
         let key = match reader.next()? {
             Token::Unsigned(key) => u8::try_from(key).unwrap_or_default(),
             Token::Signed(_) => 0,
-            _ => return Err(wrong()),
+            _ => return Err(malformed()),
         };
         match key {
             NULLNESS => match reader.next()? {
@@ -129,11 +129,11 @@ fn read_refined(body: &[u8]) -> Result<Value, DecodeError> {
                     is_null = nullness;
                     known.not_null = !nullness;
                 }
-                _ => return Err(wrong()),
+                _ => return Err(malformed()),
             },
             PREFIX => match reader.next()? {
                 Token::Text(prefix) => known.prefix = Some(normalized(utf8(prefix)?.to_owned())),
-                _ => return Err(wrong()),
+                _ => return Err(malformed()),
             },
             LOWER_BOUND => known.lower_bound = Some(read_bound(&mut reader)?),
             UPPER_BOUND => known.upper_bound = Some(read_bound(&mut reader)?),
@@ -147,23 +147,23 @@ fn read_refined(body: &[u8]) -> Result<Value, DecodeError> {
 
 fn read_bound(reader: &mut Reader<'_>) -> Result<(Number, bool), DecodeError> {
     let Token::Array(2) = reader.next()? else {
-        return Err(wrong());
+        return Err(malformed());
     };
     let number = reader.next()?.number()?;
     match reader.next()? {
         Token::Bool(inclusive) => Ok((number, inclusive)),
-        _ => Err(wrong()),
+        _ => Err(malformed()),
     }
 }
 
 fn read_length(reader: &mut Reader<'_>) -> Result<u64, DecodeError> {
     match reader.next()? {
         Token::Unsigned(length) => Ok(length),
-        Token::Signed(length) => u64::try_from(length).map_err(|_| wrong()),
-        _ => Err(wrong()),
+        Token::Signed(length) => u64::try_from(length).map_err(|_| malformed()),
+        _ => Err(malformed()),
     }
 }
 
-fn wrong() -> DecodeError {
+fn malformed() -> DecodeError {
     ValueError::new("the refinements of the unknown value cannot be decoded")
 }

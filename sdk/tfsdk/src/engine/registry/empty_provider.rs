@@ -1,4 +1,4 @@
-//! Stands for a provider that could not be made.
+//! An empty provider, which lets the server start and report the error when the real provider's constructor fails.
 
 use crate::data_source::DataSourceType;
 use crate::provider::{ConfigureRequest, Provider};
@@ -7,11 +7,10 @@ use crate::schema::{Block, Schema};
 use crate::{Diagnostics, async_trait};
 use std::sync::Arc;
 
-/// Offers nothing.
-pub(super) struct Nothing;
+pub(super) struct EmptyProvider;
 
 #[async_trait]
-impl Provider for Nothing {
+impl Provider for EmptyProvider {
     type Data = ();
 
     fn type_name(&self) -> &str {

@@ -1,5 +1,5 @@
-//! What is known of unknown values, so that expressions such as `id == null` are decided while
-//! Terraform plans.
+//! Attaches refinements (not null, known prefix) to the unknown values of a plan, so that Terraform can evaluate
+//! expressions such as `id == null` while it plans.
 
 use super::{pairing, tree};
 use crate::Value;
@@ -8,10 +8,10 @@ use crate::schema::Attribute;
 use crate::schema::members::{Member, Members, Nesting};
 use crate::value::Refinement;
 
-/// A configured value that is not known yet, as it is planned.
+/// The planned value for an unknown config value.
 pub(super) fn configured(attribute: Option<&Attribute>, config: &Value) -> Value {
     match config {
-        // Once it is known it may keep the prior spelling, of which less is certain.
+        // Apply may keep a semantically equal prior value, so only `not_null` still holds.
         Value::Unknown(known) if attribute.is_some_and(|a| a.equality.is_some()) => {
             Value::from(Refinement {
                 not_null: known.not_null,
@@ -22,9 +22,8 @@ pub(super) fn configured(attribute: Option<&Attribute>, config: &Value) -> Value
     }
 }
 
-/// The plan with everything that schema and configuration promise of its unknown values, also of
-/// those that an author put there.
-pub(super) fn keep(members: Members<'_>, config: &Value, plan: Value) -> Value {
+/// Adds the refinements of the schema and the config to each unknown value, including those set by `modify_plan`.
+pub(super) fn refine(members: Members<'_>, config: &Value, plan: Value) -> Value {
     if plan.is_wholly_known() || config.is_unknown() {
         return plan;
     }
@@ -34,13 +33,13 @@ pub(super) fn keep(members: Members<'_>, config: &Value, plan: Value) -> Value {
     for (name, member) in members.iter() {
         if let Some(value) = object.get_mut(name) {
             let config = tree::member(config, name);
-            *value = keep_member(member, config, std::mem::take(value));
+            *value = refine_member(member, config, std::mem::take(value));
         }
     }
     Value::Object(object)
 }
 
-fn keep_member(member: Member<'_>, config: &Value, plan: Value) -> Value {
+fn refine_member(member: Member<'_>, config: &Value, plan: Value) -> Value {
     let attribute = member.attribute();
     if let Value::Unknown(own) = &plan {
         let promised = match (attribute, config) {
@@ -57,23 +56,22 @@ fn keep_member(member: Member<'_>, config: &Value, plan: Value) -> Value {
         return plan;
     };
     match (nesting, plan) {
-        (Nesting::Single | Nesting::Group, plan) => keep(inside, config, plan),
+        (Nesting::Single | Nesting::Group, plan) => refine(inside, config, plan),
         (_, Value::Map(entries)) => {
             let configured = tree::entries(config);
-            let kept = entries.into_iter().map(|(key, plan)| {
+            let refined = entries.into_iter().map(|(key, plan)| {
                 let config = configured.and_then(|entries| entries.get(&key));
-                let plan = keep(inside, config.unwrap_or(&tree::NULL), plan);
+                let plan = refine(inside, config.unwrap_or(&tree::NULL), plan);
                 (key, plan)
             });
-            Value::Map(kept.into_map())
+            Value::Map(refined.into_map())
         }
         (_, Value::List(elements)) => {
             let config = tree::elements(config);
-            let kept = elements
-                .into_iter()
-                .enumerate()
-                .map(|(place, plan)| keep(inside, config.get(place).unwrap_or(&tree::NULL), plan));
-            Value::List(kept.collect())
+            let refined = elements.into_iter().enumerate().map(|(place, plan)| {
+                refine(inside, config.get(place).unwrap_or(&tree::NULL), plan)
+            });
+            Value::List(refined.collect())
         }
         (_, Value::Set(elements)) => {
             let config = tree::elements(config);
@@ -84,9 +82,9 @@ fn keep_member(member: Member<'_>, config: &Value, plan: Value) -> Value {
                     of_plan[place] = Some(config);
                 }
             }
-            let kept = elements.into_iter().zip(of_plan);
-            Value::set(kept.map(|(plan, config)| match config {
-                Some(config) => keep(inside, config, plan),
+            let refined = elements.into_iter().zip(of_plan);
+            Value::set(refined.map(|(plan, config)| match config {
+                Some(config) => refine(inside, config, plan),
                 None => plan,
             }))
         }

@@ -1,17 +1,17 @@
-//! The words inside `#[tfsdk(…)]`.
+//! Helpers for parsing the options in `#[tfsdk(…)]`.
 
 use syn::meta::ParseNestedMeta;
 use syn::punctuated::Punctuated;
 use syn::{Attribute, LitStr, Token};
 
-/// The attributes that are this macro's.
-pub(crate) fn own(attributes: &[Attribute]) -> impl Iterator<Item = &Attribute> {
+/// The `#[tfsdk(…)]` attributes.
+pub(crate) fn tfsdk_attributes(attributes: &[Attribute]) -> impl Iterator<Item = &Attribute> {
     attributes
         .iter()
         .filter(|attribute| attribute.path().is_ident("tfsdk"))
 }
 
-/// The word itself; empty for a longer path.
+/// The option's name; empty for a path with several segments.
 pub(crate) fn name(meta: &ParseNestedMeta<'_>) -> String {
     meta.path
         .get_ident()
@@ -19,7 +19,7 @@ pub(crate) fn name(meta: &ParseNestedMeta<'_>) -> String {
         .unwrap_or_default()
 }
 
-/// The error for a word that is none of `known`.
+/// The error for an option that is not in `known`.
 pub(crate) fn unknown(meta: &ParseNestedMeta<'_>, known: &[&str]) -> syn::Error {
     let list = known
         .iter()
@@ -29,13 +29,13 @@ pub(crate) fn unknown(meta: &ParseNestedMeta<'_>, known: &[&str]) -> syn::Error 
     meta.error(format!("unknown option; expected one of {list}"))
 }
 
-/// The texts in `word("…", "…")`; at least one.
-pub(crate) fn texts(meta: &ParseNestedMeta<'_>) -> syn::Result<Vec<LitStr>> {
+/// The strings in `option("…", "…")`; at least one.
+pub(crate) fn string_list(meta: &ParseNestedMeta<'_>) -> syn::Result<Vec<LitStr>> {
     let inside;
     syn::parenthesized!(inside in meta.input);
-    let texts = Punctuated::<LitStr, Token![,]>::parse_terminated(&inside)?;
-    if texts.is_empty() {
+    let string_list = Punctuated::<LitStr, Token![,]>::parse_terminated(&inside)?;
+    if string_list.is_empty() {
         return Err(meta.error("name at least one attribute"));
     }
-    Ok(texts.into_iter().collect())
+    Ok(string_list.into_iter().collect())
 }

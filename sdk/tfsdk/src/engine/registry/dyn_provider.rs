@@ -1,8 +1,8 @@
-//! The provider itself, whatever its data.
+//! Wraps the `Provider` in a trait object that builds its schemas, validates its config and configures it.
 
-use super::kinds::{Cell, Checked, built};
+use super::kinds::{Cell, Checked, get_or_build};
 use super::slot::Slot;
-use super::standing::Standing;
+use super::status::ProviderStatus;
 use crate::engine::{guard, unknown_config, validate};
 use crate::provider::{ConfigureRequest, Provider};
 use crate::schema::check::SchemaKind;
@@ -10,33 +10,33 @@ use crate::{Context, Diagnostics, Value};
 use async_trait::async_trait;
 use std::sync::Arc;
 
-/// A provider whatever its data, so that all else is compiled once.
+/// A provider with its `Data` type erased, so that the rest of the engine is not generic.
 #[async_trait]
-pub(crate) trait Owner: Send + Sync {
-    /// What a `provider` block may hold.
+pub(crate) trait DynProvider: Send + Sync {
+    /// The schema of the `provider` block.
     fn schema(&self) -> Result<&Checked, Diagnostics>;
-    /// What a `provider_meta` block may hold.
+    /// The schema of the `provider_meta` block.
     fn meta_schema(&self) -> Result<Option<&Checked>, Diagnostics>;
     /// Checks a `provider` block.
     async fn validate(&self, context: &Context, config: &Value) -> Diagnostics;
-    /// Configures the provider, and says where that leaves it.
+    /// Configures the provider, and returns its new status.
     async fn configure(
         &self,
         context: &Context,
         config: &Value,
         version: &str,
-    ) -> (Standing, Diagnostics);
+    ) -> (ProviderStatus, Diagnostics);
 }
 
-/// One provider with the place of its data.
-pub(super) struct Of<P: Provider> {
+/// A provider, with the slot for its configured data and its cached schemas.
+pub(super) struct ProviderAdapter<P: Provider> {
     provider: Arc<P>,
     data: Slot<P::Data>,
     schema: Cell,
     meta: std::sync::OnceLock<Option<Cell>>,
 }
 
-impl<P: Provider> Of<P> {
+impl<P: Provider> ProviderAdapter<P> {
     pub(super) fn new(provider: Arc<P>, data: Slot<P::Data>) -> Self {
         Self {
             provider,
@@ -48,9 +48,9 @@ impl<P: Provider> Of<P> {
 }
 
 #[async_trait]
-impl<P: Provider> Owner for Of<P> {
+impl<P: Provider> DynProvider for ProviderAdapter<P> {
     fn schema(&self) -> Result<&Checked, Diagnostics> {
-        built(&self.schema, "provider", SchemaKind::Provider, || {
+        get_or_build(&self.schema, "provider", SchemaKind::Provider, || {
             self.provider.schema()
         })
     }
@@ -64,7 +64,8 @@ impl<P: Provider> Owner for Of<P> {
             match found {
                 Ok(None) => return None,
                 Ok(Some(schema)) => {
-                    let _ = built(&cell, "provider meta", SchemaKind::ProviderMeta, || schema);
+                    let _ =
+                        get_or_build(&cell, "provider meta", SchemaKind::ProviderMeta, || schema);
                 }
                 Err(panic) => {
                     let _ = cell.set(Err(panic));
@@ -92,7 +93,7 @@ impl<P: Provider> Owner for Of<P> {
         context: &Context,
         config: &Value,
         version: &str,
-    ) -> (Standing, Diagnostics) {
+    ) -> (ProviderStatus, Diagnostics) {
         self.data.set(None);
         let request = ConfigureRequest {
             context,
@@ -103,9 +104,9 @@ impl<P: Provider> Owner for Of<P> {
         let work = unknown_config::decide(self.provider.as_ref(), &request);
         match guard::run(name, "configuring the provider", work).await {
             Ok(Ok(None)) => {}
-            Ok(Ok(Some(standing))) => return (standing, Diagnostics::new()),
+            Ok(Ok(Some(status))) => return (status, Diagnostics::new()),
             Ok(Err(diagnostics)) | Err(diagnostics) => {
-                return (Standing::Unconfigured, diagnostics);
+                return (ProviderStatus::Unconfigured, diagnostics);
             }
         }
         let mut diagnostics = Diagnostics::new();
@@ -116,11 +117,11 @@ impl<P: Provider> Owner for Of<P> {
             None
         });
         let data = data.filter(|_| !diagnostics.has_errors());
-        let standing = match data {
-            Some(_) => Standing::Ready,
-            None => Standing::Unconfigured,
+        let status = match data {
+            Some(_) => ProviderStatus::Ready,
+            None => ProviderStatus::Unconfigured,
         };
         self.data.set(data);
-        (standing, diagnostics)
+        (status, diagnostics)
     }
 }

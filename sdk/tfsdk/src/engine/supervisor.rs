@@ -1,5 +1,5 @@
-//! How long work that changes something goes on: it is asked to end, and not dropped while it may
-//! still have to tell of an object.
+//! Waits for a create, update, delete, action or ephemeral open. On a timeout or an interrupt the work is cancelled through its
+//! context and gets a grace period: dropping it at once could lose an object that it has created.
 
 use super::guard;
 use crate::timeouts::Limit;
@@ -7,46 +7,45 @@ use crate::{Context, Diagnostics};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-/// How long work may go on after it was asked to end.
+/// How long work may continue after it was cancelled.
 pub(super) const GRACE: Duration = Duration::from_secs(30);
 
-/// What is waited for, and how long.
-pub(super) struct Patience<'a> {
+/// Supervises one operation.
+pub(super) struct Supervisor<'a> {
     /// The context that the work was given.
     pub(super) context: &'a Context,
-    /// Its limit.
+    /// The operation's timeout.
     pub(super) limit: Option<Limit>,
-    /// The full name of the kind, for messages.
+    /// The full type name, for messages.
     pub(super) type_name: &'a str,
-    /// In words that go on from "took too long": `creating the object`.
+    /// The operation, for messages: `creating the object`.
     pub(super) doing: &'a str,
-    /// Whether there is an object to be lost; none where all that is at stake is there already.
+    /// For a create, whether the new object has been recorded in the response. `None` for other operations.
     pub(super) recorded: Option<&'a AtomicBool>,
 }
 
 /// How the work ended.
 #[must_use]
-pub(super) enum End {
-    /// By itself.
+pub(super) enum Outcome {
+    /// It finished within its timeout.
     InTime,
-    /// By itself, but after its limit.
+    /// It finished in the grace period. Holds the error for a failure and the warning for a success.
     Late(Diagnostics, Diagnostics),
-    /// It panicked, or was broken off.
+    /// It panicked, or was dropped.
     Failed(Diagnostics),
 }
 
-impl End {
-    /// Adds what is to be said about it. Work that ended late without an error has done what it
-    /// was asked to if it has something to show.
+impl Outcome {
+    /// Adds the diagnostics for this outcome. Late work counts as a success if it has a result and no errors.
     pub(super) fn report(self, diagnostics: &mut Diagnostics, has_result: impl FnOnce() -> bool) {
         match self {
             Self::InTime => {}
             Self::Failed(failure) => diagnostics.extend(failure),
             Self::Late(error, warning) => {
-                let told = diagnostics.iter().any(|found| found.summary == TIMED_OUT);
+                let reported = diagnostics.iter().any(|found| found.summary == TIMED_OUT);
                 if !diagnostics.has_errors() && has_result() {
                     diagnostics.extend(warning);
-                } else if !told {
+                } else if !reported {
                     diagnostics.extend(error);
                 }
             }
@@ -59,19 +58,18 @@ const TIMED_OUT: &str = "Timed out";
 pub(super) const UNRECORDED: &str = "The object may exist without being in the state: look for it \
     before you apply again, and import or delete it.";
 
-impl Patience<'_> {
-    /// Runs `work` to its end. When its time is up it is asked to end, through its context, and
-    /// has [`GRACE`] to do so. After a stop it goes on until its object is recorded, and then has
-    /// the same time: the practitioner's next step would be to kill the process, which loses the
-    /// object.
-    pub(super) async fn wait(self, work: impl Future<Output = ()>) -> End {
+impl Supervisor<'_> {
+    /// Runs `work`. After its timeout it is cancelled and has [`GRACE`] to finish. After `StopProvider`, a create is
+    /// dropped once [`GRACE`] has passed and its object is recorded: otherwise the practitioner would kill the process,
+    /// which loses the object.
+    pub(super) async fn wait(self, work: impl Future<Output = ()>) -> Outcome {
         let context = self.context;
         let mut work = std::pin::pin!(guard::run(self.type_name, self.doing, work));
         let outcome = tokio::select! {
             biased;
-            outcome = &mut work => return ended(outcome),
+            outcome = &mut work => return outcome_of(outcome),
             () = self.stopped() => {
-                return End::Failed(Diagnostics::from_error(
+                return Outcome::Failed(Diagnostics::from_error(
                     "Stopped",
                     format!(
                         "{}: the provider created the object, but \
@@ -89,14 +87,14 @@ impl Patience<'_> {
             }
         };
         match outcome {
-            Ok(Ok(())) => End::Late(self.cancelled(), self.late()),
+            Ok(Ok(())) => Outcome::Late(self.cancelled(), self.late()),
             Ok(Err(mut panic)) => {
                 panic.extend(self.cancelled());
-                End::Failed(panic)
+                Outcome::Failed(panic)
             }
-            Err(_) => End::Failed(self.timed_out(&format!(
+            Err(_) => Outcome::Failed(self.timed_out(&format!(
                 "and the provider stopped waiting. The operation may still be running.{}",
-                self.whereabouts()
+                self.object_status()
             ))),
         }
     }
@@ -113,7 +111,7 @@ impl Patience<'_> {
     }
 
     /// Where a create that did not finish leaves its object; empty for other operations.
-    fn whereabouts(&self) -> String {
+    fn object_status(&self) -> String {
         match self.recorded.map(|one| one.load(Ordering::Acquire)) {
             Some(true) => " The object is saved as tainted, so the next apply replaces it.".into(),
             Some(false) => format!(" {UNRECORDED}"),
@@ -122,7 +120,7 @@ impl Patience<'_> {
     }
 
     fn cancelled(&self) -> Diagnostics {
-        self.timed_out(&format!("and was cancelled.{}", self.whereabouts()))
+        self.timed_out(&format!("and was cancelled.{}", self.object_status()))
     }
 
     fn timed_out(&self, how: &str) -> Diagnostics {
@@ -146,9 +144,9 @@ impl Patience<'_> {
     }
 }
 
-fn ended(outcome: Result<(), Diagnostics>) -> End {
+fn outcome_of(outcome: Result<(), Diagnostics>) -> Outcome {
     match outcome {
-        Ok(()) => End::InTime,
-        Err(panic) => End::Failed(panic),
+        Ok(()) => Outcome::InTime,
+        Err(panic) => Outcome::Failed(panic),
     }
 }

@@ -1,4 +1,5 @@
-//! Collects what is wrong with one answer, and decides whether the step goes on.
+//! Collects the diagnostics and rule violations of one provider response, and turns them into the result of the
+//! simulated Terraform step.
 
 use super::deferral::{Deferral, Deferrals};
 use super::failure::{Failure, Message, messages};
@@ -7,14 +8,14 @@ use crate::value::{Type, Value, from_state, read, write};
 use tfplugin6::proto as wire;
 use tfsdk::value::json::Json;
 
-/// What one answer of the provider amounts to.
+/// The findings about one response.
 #[derive(Default)]
-pub(super) struct Answer {
+pub(super) struct Verdict {
     pub violations: Vec<Violation>,
     pub messages: Vec<Message>,
 }
 
-impl Answer {
+impl Verdict {
     pub fn new(diagnostics: &[wire::Diagnostic]) -> Self {
         let mut violations = Vec::new();
         let messages = messages(diagnostics, &mut violations);
@@ -24,12 +25,12 @@ impl Answer {
         }
     }
 
-    pub fn breach(&mut self, rule: Rule, path: &str, detail: impl Into<String>) {
+    pub fn violate(&mut self, rule: Rule, path: &str, detail: impl Into<String>) {
         self.violations.push(Violation::new(rule, path, detail));
     }
 
-    /// Takes over what is wrong with another answer.
-    pub fn absorb(&mut self, other: Answer) {
+    /// Adds the findings about another response.
+    pub fn absorb(&mut self, other: Verdict) {
         self.violations.extend(other.violations);
         self.messages.extend(other.messages);
     }
@@ -38,7 +39,7 @@ impl Answer {
         self.messages.iter().any(|message| message.is_error)
     }
 
-    /// Why work is put off, if it is; a breach where that was not asked for.
+    /// The reason for a deferral, if any. Records a violation if deferral is not allowed or the reason is invalid.
     pub fn deferral(
         &mut self,
         deferred: Option<&wire::Deferred>,
@@ -46,13 +47,13 @@ impl Answer {
     ) -> Option<Deferral> {
         let deferred = deferred?;
         if allowed == Deferrals::Refused {
-            self.breach(Rule::DeferredUnasked, "", "the operation is deferred");
+            self.violate(Rule::DeferredUnasked, "", "the operation is deferred");
             return None;
         }
         let reason = Deferral::of(deferred.reason);
         if reason.is_none() {
             let detail = format!("{} is not a valid deferral reason", deferred.reason);
-            self.breach(Rule::DeferredReason, "", detail);
+            self.violate(Rule::DeferredReason, "", detail);
         }
         reason
     }
@@ -62,7 +63,7 @@ impl Answer {
         self.value_by(Rule::ValueFits, message, ty)
     }
 
-    /// As [`Answer::value`], with the rule that a value of another type breaks.
+    /// As [`Verdict::value`], with the rule that a value of another type breaks.
     pub fn value_by(
         &mut self,
         rule: Rule,
@@ -82,12 +83,12 @@ impl Answer {
             Ok(Value::Null)
         };
         read.unwrap_or_else(|problem| {
-            self.breach(rule, "", problem);
+            self.violate(rule, "", problem);
             Value::Null
         })
     }
 
-    /// The warnings when nothing is wrong. Broken rules weigh more than reported errors.
+    /// Returns the warnings, or fails. Violations take precedence over the provider's errors.
     pub fn finish(self) -> Result<Vec<Message>, Failure> {
         if !self.violations.is_empty() {
             return Err(Failure::Violations(self.violations));
@@ -99,7 +100,7 @@ impl Answer {
     }
 }
 
-/// A value for the wire.
+/// Encodes a value as a protocol message.
 pub(super) fn dynamic(value: &Value, ty: &Type) -> Option<wire::DynamicValue> {
     Some(wire::DynamicValue {
         msgpack: write(value, ty).into(),

@@ -1,40 +1,40 @@
-//! How far the provider has come with its configuration.
+//! Records the outcome of `ConfigureProvider`, which decides whether later RPCs may call the API.
 
 use crate::Diagnostics;
 use crate::deferral::Deferred;
 use std::sync::{PoisonError, RwLock};
 
-/// Whether there is a configured provider, and what stands for it otherwise.
+/// Whether the provider is configured, and why not.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Standing {
-    /// Not configured, or an error came up.
+pub(crate) enum ProviderStatus {
+    /// Not configured yet, or configuring failed.
     #[default]
     Unconfigured,
     /// Configured.
     Ready,
-    /// Not configured on purpose: plans are made without it.
+    /// The config has unknown values: plans are made without a configured provider.
     Offline,
-    /// Not configured on purpose: everything is put off.
+    /// The config has unknown values, or the provider asked for it: all operations are deferred.
     Deferred(Deferred),
 }
 
-/// The present standing.
+/// The current status, shared between RPCs.
 #[derive(Debug, Default)]
-pub(super) struct Standings(RwLock<Standing>);
+pub(super) struct SharedStatus(RwLock<ProviderStatus>);
 
-impl Standings {
-    pub(super) fn get(&self) -> Standing {
+impl SharedStatus {
+    pub(super) fn get(&self) -> ProviderStatus {
         *self.0.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn set(&self, standing: Standing) {
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = standing;
+    pub(super) fn set(&self, status: ProviderStatus) {
+        *self.0.write().unwrap_or_else(PoisonError::into_inner) = status;
     }
 }
 
-impl Standing {
-    /// Refuses what has to ask the API while there is no configured provider.
-    pub(super) fn refuse(self) -> Result<(), Diagnostics> {
+impl ProviderStatus {
+    /// Fails unless the provider is configured.
+    pub(super) fn require_ready(self) -> Result<(), Diagnostics> {
         let detail = match self {
             Self::Ready => return Ok(()),
             Self::Unconfigured => {

@@ -1,11 +1,12 @@
-//! Which messages hold which values, and what those are about.
+//! Lists, for each protocol message, the `DynamicValue` fields that the data dump writes, and which schema decodes
+//! them.
 
 use std::borrow::Cow;
 use tfplugin6::proto;
 
-/// What a call is about.
+/// The category of the type that an RPC names, which selects its schema.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::proto6) enum Sort {
+pub(in crate::proto6) enum Category {
     Provider,
     Resource,
     DataSource,
@@ -19,49 +20,49 @@ pub(in crate::proto6) enum Sort {
 /// Values by the names of their fields.
 pub(in crate::proto6) type Values<'a> = Vec<(Cow<'static, str>, Option<&'a proto::DynamicValue>)>;
 
-/// A message of a call.
-pub(in crate::proto6) trait Told {
-    /// The message's name in files.
+/// A request or response whose values can be dumped.
+pub(in crate::proto6) trait Dumpable {
+    /// The message's part of the file name.
     const NAME: &'static str;
 
-    /// What it is about; only asked of requests.
-    fn about(&self) -> (Sort, &str) {
-        (Sort::Provider, "")
+    /// The category and name of the type that a request concerns.
+    fn about(&self) -> (Category, &str) {
+        (Category::Provider, "")
     }
 
-    /// Its values.
     fn values(&self) -> Values<'_> {
         Vec::new()
     }
 }
 
-macro_rules! told {
-    ($($call:ident: $sort:ident $(($name:ident))? [$($asked:ident)*] [$($answered:ident)*]),* $(,)?) => {
+// Each row is `rpc: Category(field with the type name) [request fields] [response fields]`.
+macro_rules! dumpable {
+    ($($call:ident: $category:ident $(($name:ident))? [$($request_field:ident)*] [$($response_field:ident)*]),* $(,)?) => {
         $(
-            impl Told for proto::$call::Request {
+            impl Dumpable for proto::$call::Request {
                 const NAME: &'static str = "Request";
 
-                fn about(&self) -> (Sort, &str) {
-                    (Sort::$sort, [$(self.$name.as_str(),)? ""][0])
+                fn about(&self) -> (Category, &str) {
+                    (Category::$category, [$(self.$name.as_str(),)? ""][0])
                 }
 
                 fn values(&self) -> Values<'_> {
-                    vec![$((stringify!($asked).into(), self.$asked.as_ref())),*]
+                    vec![$((stringify!($request_field).into(), self.$request_field.as_ref())),*]
                 }
             }
 
-            impl Told for proto::$call::Response {
+            impl Dumpable for proto::$call::Response {
                 const NAME: &'static str = "Response";
 
                 fn values(&self) -> Values<'_> {
-                    vec![$((stringify!($answered).into(), self.$answered.as_ref())),*]
+                    vec![$((stringify!($response_field).into(), self.$response_field.as_ref())),*]
                 }
             }
         )*
     };
 }
 
-told! {
+dumpable! {
     get_metadata: Provider [] [],
     get_provider_schema: Provider [] [],
     get_resource_identity_schemas: Provider [] [],
@@ -95,15 +96,15 @@ told! {
     delete_state: StateStore(type_name) [] [],
 }
 
-impl Told for proto::import_resource_state::Request {
+impl Dumpable for proto::import_resource_state::Request {
     const NAME: &'static str = "Request";
 
-    fn about(&self) -> (Sort, &str) {
-        (Sort::Resource, &self.type_name)
+    fn about(&self) -> (Category, &str) {
+        (Category::Resource, &self.type_name)
     }
 }
 
-impl Told for proto::import_resource_state::Response {
+impl Dumpable for proto::import_resource_state::Response {
     const NAME: &'static str = "Response_ImportedResource";
 
     fn values(&self) -> Values<'_> {
@@ -114,11 +115,11 @@ impl Told for proto::import_resource_state::Response {
     }
 }
 
-impl Told for proto::list_resource::Request {
+impl Dumpable for proto::list_resource::Request {
     const NAME: &'static str = "Request";
 
-    fn about(&self) -> (Sort, &str) {
-        (Sort::List, &self.type_name)
+    fn about(&self) -> (Category, &str) {
+        (Category::List, &self.type_name)
     }
 
     fn values(&self) -> Values<'_> {
@@ -126,11 +127,11 @@ impl Told for proto::list_resource::Request {
     }
 }
 
-impl Told for proto::invoke_action::Request {
+impl Dumpable for proto::invoke_action::Request {
     const NAME: &'static str = "Request";
 
-    fn about(&self) -> (Sort, &str) {
-        (Sort::Action, &self.action_type)
+    fn about(&self) -> (Category, &str) {
+        (Category::Action, &self.action_type)
     }
 
     fn values(&self) -> Values<'_> {
@@ -138,11 +139,11 @@ impl Told for proto::invoke_action::Request {
     }
 }
 
-impl Told for proto::call_function::Request {
+impl Dumpable for proto::call_function::Request {
     const NAME: &'static str = "Request";
 
-    fn about(&self) -> (Sort, &str) {
-        (Sort::Function, &self.name)
+    fn about(&self) -> (Category, &str) {
+        (Category::Function, &self.name)
     }
 
     fn values(&self) -> Values<'_> {
@@ -151,7 +152,7 @@ impl Told for proto::call_function::Request {
     }
 }
 
-impl Told for proto::call_function::Response {
+impl Dumpable for proto::call_function::Response {
     const NAME: &'static str = "Response";
 
     fn values(&self) -> Values<'_> {
