@@ -131,7 +131,7 @@ async fn listen_and_serve(
     announce(&announcement).map_err(ServeError::Handshake)?;
 
     let stop = CancellationToken::new();
-    let listen_and_serve = Server {
+    let server = Server {
         services,
         acceptor: identity.map(|identity| identity.acceptor),
         connections: parent_watch.connections(),
@@ -140,8 +140,8 @@ async fn listen_and_serve(
     };
     tokio::select! {
         () = stop.cancelled() => {}
-        () = listen_and_serve.accept(&listener) => {}
-        () = parent_watch.orphaned(), if !debug => listen_and_serve.logger.at(Level::Warn).emit("Terraform has exited; stopping the provider"),
+        () = server.accept(&listener) => {}
+        () = parent_watch.orphaned(), if !debug => server.logger.at(Level::Warn).emit("Terraform has exited; stopping the provider"),
         () = interrupts.next(), if debug => {}
     }
     for _ in 0..LAST_POLLS {

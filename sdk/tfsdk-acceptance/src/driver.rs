@@ -15,7 +15,6 @@ use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 pub(crate) use tfsdk_testing::changes::json;
 
-/// Manages one resource.
 pub(crate) trait Driver {
     /// The default is the empty state.
     type State: Default;

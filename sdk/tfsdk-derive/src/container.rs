@@ -6,7 +6,6 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Data, DeriveInput, Expr, Fields, Ident, LitStr, Path, Token, Visibility};
 
-/// A parsed struct.
 pub(crate) struct Container {
     pub(crate) name: Ident,
     pub(crate) plan: Ident,
@@ -19,7 +18,6 @@ pub(crate) struct Container {
     pub(crate) description: String,
     /// Checks of the whole configuration.
     pub(crate) validators: Vec<Expr>,
-    /// The path of `tfsdk`.
     pub(crate) tfsdk: TokenStream,
     pub(crate) fields: Vec<Field>,
 }
@@ -35,9 +33,6 @@ const OPTIONS: &[&str] = &[
 
 impl Container {
     /// Parses a struct.
-    ///
-    /// # Errors
-    /// It is not a struct with named fields, or has an unknown or malformed option.
     pub(crate) fn read(input: &DeriveInput) -> syn::Result<Self> {
         let name = input.ident.clone();
         let mut container = Self {

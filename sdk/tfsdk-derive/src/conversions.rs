@@ -7,12 +7,10 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use syn::Ident;
 
-/// The conversions of the struct itself.
 pub(crate) fn for_model(container: &Container) -> TokenStream {
     conversions(container, &container.name, Completeness::Known)
 }
 
-/// Which of the structs is converted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Completeness {
     /// The model struct itself, which has no unknown values.

@@ -17,14 +17,12 @@ pub(crate) enum OnUpdate {
     DependsOn,
 }
 
-/// The limits of a nested block.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Limits {
     pub(crate) least: u32,
     pub(crate) most: u32,
 }
 
-/// A field as it is written.
 pub(crate) struct Field {
     pub(crate) ident: Ident,
     pub(crate) visibility: Visibility,
@@ -91,9 +89,6 @@ const ON_UPDATE: &[&str] = &[
 
 impl Field {
     /// Parses one field.
-    ///
-    /// # Errors
-    /// An unknown or malformed option.
     pub(crate) fn read(source: &syn::Field) -> syn::Result<Self> {
         let Some(ident) = source.ident.clone() else {
             return Err(syn::Error::new(source.span(), "a field needs a name"));
@@ -225,7 +220,6 @@ fn check_name(name: &LitStr) -> syn::Result<()> {
     Err(syn::Error::new_spanned(name, NAME_RULE))
 }
 
-/// The error message for an invalid attribute name.
 pub(crate) const NAME_RULE: &str = "an attribute name may contain only lower-case letters, digits and underscores, and cannot start with a digit";
 
 pub(crate) fn is_attribute_name(name: &str) -> bool {

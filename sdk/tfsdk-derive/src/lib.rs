@@ -24,7 +24,7 @@ use proc_macro::TokenStream;
 /// For a struct `Drink` it implements `tfsdk::model::Model`, and `AttributeType` when the struct
 /// has no blocks, so that it can be a nested attribute of another. It declares two structs more:
 ///
-/// - `DrinkPlan`, what is known while a plan is carried out: computed fields are `Maybe<T>`, all
+/// - `DrinkPlan`, the planned state during apply: computed fields are `Maybe<T>`, all
 ///   others as in `Drink`;
 /// - `DrinkDraft`, in which each field is a `Maybe<T>`: configurations and plans before apply,
 ///   and states that may be incomplete, as after an import.

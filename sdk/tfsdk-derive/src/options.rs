@@ -4,7 +4,6 @@ use syn::meta::ParseNestedMeta;
 use syn::punctuated::Punctuated;
 use syn::{Attribute, LitStr, Token};
 
-/// The `#[tfsdk(…)]` attributes.
 pub(crate) fn tfsdk_attributes(attributes: &[Attribute]) -> impl Iterator<Item = &Attribute> {
     attributes
         .iter()

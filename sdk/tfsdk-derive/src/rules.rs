@@ -24,9 +24,6 @@ impl Faults {
 }
 
 /// Checks all fields.
-///
-/// # Errors
-/// Everything that is wrong.
 pub(crate) fn check(container: &Container) -> syn::Result<()> {
     let mut faults = Faults::default();
     let mut names = BTreeSet::new();

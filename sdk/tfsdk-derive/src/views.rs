@@ -10,7 +10,6 @@ use quote::{quote, quote_spanned};
 use syn::Ident;
 use syn::spanned::Spanned;
 
-/// Generates the plan struct.
 pub(crate) fn plan(container: &Container) -> TokenStream {
     if container.is_its_plan {
         return assert_same_plan_types(container);
@@ -35,7 +34,6 @@ fn assert_same_plan_types(container: &Container) -> TokenStream {
     quote!(#(#fields)*)
 }
 
-/// Generates the draft struct.
 pub(crate) fn draft(container: &Container) -> TokenStream {
     let doc = format!(
         "A [`{}`] in which anything may be null or unknown: a configuration or a plan before apply, or an incomplete state.",

@@ -49,7 +49,6 @@ impl Context {
         &self.logger
     }
 
-    /// The token that cancels this operation.
     pub(crate) fn cancellation(&self) -> &CancellationToken {
         &self.cancellation
     }

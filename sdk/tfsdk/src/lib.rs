@@ -41,7 +41,7 @@ pub use private_state::PrivateState;
 pub use serve::serve;
 pub use value::{Number, Type, Value};
 
-/// For the traits that authors implement: `#[async_trait] impl Resource for …`.
+/// For the traits that providers implement: `#[async_trait] impl Resource for …`.
 pub use async_trait::async_trait;
 
 #[cfg(feature = "derive")]

@@ -22,7 +22,6 @@ impl Interrupts {
         Ok(Self { signal })
     }
 
-    /// Waits for the next one.
     pub(super) async fn next(&mut self) {
         self.signal.recv().await;
     }

@@ -25,7 +25,6 @@ impl Drop for OpenConnection {
     }
 }
 
-/// Remembers the parent process at startup.
 pub(super) struct ParentWatch {
     parent: Option<u32>,
     connections: Connections,

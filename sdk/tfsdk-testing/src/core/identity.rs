@@ -9,7 +9,6 @@ use crate::value::{Value, from_json, to_json};
 use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
-/// An identity as a state keeps it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StoredIdentity {
     version: i64,
@@ -91,7 +90,6 @@ impl Core {
         Ok(Some(value).filter(|value| !value.is_null()))
     }
 
-    /// Decodes and checks the identity of a response.
     pub(super) fn check_identity(
         &self,
         target: &Target,

@@ -4,7 +4,6 @@ use super::{Core, Failure};
 use crate::schema::Schema;
 use tfsdk::address::{Address, Mode};
 
-/// A resource instance by its address.
 pub(super) struct Target {
     /// As Terraform prints it.
     pub address: String,

@@ -13,9 +13,6 @@ pub(crate) struct Handshake {
 
 impl Handshake {
     /// Reads `1|6|unix|/path|grpc|certificate`, which may be followed by one more field.
-    ///
-    /// # Errors
-    /// The rule that the line breaks.
     pub(crate) fn parse(line: &str) -> Result<Self, Violation> {
         let fields: Vec<_> = line.split('|').collect();
         let (core, version, network, address, protocol, certificate) = match fields[..] {

@@ -21,7 +21,6 @@ const COOKIE: &str = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca
 const START: Duration = Duration::from_secs(60);
 const STOP: Duration = Duration::from_secs(2);
 
-/// A provider binary, with additional environment variables.
 #[derive(Clone, Debug)]
 pub(crate) struct Program {
     binary: PathBuf,
@@ -117,9 +116,6 @@ impl Process {
     }
 
     /// Asks the provider to end, and waits as long as Terraform does.
-    ///
-    /// # Errors
-    /// A provider that does not end in order.
     pub(crate) async fn shut_down(mut self) -> Result<(), Failure> {
         // The response may be lost if the process exits at once.
         let mut grpc = tonic::client::Grpc::new(self.channel.clone());
@@ -139,9 +135,6 @@ impl Process {
 }
 
 /// Checks that the provider, started without the cookie, explains itself and exits with 1.
-///
-/// # Errors
-/// The binary does not start, or behaves otherwise.
 pub(crate) async fn check_run_by_hand(program: Program) -> Result<(), Failure> {
     let child = program
         .command()

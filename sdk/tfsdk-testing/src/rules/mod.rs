@@ -1,4 +1,4 @@
-//! Terraform's rules for providers, and how each answer is checked against them.
+//! Terraform's rules for providers, and how each response is checked against them.
 //!
 #![doc = include_str!("table.md")]
 

@@ -5,7 +5,6 @@ use crate::core::{Instance, Plan, Refreshed};
 use crate::value::{Value, to_json};
 use serde_json::Value as Json;
 
-/// What a step led to.
 #[derive(Default)]
 pub(super) struct Outcome {
     pub plan: Option<Plan>,

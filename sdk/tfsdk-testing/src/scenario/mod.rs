@@ -1,4 +1,4 @@
-//! Tests of providers as a list of steps, each with what is expected of it.
+//! Tests of providers as a list of steps, each with its expectations.
 
 mod check;
 mod run;

@@ -179,7 +179,6 @@ impl Value {
     }
 }
 
-/// Text in normalisation form C.
 pub(crate) fn normalized(text: &str) -> String {
     text.nfc().collect()
 }

@@ -1,4 +1,4 @@
-//! What is known of an unknown value (extension code 12 on the wire).
+//! Refinements: constraints on an unknown value, such as a prefix (extension code 12 on the wire).
 
 use super::Value;
 use bigdecimal::BigDecimal;

@@ -5,12 +5,10 @@ use super::{AddressError, InstanceKey};
 use crate::Number;
 use crate::path::{PathError, Reader, is_identifier_part};
 
-/// A name or a key.
 #[derive(Debug)]
 pub(super) enum Part {
     /// A name, the first one or one behind a dot.
     Name(String),
-    /// A key in brackets.
     Key(InstanceKey),
 }
 
@@ -26,7 +24,6 @@ impl From<PathError> for AddressError {
     }
 }
 
-/// Splits `text` into its parts.
 pub(super) fn split(text: &str) -> Result<Vec<Positioned>, AddressError> {
     let mut reader = Reader::new(text);
     skip_blank(&mut reader)?;

@@ -22,7 +22,6 @@ pub(super) fn print_cidr((address, length): (IpAddr, u8)) -> String {
     format!("{address}/{length}")
 }
 
-/// Whether `other` is in the range.
 pub(super) fn contains((address, length): (IpAddr, u8), other: IpAddr) -> bool {
     match (address, other) {
         (IpAddr::V4(address), IpAddr::V4(other)) => {

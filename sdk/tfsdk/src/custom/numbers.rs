@@ -29,7 +29,6 @@ pub fn float64() -> Attribute {
         .equality(Float::Double)
 }
 
-/// An integer from `least` to `most`.
 pub(crate) fn integer(least: impl Into<i128>, most: impl Into<i128>) -> Attribute {
     Attribute::number().validator(Whole {
         least: least.into(),

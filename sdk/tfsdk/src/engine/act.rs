@@ -36,8 +36,7 @@ pub(crate) async fn invoke(
     progress: &Progress,
 ) -> Diagnostics {
     let mut response = InvokeResponse::default();
-    let default = guard::run_now(type_name, "determining the timeout", || action.time_limit());
-    let default = default.unwrap_or_default();
+    let default = guard::timeout(type_name, || action.time_limit());
     let limit = Limit::of(default, Operation::Invoke, &schema.block, config);
     let limited = context.within(limit.as_ref());
     let request = InvokeRequest {

@@ -8,9 +8,6 @@ use crate::{AttributePath, Context, Diagnostics, Value};
 use std::collections::BTreeSet;
 
 /// Calls the function. The result has the signature's type, and is known if the arguments are.
-///
-/// # Errors
-/// An argument or the result is invalid, or the function fails.
 pub(crate) async fn call(
     function: &dyn Function,
     signature: &Signature,

@@ -9,13 +9,10 @@ use crate::resource::{CreateRequest, CreateResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// The inputs of a create.
 pub(crate) struct CreateInput {
     /// The configuration, with write-only values.
     pub(crate) config: Value,
-    /// The planned state.
     pub(crate) planned: Value,
-    /// Private data of the plan.
     pub(crate) private: PrivateState,
 }
 
@@ -23,11 +20,9 @@ pub(crate) struct CreateInput {
 pub(crate) struct Applied {
     /// The state; null when there is no object.
     pub(crate) state: Value,
-    /// Private data to store.
     pub(crate) private: PrivateState,
     /// The identity; null when there is none.
     pub(crate) identity: Value,
-    /// Why the operation was deferred.
     pub(crate) deferred: Option<Deferred>,
     /// With errors, Terraform stores a new object as tainted.
     pub(crate) diagnostics: Diagnostics,

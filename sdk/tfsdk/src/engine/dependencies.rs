@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The root-based dependency paths whose values change in the plan.
 pub(super) type Changed = BTreeSet<PathExpression>;
 
-/// Whether any attribute depends on others.
 pub(super) fn has_dependencies(members: Members<'_>) -> bool {
     members.iter().any(|(_, member)| {
         member

@@ -27,15 +27,8 @@ pub(crate) async fn open(
         result: filled.clone(),
         ..OpenResponse::default()
     };
-    let default = guard::run_now(type_name, "determining the timeout", || {
-        resource.time_limit()
-    });
-    let limit = Limit::of(
-        default.unwrap_or_default(),
-        Operation::Open,
-        &schema.block,
-        &filled,
-    );
+    let default = guard::timeout(type_name, || resource.time_limit());
+    let limit = Limit::of(default, Operation::Open, &schema.block, &filled);
     let limited = context.within(limit.as_ref());
     let request = OpenRequest {
         context: &limited,
@@ -65,7 +58,6 @@ pub(crate) async fn open(
     response
 }
 
-/// A response that defers the open.
 pub(crate) fn deferred_response(reason: Deferred) -> OpenResponse {
     OpenResponse {
         deferred: Some(reason),
@@ -96,7 +88,6 @@ fn check(type_name: &str, checked: &Checked, config: &Value, result: &Value) -> 
     faults.diagnostics
 }
 
-/// Runs `EphemeralResource::renew`.
 pub(crate) async fn renew(
     type_name: &str,
     resource: &dyn EphemeralResource,
@@ -118,7 +109,6 @@ pub(crate) async fn renew(
     response
 }
 
-/// Runs `EphemeralResource::close`.
 pub(crate) async fn close(
     type_name: &str,
     resource: &dyn EphemeralResource,

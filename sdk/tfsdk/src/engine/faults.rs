@@ -59,12 +59,10 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// Reports a fault of the value at `trail`.
     pub(super) fn at(&mut self, trail: &Trail<'_>, what: impl AsRef<str>) {
         self.at_path(trail.path(), what);
     }
 
-    /// Reports a fault of the value at `path`.
     pub(super) fn at_path(&mut self, path: AttributePath, what: impl AsRef<str>) {
         let detail = format!("{}: {} {BUG}", self.type_name, what.as_ref());
         if path.is_root() {

@@ -10,6 +10,7 @@ use std::ops::Deref;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::task::{Context, Poll};
+use std::time::Duration;
 
 /// A box that catches a panic when its content is dropped, so that the finished response is not lost. The panic hook
 /// still logs the panic.
@@ -75,9 +76,6 @@ fn drop_catching<T>(value: T) {
 }
 
 /// Runs `work` to its end. What it has written into a response that it borrows stays there.
-///
-/// # Errors
-/// The work panicked.
 pub(crate) async fn run<T>(
     type_name: &str,
     doing: &str,
@@ -88,9 +86,6 @@ pub(crate) async fn run<T>(
 }
 
 /// As [`run`], but drops the work once `limit` has passed, so use it only for work without side effects.
-///
-/// # Errors
-/// The work panicked or timed out.
 pub(super) async fn run_within<T>(
     limit: Option<Limit>,
     type_name: &str,
@@ -108,10 +103,12 @@ pub(super) async fn run_within<T>(
     })
 }
 
+/// The provider's default timeout, or `None` if asking for it panics.
+pub(super) fn timeout(type_name: &str, ask: impl FnOnce() -> Option<Duration>) -> Option<Duration> {
+    run_now(type_name, "determining the timeout", ask).unwrap_or_default()
+}
+
 /// Runs synchronous `work`.
-///
-/// # Errors
-/// The work panicked.
 pub(crate) fn run_now<T>(
     type_name: &str,
     doing: &str,

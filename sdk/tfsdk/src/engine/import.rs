@@ -6,9 +6,7 @@ use super::{Target, deferral, guard, identity, stored, tree};
 use crate::resource::{ImportRequest, ImportResponse, Imported};
 use crate::{Diagnostics, PrivateState, Value};
 
-/// The result of an import.
 pub(crate) struct Import {
-    /// The requested object.
     pub(crate) object: Applied,
     /// Other objects imported with it. Empty if the requested object was not imported.
     pub(crate) further: Vec<Imported>,

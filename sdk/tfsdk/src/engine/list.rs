@@ -16,10 +16,7 @@ pub(crate) async fn run(
     request: ListRequest<'_>,
     mut results: ListResults,
 ) {
-    let default = guard::run_now(type_name, "determining the timeout", || {
-        resource.time_limit()
-    });
-    let default = default.unwrap_or_default();
+    let default = guard::timeout(type_name, || resource.time_limit());
     let limit = Limit::of(default, Operation::List, &schema.block, request.config);
     let limited = request.context.within(limit.as_ref());
     let request = ListRequest {

@@ -67,15 +67,11 @@ use identity::RequestIdentity;
 pub(crate) struct Target<'a> {
     /// The full resource type name, for messages.
     pub(crate) type_name: &'a str,
-    /// Its schema.
     pub(crate) schema: &'a Schema,
     /// The type of its values, built once with the schema.
     pub(crate) value_type: &'a Type,
-    /// The provider's implementation.
     pub(crate) resource: &'a dyn Resource,
-    /// The request context.
     pub(crate) context: &'a Context,
-    /// The object's identity.
     pub(crate) identity: RequestIdentity<'a>,
 }
 
@@ -88,15 +84,8 @@ impl<'a> Target<'a> {
 
     /// The operation's timeout: from the `timeouts` in `values`, or else the resource's default.
     fn limit(&self, operation: Operation, values: &Value) -> Option<Limit> {
-        let default = guard::run_now(self.type_name, "determining the timeout", || {
-            self.resource.time_limit(operation)
-        });
-        Limit::of(
-            default.unwrap_or_default(),
-            operation,
-            &self.schema.block,
-            values,
-        )
+        let default = guard::timeout(self.type_name, || self.resource.time_limit(operation));
+        Limit::of(default, operation, &self.schema.block, values)
     }
 
     fn members(&self) -> Members<'a> {

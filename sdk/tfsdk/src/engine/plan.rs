@@ -8,31 +8,25 @@ use crate::deferral::Deferred;
 use crate::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use crate::{AttributePath, Diagnostics, PrivateState, Step, Value};
 
-/// The inputs of a plan.
 pub(crate) struct PlanRequest {
     /// The configuration; null when the object is to be destroyed.
     pub(crate) config: Value,
     /// The prior state; null when the object is to be created.
     pub(crate) prior: Value,
-    /// Private data as stored.
     pub(crate) private: PrivateState,
     /// Private data of an earlier plan of the same change.
     pub(crate) earlier: PrivateState,
 }
 
-/// The result of a plan.
 pub(crate) struct PlanResponse {
     /// The planned state; null when the object is to be destroyed.
     pub(crate) planned: Value,
     /// Attributes whose change replaces the object: sorted, each once.
     pub(crate) requires_replace: Vec<AttributePath>,
-    /// Private data for apply.
     pub(crate) private: PrivateState,
     /// The planned identity; null when there is none.
     pub(crate) identity: Value,
-    /// Why the change cannot be planned yet.
     pub(crate) deferred: Option<Deferred>,
-    /// Errors and warnings.
     pub(crate) diagnostics: Diagnostics,
 }
 

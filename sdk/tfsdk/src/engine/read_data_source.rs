@@ -27,15 +27,8 @@ pub(crate) async fn read_data_source(
         state: config.clone(),
         ..ReadDataSourceResponse::default()
     };
-    let default = guard::run_now(type_name, "determining the timeout", || {
-        data_source.time_limit()
-    });
-    let limit = Limit::of(
-        default.unwrap_or_default(),
-        Operation::Read,
-        &schema.block,
-        &config,
-    );
+    let default = guard::timeout(type_name, || data_source.time_limit());
+    let limit = Limit::of(default, Operation::Read, &schema.block, &config);
     let limited = context.within(limit.as_ref());
     let request = ReadDataSourceRequest {
         context: &limited,

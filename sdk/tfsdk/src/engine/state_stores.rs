@@ -11,22 +11,17 @@ use crate::{Context, Diagnostics, Value};
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
-/// A configured store, and its negotiated chunk size.
 #[derive(Clone)]
 pub(crate) struct Ready {
     pub(crate) states: Arc<dyn States>,
     pub(crate) chunk_size: usize,
 }
 
-/// The configured stores, by type name.
 #[derive(Default)]
 pub(crate) struct Configured(RwLock<BTreeMap<String, Ready>>);
 
 impl Configured {
     /// The store of this type.
-    ///
-    /// # Errors
-    /// The store is not configured.
     pub(crate) fn get(&self, name: &str) -> Result<Ready, Diagnostics> {
         let all = self.0.read().unwrap_or_else(PoisonError::into_inner);
         all.get(name).cloned().ok_or_else(|| {
@@ -123,7 +118,6 @@ pub(crate) async fn read(
     response
 }
 
-/// Writes a state.
 pub(crate) async fn write(
     type_name: &str,
     states: &dyn States,
@@ -133,7 +127,6 @@ pub(crate) async fn write(
     outcome.unwrap_or_else(|panic| panic)
 }
 
-/// Locks a state.
 pub(crate) async fn lock(
     type_name: &str,
     states: &dyn States,
@@ -152,7 +145,6 @@ pub(crate) async fn lock(
     response
 }
 
-/// Releases a lock.
 pub(crate) async fn unlock(
     type_name: &str,
     states: &dyn States,
@@ -178,7 +170,6 @@ pub(crate) async fn list(
     response
 }
 
-/// Deletes a state.
 pub(crate) async fn delete(
     type_name: &str,
     states: &dyn States,

@@ -1,5 +1,5 @@
-//! Waits for a create, update, delete, action or ephemeral open. On a timeout or an interrupt the work is cancelled through its
-//! context and gets a grace period: dropping it at once could lose an object that it has created.
+//! Waits for a create, update, delete, action or ephemeral open. On a timeout or an interrupt the work is cancelled
+//! through its context and gets a grace period: dropping it at once could lose an object that it has created.
 
 use super::guard;
 use crate::timeouts::Limit;
@@ -10,11 +10,9 @@ use std::time::Duration;
 /// How long work may continue after it was cancelled.
 pub(super) const GRACE: Duration = Duration::from_secs(30);
 
-/// Supervises one operation.
 pub(super) struct Supervisor<'a> {
     /// The context that the work was given.
     pub(super) context: &'a Context,
-    /// The operation's timeout.
     pub(super) limit: Option<Limit>,
     /// The full type name, for messages.
     pub(super) type_name: &'a str,
@@ -24,7 +22,6 @@ pub(super) struct Supervisor<'a> {
     pub(super) recorded: Option<&'a AtomicBool>,
 }
 
-/// How the work ended.
 #[must_use]
 pub(super) enum Outcome {
     /// It finished within its timeout.

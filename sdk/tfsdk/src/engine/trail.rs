@@ -13,7 +13,6 @@ pub(super) enum Trail<'a> {
 }
 
 impl Trail<'_> {
-    /// The path as an owned value.
     pub(super) fn path(&self) -> AttributePath {
         match self {
             Self::Root => AttributePath::root(),

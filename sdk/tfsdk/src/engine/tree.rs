@@ -36,7 +36,6 @@ pub(super) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
     }
 }
 
-/// The elements of a list or set.
 pub(super) fn elements(value: &Value) -> &[Value] {
     match value {
         Value::List(elements) | Value::Set(elements) => elements,
@@ -44,7 +43,6 @@ pub(super) fn elements(value: &Value) -> &[Value] {
     }
 }
 
-/// The entries of a map.
 pub(super) fn entries(value: &Value) -> Option<&BTreeMap<String, Value>> {
     match value {
         Value::Map(entries) => Some(entries),

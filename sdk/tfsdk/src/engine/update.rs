@@ -9,15 +9,11 @@ use crate::resource::{UpdateRequest, UpdateResponse};
 use crate::timeouts::Operation;
 use crate::{Diagnostics, PrivateState, Value};
 
-/// The inputs of an update.
 pub(crate) struct UpdateInput {
     /// The configuration, with write-only values.
     pub(crate) config: Value,
-    /// The prior state.
     pub(crate) prior: Value,
-    /// The planned state.
     pub(crate) planned: Value,
-    /// Private data of the plan.
     pub(crate) private: PrivateState,
 }
 

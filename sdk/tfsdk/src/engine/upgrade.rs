@@ -20,9 +20,6 @@ pub(crate) struct Upgraded {
 
 /// Calls `Resource::upgrade_state` for each version, then `reconcile_state` if attributes were added or removed. The
 /// result is never null, which Terraform would read as a deleted object.
-///
-/// # Errors
-/// The state cannot be decoded, or the provider does not upgrade it.
 pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,

@@ -14,7 +14,6 @@ use crate::{Context, Diagnostics, Value};
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// Checks a `resource` block.
 pub(crate) async fn resource(
     target: super::Target<'_>,
     write_only: WriteOnlySupport,
@@ -31,7 +30,6 @@ pub(crate) async fn resource(
     diagnostics
 }
 
-/// Checks a `data` block.
 pub(crate) async fn data_source(
     type_name: &str,
     schema: &Schema,
@@ -46,7 +44,6 @@ pub(crate) async fn data_source(
     diagnostics
 }
 
-/// Checks a `provider` block.
 pub(crate) async fn provider<P: Provider>(
     provider: &P,
     schema: &Schema,

@@ -1,4 +1,4 @@
-//! Converts Terraform values to and from a provider's own structs: the traits that `#[derive(Model)]` implements.
+//! Converts Terraform values to and from Rust structs: the traits that `#[derive(Model)]` implements.
 //!
 //! A model is a struct with a field for each attribute. The type of a field says what can be
 //! missing, so that neither null nor unknown values can be forgotten:

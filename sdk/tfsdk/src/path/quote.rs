@@ -54,7 +54,6 @@ pub(crate) fn is_printable(character: char) -> bool {
         .is_ok_and(|pair| pair.escape_debug().nth(1) != Some('\\'))
 }
 
-/// A cursor over the characters of a string.
 pub(crate) struct Reader {
     pub(crate) characters: Vec<char>,
     pub(crate) position: usize,

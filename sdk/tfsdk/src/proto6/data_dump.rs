@@ -60,7 +60,6 @@ impl DataDump {
     }
 }
 
-/// Writes the messages of one RPC.
 pub(super) struct CallDump<'a> {
     dump: &'a DataDump,
     registry: &'a Registry,
@@ -70,7 +69,6 @@ pub(super) struct CallDump<'a> {
 }
 
 impl CallDump<'_> {
-    /// Writes the values of a message.
     pub(super) fn message<M: Dumpable>(&self, message: &M) {
         for (field, value) in message.values() {
             let field = field.as_ref();

@@ -38,7 +38,6 @@ pub(super) fn is_null(message: Option<&proto::DynamicValue>) -> bool {
     }
 }
 
-/// Private data as this framework stored it.
 pub(super) fn private(bytes: &[u8]) -> Result<PrivateState, Diagnostics> {
     PrivateState::decode(bytes)
 }

@@ -40,7 +40,6 @@ pub(crate) struct Service {
 }
 
 impl Service {
-    /// The service of `provider`.
     pub(crate) fn new<P: Provider>(provider: P) -> Self {
         Self::of(Arc::new(provider))
     }
@@ -67,14 +66,12 @@ impl Service {
         }
     }
 
-    /// Sets the logger.
     pub(crate) fn logging(mut self, logger: Logger) -> Self {
         self.sdk_logger = logger.with_module("sdk.proto");
         self.logger = logger;
         self
     }
 
-    /// Sets the protocol data dump.
     pub(super) fn dumping(mut self, dump: Option<Arc<DataDump>>) -> Self {
         self.dump = dump;
         self

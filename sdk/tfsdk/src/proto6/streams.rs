@@ -40,7 +40,6 @@ impl Drop for TaskGuard {
     }
 }
 
-/// A stream of one event.
 pub(super) fn once<E: Send + 'static>(event: E) -> BoxStream<E> {
     Box::pin(stream::iter([Ok::<_, Status>(event)]))
 }

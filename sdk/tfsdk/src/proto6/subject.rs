@@ -38,7 +38,6 @@ impl Subject<'_> {
         }
     }
 
-    /// Sets the identity from the request.
     pub(super) fn with_identity(
         mut self,
         message: Option<&proto::ResourceIdentityData>,

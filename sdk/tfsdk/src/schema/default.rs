@@ -14,7 +14,6 @@ pub enum DefaultValue {
 }
 
 impl DefaultValue {
-    /// The value.
     pub(crate) fn value(&self) -> Value {
         match self {
             Self::Static(value) => value.clone(),

@@ -21,7 +21,6 @@ pub fn implied_type(block: &Block) -> Type {
     Type::Object(members)
 }
 
-/// The type of an object with these attributes.
 pub(crate) fn object_type(attributes: &BTreeMap<Text, Attribute>) -> Type {
     Type::Object(member_types(attributes))
 }

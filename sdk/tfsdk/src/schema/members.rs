@@ -11,11 +11,8 @@ pub(crate) enum Nesting {
     Single,
     /// One object, never null.
     Group,
-    /// A list of objects.
     List,
-    /// A set of objects.
     Set,
-    /// A map of objects.
     Map,
 }
 
@@ -33,7 +30,6 @@ pub(crate) enum Members<'a> {
 pub(crate) enum Member<'a> {
     /// An attribute, plain or nested.
     Attribute(&'a Attribute),
-    /// A nested block.
     Block(&'a NestedBlock),
 }
 
@@ -65,7 +61,6 @@ impl<'a> Members<'a> {
         })
     }
 
-    /// The member called `name`.
     pub(crate) fn get(self, name: &str) -> Option<Member<'a>> {
         match self {
             Self::Attributes(attributes) => attributes.get(name).map(Member::Attribute),
@@ -79,7 +74,6 @@ impl<'a> Members<'a> {
 }
 
 impl<'a> Member<'a> {
-    /// The attribute, unless it is a block.
     pub(crate) fn attribute(self) -> Option<&'a Attribute> {
         match self {
             Self::Attribute(attribute) => Some(attribute),

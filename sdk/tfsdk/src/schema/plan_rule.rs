@@ -21,7 +21,6 @@ pub enum PlanRule {
     RequiresReplaceIfConfigured,
 }
 
-/// Rules that few attributes have.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RareRules {
     pub(crate) depends_on: Vec<PathExpression>,

@@ -56,7 +56,6 @@ pub enum WriteOnlySupport {
 /// The attributes that some path expressions match, sorted by whether they are set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Configured {
-    /// Attributes that have a value.
     pub(crate) set: Vec<AttributePath>,
     /// The paths of those that are null or absent, for messages.
     pub(crate) unset: Vec<String>,

@@ -54,7 +54,6 @@ pub(crate) fn check_members(
     }
 }
 
-/// Checks the length of a tuple.
 pub(crate) fn check_length(given: usize, wanted: usize) -> Result<(), ValueError> {
     if given == wanted {
         Ok(())

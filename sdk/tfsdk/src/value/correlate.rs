@@ -47,7 +47,6 @@ pub fn correlate(templates: &[Option<Value>], candidates: &[Value]) -> Vec<Optio
 }
 
 impl Pairs {
-    /// No pairs yet.
     pub(crate) fn new(templates: usize, candidates: usize) -> Self {
         Self {
             found: vec![None; templates],

@@ -135,7 +135,6 @@ impl Number {
         !divisor.is_zero() && (&self.0 % &divisor.0).is_zero()
     }
 
-    /// The exact sum.
     pub(crate) fn plus(&self, other: &Number) -> Number {
         Self((&self.0 + &other.0).normalized())
     }

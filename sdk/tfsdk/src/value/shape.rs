@@ -38,7 +38,7 @@ impl fmt::Debug for Shape<'_> {
     }
 }
 
-/// The shape only: what is printed for debugging ends in logs. Tests, and crates that enable
+/// The shape only: `Debug` output ends up in logs. Tests, and crates that enable
 /// `shown-values` for theirs, see the whole value.
 #[cfg(not(any(test, feature = "shown-values")))]
 impl fmt::Debug for Value {

@@ -23,7 +23,6 @@ impl Type {
         from_tree(tree)
     }
 
-    /// How deep its JSON form is nested.
     pub(super) fn json_depth(&self) -> usize {
         match self {
             Self::Bool | Self::Number | Self::String | Self::Dynamic => 0,

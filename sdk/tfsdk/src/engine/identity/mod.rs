@@ -22,7 +22,6 @@ pub(crate) struct RequestIdentity<'a> {
 }
 
 impl RequestIdentity<'_> {
-    /// For a resource type without identity.
     #[cfg(test)]
     pub(crate) fn none() -> Self {
         Self {

@@ -6,9 +6,6 @@ use crate::value::json::{Members, decode};
 use crate::{Diagnostics, Value};
 
 /// Calls `Resource::upgrade_identity` for one version after the other.
-///
-/// # Errors
-/// The identity cannot be decoded, or the provider does not upgrade it.
 pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,

@@ -13,11 +13,8 @@ use std::sync::Arc;
 /// A provider with its `Data` type erased, so that the rest of the engine is not generic.
 #[async_trait]
 pub(crate) trait DynProvider: Send + Sync {
-    /// The schema of the `provider` block.
     fn schema(&self) -> Result<&Checked, Diagnostics>;
-    /// The schema of the `provider_meta` block.
     fn meta_schema(&self) -> Result<Option<&Checked>, Diagnostics>;
-    /// Checks a `provider` block.
     async fn validate(&self, context: &Context, config: &Value) -> Diagnostics;
     /// Configures the provider, and returns its new status.
     async fn configure(

@@ -10,7 +10,6 @@ use std::sync::OnceLock;
 
 type Entry = (Box<dyn Function>, OnceLock<Result<Signature, Diagnostics>>);
 
-/// All functions of a provider.
 pub(crate) struct Functions {
     all: BTreeMap<String, Entry>,
     duplicates: BTreeSet<String>,
@@ -47,12 +46,10 @@ impl Functions {
         super::kinds::duplicates("function", &self.duplicates)
     }
 
-    /// All names, sorted.
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         self.all.keys().map(String::as_str)
     }
 
-    /// A function and its signature.
     pub(crate) fn get(&self, name: &str) -> Result<(&dyn Function, &Signature), Diagnostics> {
         let (function, cell) = self.all.get(name).ok_or_else(|| {
             Diagnostics::from_error(

@@ -22,7 +22,6 @@ pub(crate) struct Checked {
 }
 
 impl Checked {
-    /// Derives the value type from the schema.
     pub(crate) fn new(schema: Schema) -> Self {
         Self {
             value_type: implied_type(&schema.block),
@@ -159,17 +158,14 @@ impl<I: ?Sized + 'static> Kinds<I> {
         duplicates(self.noun(), &self.duplicates)
     }
 
-    /// All names, sorted.
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         self.all.keys().map(String::as_str)
     }
 
-    /// Whether there is a kind of this name.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.all.contains_key(name)
     }
 
-    /// The schema of one kind.
     pub(crate) fn schema(&self, name: &str) -> Result<&Checked, Diagnostics> {
         let kind = self.kind(name)?;
         let owner = format!("{} {name}", self.noun());
@@ -239,9 +235,6 @@ impl<I: ?Sized + 'static> Kinds<I> {
 }
 
 /// Runs the provider's code that lists the kinds of one category.
-///
-/// # Errors
-/// It panicked.
 pub(super) fn list_guarded<T>(
     category: SchemaKind,
     list: impl FnOnce() -> T,

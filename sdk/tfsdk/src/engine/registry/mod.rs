@@ -157,22 +157,18 @@ impl Registry {
         }
     }
 
-    /// The schema of the `provider` block.
     pub(crate) fn provider_schema(&self) -> Result<&Checked, Diagnostics> {
         self.provider.schema()
     }
 
-    /// The schema of the `provider_meta` block.
     pub(crate) fn meta_schema(&self) -> Result<Option<&Checked>, Diagnostics> {
         self.provider.meta_schema()
     }
 
-    /// Checks a `provider` block.
     pub(crate) async fn validate(&self, context: &Context, config: &Value) -> Diagnostics {
         self.provider.validate(context, config).await
     }
 
-    /// Configures the provider.
     pub(crate) async fn configure(
         &self,
         context: &Context,
@@ -184,12 +180,10 @@ impl Registry {
         diagnostics
     }
 
-    /// Whether the provider is configured, and why not.
     pub(crate) fn status(&self) -> ProviderStatus {
         self.status.get()
     }
 
-    /// Fails unless the provider is configured.
     pub(crate) fn need_configured(&self) -> Result<(), Diagnostics> {
         self.status().require_ready()
     }

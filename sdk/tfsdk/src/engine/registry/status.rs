@@ -10,7 +10,6 @@ pub(crate) enum ProviderStatus {
     /// Not configured yet, or configuring failed.
     #[default]
     Unconfigured,
-    /// Configured.
     Ready,
     /// The config has unknown values: plans are made without a configured provider.
     Offline,
@@ -18,7 +17,6 @@ pub(crate) enum ProviderStatus {
     Deferred(Deferred),
 }
 
-/// The current status, shared between RPCs.
 #[derive(Debug, Default)]
 pub(super) struct SharedStatus(RwLock<ProviderStatus>);
 

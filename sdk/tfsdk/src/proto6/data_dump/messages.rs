@@ -37,7 +37,7 @@ pub(in crate::proto6) trait Dumpable {
 
 // Each row is `rpc: Category(field with the type name) [request fields] [response fields]`.
 macro_rules! dumpable {
-    ($($call:ident: $category:ident $(($name:ident))? [$($request_field:ident)*] [$($response_field:ident)*]),* $(,)?) => {
+    ($($call:ident: $category:ident $(($name:ident))? [$($request:ident)*] [$($response:ident)*]),* $(,)?) => {
         $(
             impl Dumpable for proto::$call::Request {
                 const NAME: &'static str = "Request";
@@ -47,7 +47,7 @@ macro_rules! dumpable {
                 }
 
                 fn values(&self) -> Values<'_> {
-                    vec![$((stringify!($request_field).into(), self.$request_field.as_ref())),*]
+                    vec![$((stringify!($request).into(), self.$request.as_ref())),*]
                 }
             }
 
@@ -55,7 +55,7 @@ macro_rules! dumpable {
                 const NAME: &'static str = "Response";
 
                 fn values(&self) -> Values<'_> {
-                    vec![$((stringify!($response_field).into(), self.$response_field.as_ref())),*]
+                    vec![$((stringify!($response).into(), self.$response.as_ref())),*]
                 }
             }
         )*

@@ -4,7 +4,6 @@ use super::{Enclosing, Report, attribute, join, name, planning};
 use crate::schema::members::Members;
 use crate::schema::{Block, BlockNestingMode, NestedBlock};
 
-/// Checks all members of a block.
 pub(super) fn check_contents(
     report: &mut Report<'_>,
     parent: &str,

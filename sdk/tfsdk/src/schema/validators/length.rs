@@ -4,7 +4,6 @@ use super::{limits, report_invalid};
 use crate::schema::Validator;
 use crate::{AttributePath, Diagnostics, Value};
 
-/// What is counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Unit {
     #[default]

@@ -21,7 +21,6 @@ const MANY_SHAPES: usize = 8;
 /// A template's position, the template, and its hashable form from [`coarse`].
 type Pending<'a> = (usize, &'a Value, Value);
 
-/// Which candidates each template fits.
 pub(super) fn fits(templates: &[Option<Value>], candidates: &[Value]) -> Fits {
     let mut fits = Fits {
         classes: vec![None; templates.len()],

@@ -5,12 +5,10 @@
 pub(super) struct Fits {
     /// The class of each template; `None` fits nothing.
     pub(super) classes: Vec<Option<usize>>,
-    /// The candidates of each class.
     pub(super) candidates: Vec<Vec<usize>>,
 }
 
 impl Fits {
-    /// Adds a class.
     pub(super) fn class(&mut self, candidates: Vec<usize>) -> usize {
         self.candidates.push(candidates);
         self.candidates.len() - 1

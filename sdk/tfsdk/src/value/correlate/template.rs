@@ -24,7 +24,6 @@ pub(super) fn coarse(template: &Value) -> Value {
     }
 }
 
-/// Counts the template's unknowns.
 pub(super) fn unknowns(template: &Value) -> usize {
     match template {
         Value::Unknown(_) => 1,
