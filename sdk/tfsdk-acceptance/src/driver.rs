@@ -1,4 +1,5 @@
-//! What the lifecycle needs from Terraform, real or in miniature.
+//! The Terraform commands that a lifecycle test needs, as one trait for the real binary and for the simulated core of
+//! `tfsdk_testing` (the harness).
 
 mod harness;
 mod terraform;
@@ -14,7 +15,6 @@ use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 pub(crate) use tfsdk_testing::changes::json;
 
-/// Manages one resource.
 pub(crate) trait Driver {
     /// The default is the empty state.
     type State: Default;

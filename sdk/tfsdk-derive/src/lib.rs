@@ -9,10 +9,10 @@ mod conversions;
 mod description;
 mod field;
 mod field_type;
+mod options;
 mod rules;
 mod schema;
 mod views;
-mod words;
 
 #[cfg(test)]
 mod tests;
@@ -24,7 +24,7 @@ use proc_macro::TokenStream;
 /// For a struct `Drink` it implements `tfsdk::model::Model`, and `AttributeType` when the struct
 /// has no blocks, so that it can be a nested attribute of another. It declares two structs more:
 ///
-/// - `DrinkPlan`, what is known while a plan is carried out: computed fields are `Maybe<T>`, all
+/// - `DrinkPlan`, the planned state during apply: computed fields are `Maybe<T>`, all
 ///   others as in `Drink`;
 /// - `DrinkDraft`, in which each field is a `Maybe<T>`: configurations and plans before apply,
 ///   and states that may be incomplete, as after an import.
@@ -75,8 +75,9 @@ pub fn model(input: TokenStream) -> TokenStream {
 fn expand(input: proc_macro2::TokenStream) -> proc_macro2::TokenStream {
     let outcome = syn::parse2(input).and_then(|input| {
         let container = container::Container::read(&input)?;
+        rules::check(&container)?;
         let mut made = schema::implementations(&container);
-        made.extend(conversions::of_stored(&container));
+        made.extend(conversions::for_model(&container));
         made.extend(views::plan(&container));
         made.extend(views::draft(&container));
         Ok(made)

@@ -1,10 +1,9 @@
-//! The one line that a plugin prints.
+//! Parses and checks the go-plugin handshake line that a provider prints at startup.
 
 use crate::rules::{Rule, Violation};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 
-/// What the line says.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Handshake {
     pub network: String,
@@ -14,9 +13,6 @@ pub(crate) struct Handshake {
 
 impl Handshake {
     /// Reads `1|6|unix|/path|grpc|certificate`, which may be followed by one more field.
-    ///
-    /// # Errors
-    /// The rule that the line breaks.
     pub(crate) fn parse(line: &str) -> Result<Self, Violation> {
         let fields: Vec<_> = line.split('|').collect();
         let (core, version, network, address, protocol, certificate) = match fields[..] {

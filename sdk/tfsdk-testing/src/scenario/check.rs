@@ -1,11 +1,10 @@
-//! What is expected of a step.
+//! Checks the expectations of a scenario step against its plan and the resulting state.
 
 use super::Check;
 use crate::core::{Instance, Plan, Refreshed};
 use crate::value::{Value, to_json};
 use serde_json::Value as Json;
 
-/// What a step led to.
 #[derive(Default)]
 pub(super) struct Outcome {
     pub plan: Option<Plan>,
@@ -15,7 +14,7 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    /// Whether the expectation is met; what was found instead.
+    /// Fails with what was found if the expectation is not met.
     pub fn meets(&self, check: &Check<'_>) -> Result<(), String> {
         match check {
             Check::Action(action) => {

@@ -1,4 +1,5 @@
-//! Configured state stores, and the calls to them.
+//! Configures state stores, which keep Terraform's state files as a backend does, and runs their RPCs with panics
+//! caught and responses checked.
 
 use super::{chunks, faults::BUG, guard};
 use crate::state_store::{
@@ -10,22 +11,17 @@ use crate::{Context, Diagnostics, Value};
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
-/// A store that is ready, and the size of its chunks.
 #[derive(Clone)]
 pub(crate) struct Ready {
     pub(crate) states: Arc<dyn States>,
     pub(crate) chunk_size: usize,
 }
 
-/// Stores that are ready, by kind.
 #[derive(Default)]
 pub(crate) struct Configured(RwLock<BTreeMap<String, Ready>>);
 
 impl Configured {
-    /// The store of a kind.
-    ///
-    /// # Errors
-    /// A store that was not configured.
+    /// The store of this type.
     pub(crate) fn get(&self, name: &str) -> Result<Ready, Diagnostics> {
         let all = self.0.read().unwrap_or_else(PoisonError::into_inner);
         all.get(name).cloned().ok_or_else(|| {
@@ -47,7 +43,7 @@ impl Configured {
     }
 }
 
-/// Configures a store; the size of its chunks is 0 after an error.
+/// Configures a store and returns its chunk size, or 0 after an error.
 pub(crate) async fn configure(
     all: &Configured,
     type_name: &str,
@@ -57,7 +53,7 @@ pub(crate) async fn configure(
     wished: i64,
 ) -> (usize, Diagnostics) {
     all.set(type_name, None);
-    let wished = chunks::wished(wished);
+    let wished = chunks::negotiate_size(wished);
     let mut response = ConfigureStateStoreResponse {
         chunk_size: wished,
         ..ConfigureStateStoreResponse::default()
@@ -122,7 +118,6 @@ pub(crate) async fn read(
     response
 }
 
-/// Writes a state.
 pub(crate) async fn write(
     type_name: &str,
     states: &dyn States,
@@ -132,7 +127,6 @@ pub(crate) async fn write(
     outcome.unwrap_or_else(|panic| panic)
 }
 
-/// Locks a state.
 pub(crate) async fn lock(
     type_name: &str,
     states: &dyn States,
@@ -151,7 +145,6 @@ pub(crate) async fn lock(
     response
 }
 
-/// Gives a lock back.
 pub(crate) async fn unlock(
     type_name: &str,
     states: &dyn States,
@@ -177,7 +170,6 @@ pub(crate) async fn list(
     response
 }
 
-/// Deletes a state.
 pub(crate) async fn delete(
     type_name: &str,
     states: &dyn States,

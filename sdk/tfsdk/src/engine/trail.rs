@@ -1,4 +1,4 @@
-//! Where a walk over a value stands: a path that costs nothing until it is reported.
+//! Tracks the current attribute path during a walk over a value, without allocating until a diagnostic needs the path.
 
 use crate::{AttributePath, Step, Value};
 
@@ -13,7 +13,6 @@ pub(super) enum Trail<'a> {
 }
 
 impl Trail<'_> {
-    /// The path as an owned value.
     pub(super) fn path(&self) -> AttributePath {
         match self {
             Self::Root => AttributePath::root(),

@@ -1,4 +1,4 @@
-//! Values for attributes that the configuration leaves out.
+//! Default values of attributes: static, or computed by a function.
 
 use crate::Value;
 use std::fmt;
@@ -14,7 +14,6 @@ pub enum DefaultValue {
 }
 
 impl DefaultValue {
-    /// The value.
     pub(crate) fn value(&self) -> Value {
         match self {
             Self::Static(value) => value.clone(),
@@ -37,7 +36,7 @@ impl MadeDefault {
     }
 }
 
-/// The same function, not another that makes the same.
+/// Equal only if both share the same closure.
 impl PartialEq for MadeDefault {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.make, &other.make)

@@ -1,4 +1,5 @@
-//! One view of attributes and nested blocks, so that each walk over a value is written once.
+//! Treats attributes and nested blocks alike, as "members" of an object, so that each walk over a value is written
+//! once.
 
 use super::{Attribute, AttributeKind, Block, BlockNestingMode, NestedBlock, NestingMode, Text};
 use std::collections::BTreeMap;
@@ -10,15 +11,12 @@ pub(crate) enum Nesting {
     Single,
     /// One object, never null.
     Group,
-    /// A list of objects.
     List,
-    /// A set of objects.
     Set,
-    /// A map of objects.
     Map,
 }
 
-/// What the members of an object are.
+/// The schema of an object's members.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Members<'a> {
     /// A block's attributes and nested blocks.
@@ -32,7 +30,6 @@ pub(crate) enum Members<'a> {
 pub(crate) enum Member<'a> {
     /// An attribute, plain or nested.
     Attribute(&'a Attribute),
-    /// A nested block.
     Block(&'a NestedBlock),
 }
 
@@ -54,7 +51,7 @@ impl<'a> Members<'a> {
             )
     }
 
-    /// Whether anything inside is hidden, at any depth.
+    /// Whether any member is sensitive, at any depth.
     pub(crate) fn has_sensitive(self) -> bool {
         self.iter().any(|(_, member)| {
             member.is_sensitive()
@@ -64,7 +61,6 @@ impl<'a> Members<'a> {
         })
     }
 
-    /// The member called `name`.
     pub(crate) fn get(self, name: &str) -> Option<Member<'a>> {
         match self {
             Self::Attributes(attributes) => attributes.get(name).map(Member::Attribute),
@@ -78,7 +74,6 @@ impl<'a> Members<'a> {
 }
 
 impl<'a> Member<'a> {
-    /// The attribute, unless it is a block.
     pub(crate) fn attribute(self) -> Option<&'a Attribute> {
         match self {
             Self::Attribute(attribute) => Some(attribute),
@@ -91,7 +86,7 @@ impl<'a> Member<'a> {
         self.attribute().is_some_and(Attribute::is_computed)
     }
 
-    /// The attributes by which its objects are told apart.
+    /// The key attributes (`keyed_by`) that identify its elements.
     pub(crate) fn keys(self) -> &'a [Text] {
         match self {
             Self::Attribute(attribute) => attribute.keys(),
@@ -99,7 +94,6 @@ impl<'a> Member<'a> {
         }
     }
 
-    /// Whether its values are hidden.
     pub(crate) fn is_sensitive(self) -> bool {
         self.attribute().is_some_and(|a| a.sensitive)
     }

@@ -1,4 +1,5 @@
-//! How the plan of an attribute comes about.
+//! Plan rules: the counterpart of the Go framework's plan modifiers, such as `UseStateForUnknown` and
+//! `RequiresReplace`.
 
 use super::Text;
 use crate::{AttributePath, PathExpression, Value};
@@ -20,7 +21,6 @@ pub enum PlanRule {
     RequiresReplaceIfConfigured,
 }
 
-/// Rules that few attributes have.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RareRules {
     pub(crate) depends_on: Vec<PathExpression>,

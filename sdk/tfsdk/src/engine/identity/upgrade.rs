@@ -1,14 +1,11 @@
-//! Brings stored identities up to date.
+//! Upgrades a stored identity to the current identity schema, for `UpgradeResourceIdentity`.
 
 use crate::engine::{Target, guard};
 use crate::resource::{UpgradeIdentityRequest, UpgradeIdentityResponse};
 use crate::value::json::{Members, decode};
 use crate::{Diagnostics, Value};
 
-/// Brings a stored identity up to date, one version after the other.
-///
-/// # Errors
-/// An identity that cannot be read, or that the author's code does not bring up to date.
+/// Calls `Resource::upgrade_identity` for one version after the other.
 pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,
