@@ -33,6 +33,19 @@
 //! }
 //! ```
 
+// The layers. Each row uses only those above it, and the modules of one row do not use each other, except that
+// declarations name `Client` and the hook types in function pointers. Only `client` and the last three rows do IO.
+//
+//   declaration, failure   the static data of a provider; errors with their advice
+//   value                  Terraform values by their declaration: JSON, equality, formats, secrets
+//   wire                   requests built from values; responses, their messages and pages
+//   schema, hooks          declarations as the framework's schemas; the types that hooks see
+//   client, convergence    transport, authentication and retries; the comparison of server and plan
+//   private_state          an object's private state as one typed record
+//   exchange               the requests of one RPC: hooks, ETags, pagination, polling
+//   resource, data_source, action, ephemeral, custom   Terraform's RPCs
+//   provider               the provider block, and serving
+
 #![deny(missing_docs)]
 
 mod action;

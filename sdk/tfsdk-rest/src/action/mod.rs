@@ -1,12 +1,13 @@
-//! Actions: calls that do something and leave no object behind.
+//! Implements Terraform actions: API operations that a user invokes and that have no state, such as `POST
+//! /lamps/{id}/restart`.
 
-mod tell;
+mod progress;
 #[cfg(test)]
 mod tests;
 
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
-use crate::exchange::poll::{STANDARD, WaitFailure, addresses, track, waiter};
+use crate::exchange::poll::{STANDARD, WaitFailure, operation_urls, track, waiter};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::schema;
@@ -45,7 +46,7 @@ impl ActionType<Client> for RestActionType {
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
         let mut attributes = schema::attributes(declaration.arguments, schema::Sets::AsDeclared);
-        attributes.values_mut().for_each(unanswered);
+        attributes.values_mut().for_each(remove_computed);
         if declaration.limit.is_some() {
             let mut limit = timeouts::attribute([Operation::Invoke]);
             limit.presence = Presence::Optional;
@@ -65,8 +66,8 @@ impl ActionType<Client> for RestActionType {
     }
 }
 
-/// Actions answer nothing to Terraform: no attribute may be computed, not even by a default.
-fn unanswered(attribute: &mut tfsdk::schema::Attribute) {
+/// Removes defaults and computed members: an action returns no values to Terraform.
+fn remove_computed(attribute: &mut tfsdk::schema::Attribute) {
     attribute.plan_rules.clear();
     attribute.default = None;
     if attribute.presence == Presence::OptionalComputed {
@@ -74,7 +75,7 @@ fn unanswered(attribute: &mut tfsdk::schema::Attribute) {
     }
     if let AttributeKind::Nested(_, members) = &mut attribute.kind {
         members.retain(|_, member| member.presence != Presence::Computed);
-        members.values_mut().for_each(unanswered);
+        members.values_mut().for_each(remove_computed);
     }
 }
 
@@ -108,7 +109,7 @@ impl RestAction {
                 "The provider is not configured, so it cannot call the API. Report this bug to its maintainer.",
             )
         })?;
-        let mut arguments = with_nulls(declaration.arguments, request.config);
+        let mut arguments = declared_arguments(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         parameters::fill(client, declared, from, &mut arguments)?;
         let exchange = Exchange::new(
@@ -133,17 +134,17 @@ impl RestAction {
                     failure.advise("The object was not found. Check the action's arguments.")
                 );
             }
-            reply => reply.done()?,
+            reply => reply.accepted_action()?,
         };
         self.wait(&exchange, &accepted, &arguments, request.progress)
             .await
             .map_err(|failure| failure.and(ACCEPTED))?;
-        let said = tell::answer(declaration.tells, &exchange, &accepted);
+        let said = progress::answer(declaration.tells, &exchange, &accepted);
         request.progress.send(said).await;
         Ok(())
     }
 
-    /// Waits for what the call has begun.
+    /// Waits for the asynchronous operations that the request has started.
     async fn wait(
         &self,
         exchange: &Exchange<'_>,
@@ -154,13 +155,13 @@ impl RestAction {
         let json = response::parse_quietly(&accepted.response.body);
         let header = |name: &str| accepted.response.header(name);
         let declared = self.declaration.waits.iter().flat_map(|wait| {
-            let found = addresses(wait, header, json.as_ref(), arguments);
+            let found = operation_urls(wait, header, json.as_ref(), arguments);
             found.into_iter().map(move |address| (wait, address))
         });
         let mut operations: Vec<_> = declared.collect();
         if operations.is_empty() && accepted.response.status == 202 {
             operations.extend(STANDARD.iter().find_map(|wait| {
-                let found = addresses(wait, header, None, arguments);
+                let found = operation_urls(wait, header, None, arguments);
                 Some((wait, found.into_iter().next()?))
             }));
         }
@@ -188,8 +189,8 @@ impl RestAction {
 const ACCEPTED: &str = "The API accepted the action, so it may have had an effect. Check that before \
                  you invoke it again.";
 
-/// The arguments with their defaults, and without what only Terraform knows.
-fn with_nulls(arguments: &'static [Attribute], config: &Value) -> Value {
+/// The declared arguments from `config`, with their defaults.
+fn declared_arguments(arguments: &'static [Attribute], config: &Value) -> Value {
     let shown = arguments.iter().map(|argument| {
         let given = config.attribute(argument.name).cloned();
         (argument.name.to_owned(), given.unwrap_or(Value::Null))

@@ -1,4 +1,4 @@
-//! A resource's requests and its reading of responses, without a server or a state.
+//! Builds a resource's requests and decodes its responses without a server or a state, for tools such as the live test.
 
 use super::observe::{HttpRequest, described};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
@@ -13,7 +13,7 @@ use tfsdk::{Step, Value};
 #[derive(Clone, Copy, Debug)]
 pub struct Codec(pub(crate) &'static Resource);
 
-/// What a provider finds in an object of a response.
+/// The result of decoding an object.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Reading {

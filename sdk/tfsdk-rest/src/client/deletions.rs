@@ -1,4 +1,5 @@
-//! What this run has seen of objects after their delete was accepted, for each resource type.
+//! Records, for each resource type, whether objects can still be read after their delete was accepted. Later deletes of
+//! the run use this to skip or shorten their wait.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
@@ -10,11 +11,11 @@ pub(crate) struct Deletions(Mutex<BTreeMap<&'static str, Arc<Deleted>>>);
 
 #[derive(Debug, Default)]
 pub(crate) struct Deleted {
-    /// Whether the first one could still be read.
+    /// Whether the first deleted object could still be read.
     pub lingers: OnceCell<bool>,
     /// Whether the read finds an object for any id, as for a setting.
     pub is_always_there: OnceCell<bool>,
-    /// Whether one without a sign of its deletion has outlasted the wait for it.
+    /// Whether an object without a sign of its deletion has outlasted the wait.
     pub stays: AtomicBool,
 }
 

@@ -100,7 +100,7 @@ impl Endpoint {
         }
     }
 
-    /// The one that `url`, which was checked, belongs to.
+    /// The endpoint at the root of `url`, which must be valid.
     pub(crate) fn of(url: &Url) -> Self {
         Self {
             url: url.clone(),
@@ -109,40 +109,40 @@ impl Endpoint {
         }
     }
 
-    /// The address of `path`, which starts with `/`, below this one.
+    /// The URL of `path`, which starts with `/`, below this endpoint.
     pub(crate) fn join(&self, path: &str) -> Url {
         let mut url = self.url.clone();
         url.set_path(&format!("{}{path}", self.base));
         url
     }
 
-    /// Whether it is a host alone.
+    /// Whether it has no base path.
     pub(crate) fn is_bare(&self) -> bool {
         self.base.is_empty()
     }
 
-    /// The address of the folder `path` below this one.
+    /// This endpoint with `path` appended to its base path.
     pub(crate) fn below(&self, path: &str) -> Self {
         let mut endpoint = self.clone();
         endpoint.base.push_str(path.trim_end_matches('/'));
         endpoint
     }
 
-    /// The address of the folder `path` on the same host.
+    /// This endpoint with `path` as its base path.
     pub(crate) fn at(&self, path: &str) -> Self {
         let mut endpoint = self.clone();
         endpoint.base = path.trim_end_matches('/').to_owned();
         endpoint
     }
 
-    /// Where `address` is that a response to a request of `path` gave.
+    /// Resolves `address`, a link in the response to a request for `path`.
     ///
     /// # Errors
-    /// The host, when it is another one; nothing, when it is no address.
+    /// The link's origin if that is another one, or an empty string if the link is invalid.
     pub(crate) fn resolve(&self, path: &str, address: &str) -> Result<Resolved, String> {
         let from = self.join(path);
         let mut url = from.join(address.trim()).map_err(|_| String::new())?;
-        // A server behind a proxy that decrypts does not know that it is reached by https.
+        // A server behind a TLS-terminating proxy links to http.
         let unaware = url.scheme() == "http" && url.port().is_none() && self.is_encrypted();
         if unaware && url.host() == from.host() {
             url.set_scheme("https").map_err(|()| String::new())?;
@@ -156,7 +156,7 @@ impl Endpoint {
         let below = found
             .strip_prefix(&self.base)
             .filter(|rest| rest.starts_with('/'))
-            // Some give it as if the API were all that the host has.
+            // Some servers link to the same path without the base path.
             .or_else(|| Some(found).filter(|found| from.path() == format!("{}{found}", self.base)));
         Ok(Resolved {
             from: match below {
@@ -172,7 +172,7 @@ impl Endpoint {
         self.url.scheme() == "https"
     }
 
-    /// Whether the API runs on this machine, where no proxy belongs in between.
+    /// Whether the API runs on this machine, so that no proxy should be used.
     pub(crate) fn is_local(&self) -> bool {
         let host = self.url.host_str().unwrap_or_default();
         let address = host.trim_matches(['[', ']']).parse::<std::net::IpAddr>();

@@ -1,5 +1,5 @@
-//! How many calls are made at the same time, and how many in a time: for all provider blocks of this
-//! process together, because an API counts calls by who makes them.
+//! Limits the number of concurrent requests and their rate. All provider blocks of the process share the limits,
+//! because an API counts requests by client.
 
 use crate::declaration::Connection;
 use std::collections::{BTreeMap, VecDeque};
@@ -10,26 +10,26 @@ use tfsdk::Context;
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
 use tokio::time::Instant;
 
-/// What all calls of a provider share.
+/// The concurrency and rate limit of a provider.
 #[derive(Debug, Default)]
 pub(crate) struct Limit {
-    /// How many calls at once, and who may make one.
+    /// The maximum of concurrent requests, and its semaphore.
     slots: Option<(u32, Arc<Semaphore>)>,
     pace: Option<Pace>,
-    /// The limits that users' rates have made of this one, by the bits of the rate.
+    /// The variants of this limit for users' `requests_per_second`, by the bits of the rate.
     paced: std::sync::Mutex<BTreeMap<u64, Arc<Self>>>,
 }
 
-/// So many calls in any stretch of this time.
+/// A rate limit: at most `calls` requests in any window of `time`.
 #[derive(Debug)]
 struct Pace {
     calls: u32,
     time: Duration,
-    /// When the last ones began. It is held while the next one waits, so that they go in turn.
+    /// When the latest requests began. The lock is held while the next one waits, so that they go in turn.
     begun: Mutex<VecDeque<Instant>>,
 }
 
-/// The right to make one call.
+/// Permission to send one request.
 #[derive(Debug)]
 pub(super) struct Slot<'a> {
     _permit: Option<SemaphorePermit<'a>>,
@@ -81,7 +81,7 @@ impl Limit {
         }
     }
 
-    /// Waits until a call may be made; `None` when nothing more is to be done before that.
+    /// Waits until a request may be sent; `None` if the RPC is cancelled first.
     pub(super) async fn slot(&self, context: &Context) -> Option<Slot<'_>> {
         let waiting = async {
             let permit = match &self.slots {

@@ -1,5 +1,5 @@
-//! Calls in Terraform's log. Method, path, status and time are for those who look for a fault
-//! (`TF_LOG=DEBUG`); queries, headers and bodies for those who need every step (`TRACE`).
+//! Writes HTTP requests to Terraform's log, with secrets masked: method, path, status and duration at `TF_LOG=DEBUG`,
+//! and queries, headers and bodies at `TRACE`.
 
 use super::SendError;
 use super::authentication::Credentials;
@@ -11,7 +11,7 @@ use http::header::HeaderMap;
 use std::time::Duration;
 use tfsdk::log::{Level, Logger};
 
-/// One call's entries.
+/// The logger for one request.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Log<'a> {
     pub logger: &'a Logger,
@@ -27,7 +27,7 @@ impl Log<'_> {
             .field_with("http_path", || self.secrets.mask(&self.request.path).into())
     }
 
-    /// What is sent.
+    /// Logs the request.
     pub(super) fn sending(&self, headers: &HeaderMap, credentials: &Credentials) {
         let request = self.request;
         self.entry(Level::Trace)
@@ -44,7 +44,7 @@ impl Log<'_> {
             .emit("sending HTTP request");
     }
 
-    /// What came of it.
+    /// Logs the response or the error.
     pub(super) fn done(&self, result: &Result<Response, SendError>, took: Duration) {
         let milliseconds = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
         let response = match result {
@@ -72,7 +72,7 @@ impl Log<'_> {
             .emit("HTTP response body");
     }
 
-    /// That the request is sent once more.
+    /// Logs a retry.
     pub(super) fn retry(&self, repetition: u32, wait: Duration) {
         self.entry(Level::Info)
             .field("http_repetition", repetition)

@@ -9,11 +9,12 @@ pub(crate) mod crypto;
 pub(crate) mod deletions;
 pub(crate) mod endpoint;
 mod limit;
+mod limits;
 mod log;
 mod next;
 pub mod observe;
 pub(crate) mod parameters;
-mod patience;
+mod read_cache;
 mod receive;
 mod recent;
 mod redirect;
@@ -23,10 +24,9 @@ mod see_other;
 pub(crate) mod servers;
 mod signing;
 pub(crate) mod transport;
-mod unwritten;
 
 pub(crate) use limit::Limit;
-pub(crate) use patience::Limits;
+pub(crate) use limits::Limits;
 pub(crate) use retry::RetryPolicy;
 
 use crate::client::authentication::{Authenticator, Choice, Credentials};
@@ -40,7 +40,7 @@ use crate::wire::request::{From, Request};
 use crate::wire::response::Response;
 use http::header::{self, HeaderMap, HeaderValue};
 use log::Log;
-use redirect::{follow, is_see_other, redirection, sign_again};
+use redirect::{follow, is_see_other, redirection, restore_query_credentials};
 use reqwest::Url;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -50,23 +50,23 @@ use tfsdk::Context;
 use tfsdk::collect::IntoMap as _;
 use tokio::sync::OnceCell;
 
-/// What a client needs to know; an `Err` explains what was not known when it was configured.
+/// The client's configuration. An `Err` explains a value that was invalid or unknown when the provider was configured.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
     pub endpoint: Result<Endpoint, Failure>,
-    /// Other places that calls go to, by the attribute that says where.
+    /// The servers of single operations, by the provider argument that sets each URL.
     pub servers: BTreeMap<&'static str, Result<Endpoint, Failure>>,
     pub authenticator: Authenticator,
     pub headers: HeaderMap,
-    /// Parts of paths that are given for all.
+    /// Defaults for path parameters.
     pub parameters: Parameters,
-    /// Or why they cannot be made.
+    /// The TLS settings and extra headers.
     pub connections: Result<Connections, Failure>,
     pub user_agent: String,
     pub limits: Limits,
     /// The user's `retry_on_errors`, in lower case.
     pub retry_texts: Vec<String>,
-    /// What the whole process shares.
+    /// The rate and concurrency limit, which the whole process shares.
     pub limit: Arc<Limit>,
 }
 
@@ -74,29 +74,29 @@ pub(crate) struct Settings {
 #[derive(Debug)]
 pub struct Client {
     settings: Settings,
-    /// One for each server: whether it needs encryption or a proxy is decided when it is made.
+    /// One HTTP client for each server, because TLS and proxy use are fixed when it is built.
     http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
     pub(crate) deletions: deletions::Deletions,
     pub(crate) provider: Option<&'static crate::declaration::Provider>,
-    /// Until the next request that is no `GET`.
-    pub(crate) unwritten: unwritten::Unwritten,
+    /// A cache that lasts until the next request that is not a `GET`.
+    pub(crate) until_write: read_cache::Unwritten,
     /// The provider block's `default_NAME`, by the address of each attribute that takes it.
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
-    /// Until the next create, update or delete.
-    pub(crate) unchanged: unwritten::Unwritten,
+    /// A cache that lasts until the next create, update or delete.
+    pub(crate) until_change: read_cache::Unwritten,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
-const MOST_REDIRECTS: usize = 5;
+const MAX_REDIRECTS: usize = 5;
 
 /// Advice after a request that may have been applied and is not safe to repeat.
 const CHECK_FIRST: &str = "Check in the API whether the request took effect, and import any \
     object that it created. Then run Terraform again.";
 
-/// What is added where the last attempt of a change alone would say that nothing has happened.
+/// Added to the error of a write whose last attempt failed, if an earlier one may have been applied.
 pub(crate) const EARLIER: &str =
     "The API may have applied an earlier attempt. Check the object before you retry.";
 
@@ -111,14 +111,13 @@ impl Client {
             recent: recent::Recent::default(),
             deletions: deletions::Deletions::default(),
             provider: None,
-            unwritten: unwritten::Unwritten::default(),
+            until_write: read_cache::Unwritten::default(),
             default_values: BTreeMap::new(),
-            unchanged: unwritten::Unwritten::default(),
+            until_change: read_cache::Unwritten::default(),
             observer: None,
         }
     }
 
-    /// Parts of paths that are given for all.
     pub(crate) fn parameters(&self) -> &Parameters {
         &self.settings.parameters
     }
@@ -132,7 +131,7 @@ impl Client {
         self.settings.limits.retry.most > 0
     }
 
-    /// The provider's own secrets and those of one call.
+    /// The provider's own secrets and those of one request.
     pub(crate) fn secrets(&self, of_call: &Secrets) -> Secrets {
         let mut secrets = of_call.clone();
         secrets.extend(&self.settings.authenticator.secrets());
@@ -142,8 +141,7 @@ impl Client {
         secrets
     }
 
-    /// Sends `request`, repeating it where that is safe, and brings back the API's answer whatever
-    /// its status.
+    /// Sends `request`, retries it where that is safe, and returns the response whatever its status.
     pub(crate) async fn send_with_retries(
         &self,
         context: &Context,
@@ -153,7 +151,7 @@ impl Client {
         let limits = &self.settings.limits;
         let mut pause = limits.pause;
         let choice = self.choice(request)?;
-        let _writing = (request.method != Method::Get).then(|| self.unwritten.writing());
+        let _writing = (request.method != Method::Get).then(|| self.until_write.writing());
         let mut doubtful = false;
         let mut repetition = 0;
         let mut successes = self.successes.load(Ordering::Relaxed);
@@ -165,7 +163,7 @@ impl Client {
             let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
             let is_named = || {
                 repetition < limits.retry.most
-                    && retry::is_named(
+                    && retry::matches_retry_text(
                         &self.settings.retry_texts,
                         || request.describe(secrets),
                         &result,
@@ -205,7 +203,7 @@ impl Client {
         std::mem::replace(successes, now) != now && response.is_rate_limited()
     }
 
-    /// One attempt, and another with a new token when the API refuses the first.
+    /// Sends an authenticated attempt, and one more with a new token if the API rejects the first token.
     async fn send_signed(
         &self,
         context: &Context,
@@ -218,7 +216,7 @@ impl Client {
             let signed = self.signed(context, request, secrets, choice).await;
             let mut signed = signed.map_err(SendError::unsent)?;
             let _slot = self.slot(context, request, secrets).await?;
-            if signed.has_aged() {
+            if signed.is_due_for_renewal() {
                 let again = self.signed(context, request, secrets, choice).await;
                 signed = again.map_err(SendError::unsent)?;
             }
@@ -232,7 +230,7 @@ impl Client {
         }
     }
 
-    /// Waits until the provider's limits allow another call.
+    /// Waits until the rate and concurrency limits allow another request.
     async fn slot(
         &self,
         context: &Context,
@@ -274,8 +272,8 @@ impl Client {
         let result = tokio::select! {
             biased;
             result = exchange => result,
-            () = self.out_of_patience(context, request.method) => {
-                Err(SendError::lasting(Failure::new(format!(
+            () = self.cancelled_after_grace(context, request.method) => {
+                Err(SendError::permanent(Failure::new(format!(
                     "{} was abandoned because {}.{}",
                     request.describe(secrets),
                     why(context),
@@ -289,14 +287,15 @@ impl Client {
         result
     }
 
-    async fn out_of_patience(&self, context: &Context, method: Method) {
+    /// Completes when the RPC is cancelled, and for a write only after a grace period.
+    async fn cancelled_after_grace(&self, context: &Context, method: Method) {
         context.cancelled().await;
         if method != Method::Get {
             tokio::time::sleep(self.settings.limits.grace).await;
         }
     }
 
-    /// One request and its answer, following redirections inside the same origin.
+    /// Sends the request and reads its response, following redirects within the same origin.
     async fn exchange(
         &self,
         request: &Request,
@@ -304,17 +303,17 @@ impl Client {
         credentials: &Credentials,
         log: Log<'_>,
     ) -> Result<Response, SendError> {
-        let endpoint = self.endpoint(request).map_err(SendError::lasting)?;
+        let endpoint = self.endpoint(request).map_err(SendError::permanent)?;
         let http = self.http.get(request.server).or(self.http.get(""));
         let http = http
             .ok_or_else(|| {
-                SendError::lasting(Failure::new(
+                SendError::permanent(Failure::new(
                     "The request has no server URL. Report this to the provider's maintainer.",
                 ))
             })?
             .get_or_try_init(|| async { transport::build(&endpoint, &self.settings) })
             .await
-            .map_err(|failure| SendError::lasting(failure.clone()))?;
+            .map_err(|failure| SendError::permanent(failure.clone()))?;
         let mut url = endpoint.join(&request.path);
         append_query(&mut url, request, credentials);
         let headers = self.headers(request, credentials);
@@ -327,7 +326,7 @@ impl Client {
             headers: &headers,
             secrets,
         };
-        for _ in 0..=MOST_REDIRECTS {
+        for _ in 0..=MAX_REDIRECTS {
             let response = sender.send(&url, credentials).await?;
             match redirection(&url, &response) {
                 None => return Response::read(response, request, secrets, &self.settings).await,
@@ -336,19 +335,19 @@ impl Client {
                 }
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;
-                    sign_again(&mut url, credentials);
+                    restore_query_credentials(&mut url, credentials);
                     self.settings.limit.keep_pace().await;
                 }
             }
         }
-        Err(SendError::lasting(Failure::new(format!(
-            "{} was redirected more than {MOST_REDIRECTS} times. Check the provider's `{}`.",
+        Err(SendError::permanent(Failure::new(format!(
+            "{} was redirected more than {MAX_REDIRECTS} times. Check the provider's `{}`.",
             request.describe(secrets),
             request.address()
         ))))
     }
 
-    /// Where `request` goes.
+    /// The base URL of `request`.
     fn endpoint(&self, request: &Request) -> Result<Endpoint, Failure> {
         let endpoint = match self.settings.servers.get(request.server) {
             Some(server) => server.clone(),
@@ -371,7 +370,7 @@ impl Client {
         }
         for (name, value) in request.headers.iter().chain(&credentials.headers) {
             let value = match (name, headers.get(name)) {
-                (&header::COOKIE, Some(other)) => both(other, value),
+                (&header::COOKIE, Some(other)) => join_cookies(other, value),
                 _ => value.clone(),
             };
             headers.insert(name, value);
@@ -388,8 +387,8 @@ impl Client {
     }
 }
 
-/// All cookies travel in one header.
-fn both(first: &HeaderValue, second: &HeaderValue) -> HeaderValue {
+/// Joins two cookies, which must be sent in one header.
+fn join_cookies(first: &HeaderValue, second: &HeaderValue) -> HeaderValue {
     let bytes = [first.as_bytes(), second.as_bytes()].join(&b"; "[..]);
     let mut joined = HeaderValue::from_bytes(&bytes).unwrap_or_else(|_| second.clone());
     joined.set_sensitive(first.is_sensitive() || second.is_sensitive());
@@ -417,29 +416,29 @@ fn append_query(url: &mut Url, request: &Request, credentials: &Credentials) {
     }
 }
 
-/// A request without an answer.
+/// The error of a request that got no usable response.
 #[derive(Debug)]
 pub(crate) struct SendError {
     pub failure: Failure,
     /// Whether trying again may help.
-    pub passing: bool,
+    pub transient: bool,
     /// Whether the request has certainly not arrived.
     pub unsent: bool,
 }
 
 impl SendError {
-    pub(crate) fn lasting(failure: Failure) -> Self {
+    pub(crate) fn permanent(failure: Failure) -> Self {
         Self {
             failure,
-            passing: false,
+            transient: false,
             unsent: false,
         }
     }
 
-    pub(crate) fn passing(failure: Failure) -> Self {
+    pub(crate) fn transient(failure: Failure) -> Self {
         Self {
             failure,
-            passing: true,
+            transient: true,
             unsent: false,
         }
     }
@@ -447,14 +446,14 @@ impl SendError {
     pub(crate) fn unsent(failure: Failure) -> Self {
         Self {
             unsent: true,
-            ..Self::lasting(failure)
+            ..Self::permanent(failure)
         }
     }
 
     fn into_failure(self) -> Failure {
         let failure = self.failure.unanswered(!self.unsent);
-        match self.passing {
-            true => failure.passing(),
+        match self.transient {
+            true => failure.transient(),
             false => failure,
         }
     }
@@ -463,7 +462,7 @@ impl SendError {
 #[cfg(test)]
 mod tests;
 
-/// Why nothing more is to be done.
+/// Why the RPC has been cancelled, for messages.
 pub(crate) fn why(context: &Context) -> &'static str {
     if context.is_overdue() {
         "the operation took too long"
@@ -472,7 +471,7 @@ pub(crate) fn why(context: &Context) -> &'static str {
     }
 }
 
-/// What to do after [`why`].
+/// Advice for a cancelled RPC.
 pub(crate) fn resume(context: &Context) -> &'static str {
     if context.is_overdue() {
         "Run Terraform again. If the operation needs more time, increase its value in `timeouts`."

@@ -1,5 +1,5 @@
-//! Requests for what an answer gives the address of: on the API's own host only, because they carry
-//! its credentials.
+//! Builds the request for a link in a response, such as the next page or an operation to poll. Only links to the API's
+//! own host are followed, because the request carries its credentials.
 
 use super::Client;
 use crate::declaration::Signing;
@@ -9,8 +9,8 @@ use crate::wire::request::Request;
 use percent_encoding::percent_decode_str;
 
 impl Client {
-    /// `address` without what signs in by the query, which the API may repeat, whole or masked.
-    pub(crate) fn unsigned(&self, signing: Signing, address: &str) -> String {
+    /// `address` without the query parameters that hold credentials, which the API may echo, whole or masked.
+    pub(crate) fn without_credentials(&self, signing: Signing, address: &str) -> String {
         let Some((path, query)) = address.split_once('?') else {
             return address.to_owned();
         };
@@ -25,7 +25,7 @@ impl Client {
         format!("{path}?{}", kept.join("&"))
     }
 
-    /// `request` at `address`, which its answer gave.
+    /// A copy of `request` for `address`, a link in its response.
     pub(crate) fn next(
         &self,
         request: &Request,
@@ -33,7 +33,7 @@ impl Client {
         secrets: &Secrets,
     ) -> Result<Request, Failure> {
         let endpoint = self.endpoint(request)?;
-        let address = &self.unsigned(request.signing, address);
+        let address = &self.without_credentials(request.signing, address);
         let found = endpoint.resolve(&request.path, address).map_err(|host| {
             let (place, why) = match host.as_str() {
                 "" | "null" => ("an invalid URL", "it cannot be resolved"),
@@ -48,7 +48,7 @@ impl Client {
             ))
         })?;
         let mut next = request.clone();
-        // Where a path starts from the host, so does what is relative to it.
+        // A link relative to a host-based path is host-based too.
         if request.from == crate::wire::request::From::Endpoint {
             next.from = found.from;
         }

@@ -9,15 +9,15 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
-/// Attributes, each with the provider's attribute that gives its value where it is left out.
+/// Pairs of an attribute and the provider argument that supplies its default.
 pub(crate) type FromProvider = &'static [(&'static str, &'static str)];
 
-/// What is given, by the provider's attributes: null for nothing, unknown until after apply.
+/// The value and the environment variable of each provider argument. The value is null if not set, and may be unknown.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Parameters(BTreeMap<&'static str, (Value, &'static str)>);
 
 impl Parameters {
-    /// What the provider block says, or else the environment.
+    /// Reads the values from the provider block, or else the environment.
     pub(crate) fn new(
         declared: &'static [Parameter],
         config: &Value,
@@ -42,7 +42,7 @@ impl Parameters {
         known.map_or((&Value::Null, ""), |(value, variable)| (value, variable))
     }
 
-    /// The value for `name`, as that attribute has values; null where nothing gives one.
+    /// The value of the provider argument `source`, converted to the type of the attribute `name`; null if not set.
     pub(crate) fn value(
         &self,
         attributes: &'static [Attribute],
@@ -56,7 +56,7 @@ impl Parameters {
         }
     }
 
-    /// Why nothing can be done: nobody says what stands in the path.
+    /// The error for an attribute that neither the configuration nor the provider sets.
     pub(crate) fn missing(&self, name: &'static str, source: &str) -> Failure {
         let (_, variable) = self.of(source);
         Failure::of_attribute(
@@ -69,7 +69,7 @@ impl Parameters {
     }
 }
 
-/// Why nothing can be done yet.
+/// The error for a default that is still unknown.
 fn not_yet(name: &'static str, source: &str) -> Failure {
     Failure::of_attribute(
         name,
@@ -80,7 +80,7 @@ fn not_yet(name: &'static str, source: &str) -> Failure {
     )
 }
 
-/// Gives `object` what it leaves to the provider. Where that is nothing, it is an error.
+/// Fills the unset attributes of `object` with the provider's defaults. Fails if one has none.
 pub(crate) fn fill(
     client: &Client,
     attributes: &'static [Attribute],

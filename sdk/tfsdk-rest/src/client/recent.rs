@@ -1,4 +1,4 @@
-//! The objects that this run of Terraform has created or adopted, and not read since.
+//! Tracks the objects that this run of Terraform has created or adopted, and not read since.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};

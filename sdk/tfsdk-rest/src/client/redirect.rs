@@ -1,4 +1,4 @@
-//! Redirections: which are followed, and what the others say of a change.
+//! Decides which redirects are followed: only those within the origin, and for a write only 307 and 308.
 
 use super::SendError;
 use super::authentication::Credentials;
@@ -9,8 +9,8 @@ use crate::wire::request::Request;
 use http::header;
 use reqwest::Url;
 
-/// What a redirection inside the same origin leaves out of the query, as the headers are sent again.
-pub(super) fn sign_again(url: &mut Url, credentials: &Credentials) {
+/// Adds the query credentials that the redirect's target lacks.
+pub(super) fn restore_query_credentials(url: &mut Url, credentials: &Credentials) {
     for (name, value) in &credentials.query {
         let is_there = url.query_pairs().any(|(found, _)| found == name.as_str());
         if !is_there {
@@ -33,8 +33,7 @@ pub(super) fn redirection(url: &Url, response: &reqwest::Response) -> Option<Res
     )
 }
 
-/// The next address, unless going there would hand credentials to another host or turn a change
-/// into a mere look.
+/// The URL to follow. Fails if that would send credentials to another host, or turn a write into a `GET`.
 pub(super) fn follow(
     request: &Request,
     from: &Url,
@@ -42,7 +41,7 @@ pub(super) fn follow(
     target: &Result<Url, ()>,
     secrets: &Secrets,
 ) -> Result<Url, SendError> {
-    // These may lead to the result of a change as well as to a page to sign in at.
+    // These may lead to the result of the write, or to a login page.
     let doubt = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
         true => format!(
             " The API may still have applied the request. {}",

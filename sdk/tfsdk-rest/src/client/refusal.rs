@@ -31,7 +31,7 @@ impl Client {
             failure = failure.and(&format!("The rate limit resets in {} s.", reset.as_secs()));
         }
         if matches!(response.status, 401 | 403) && !response.is_rate_limited() {
-            failure = self.explained(failure, request, response);
+            failure = self.with_credentials_advice(failure, request, response);
         }
         failure
     }

@@ -1,4 +1,4 @@
-//! When a request is sent again.
+//! Decides whether a failed request is retried, and how long to pause first.
 
 use super::{Limits, SendError};
 use crate::value::secrets::{Secrets, Shown};
@@ -6,7 +6,7 @@ use crate::wire::response::Response;
 use ring::rand::{SecureRandom, SystemRandom};
 use std::time::Duration;
 
-/// How often, and after which answers.
+/// The maximum number of retries, and the status codes that cause one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RetryPolicy {
     pub most: u32,
@@ -22,10 +22,10 @@ impl Default for RetryPolicy {
     }
 }
 
-/// The pause before the next repetition.
+/// The pause before the next retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Next {
-    /// About so long.
+    /// This backoff, with jitter.
     After(Duration),
     /// Exactly as the server says.
     Asked(Duration),
@@ -34,12 +34,11 @@ pub(super) enum Next {
     Reset { reset: Duration, backoff: Duration },
 }
 
-/// Whether to try again; `None` to make do with `result`.
+/// The pause before a retry; `None` if `result` is final.
 ///
-/// Only requests that mean the same when they arrive twice are repeated. A `PATCH` is one of them,
-/// because it sets values and adds nothing; a `POST` without a key by which the API recognises it is
-/// not, for one that broke off may have made an object. It is repeated only when no connection was
-/// found or the answer says that it was turned away.
+/// Only idempotent requests are retried. A `PATCH` counts as one, because it sets values and adds nothing. A `POST`
+/// without an idempotency key may have created an object, so it is retried only if no connection was made or the
+/// response says that it was not processed.
 pub(super) fn next(
     retry: RetryPolicy,
     repeatable: bool,
@@ -61,8 +60,8 @@ pub(super) fn next(
             (is_listed && (turned_away || repeatable)).then(|| after(result, pause))
         }
         Err(error) => {
-            let passing = (repeatable || error.unsent) && error.passing;
-            passing.then_some(Next::After(pause))
+            let transient = (repeatable || error.unsent) && error.transient;
+            transient.then_some(Next::After(pause))
         }
     }
 }
@@ -85,7 +84,7 @@ pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Ne
 
 /// Whether an error response contains one of `texts`, by which the user says that the request may be sent again.
 /// A text with the status code may also be a part of the provider's own error, which starts with `call`.
-pub(super) fn is_named(
+pub(super) fn matches_retry_text(
     texts: &[String],
     call: impl FnOnce() -> String,
     result: &Result<Response, SendError>,
@@ -112,10 +111,10 @@ pub(super) fn is_named(
 }
 
 impl Next {
-    /// The pause, where it ends before the operation does.
+    /// The pause, if it fits into the time `left`.
     ///
     /// # Errors
-    /// What to say when the server asks for more; nothing when there is simply no time left.
+    /// A message if the server asks for a longer pause; `None` if there is simply no time left.
     pub(super) fn within(
         self,
         left: Option<Duration>,
@@ -150,11 +149,10 @@ impl Next {
     }
 }
 
-/// Between half of the pause and all of it, so that those who were turned away together do not come
-/// back together.
+/// A random pause between half and all of `pause`, so that requests that were rejected together do not return together.
 fn jittered(pause: Duration) -> Duration {
     let mut byte = [u8::MAX];
-    // Without random numbers, all wait the whole of it.
+    // Without random numbers, the whole pause applies.
     let _ = SystemRandom::new().fill(&mut byte);
     pause.mul_f64(0.5 + f64::from(byte[0]) / 510.0)
 }
@@ -225,7 +223,7 @@ mod tests {
             .is_some();
             assert_eq!(waits, repeated, "{status}");
         }
-        let broken = Err(SendError::passing(Failure::new("")));
+        let broken = Err(SendError::transient(Failure::new("")));
         assert_eq!(
             next(RetryPolicy::default(), true, &broken, 2, PAUSE),
             Some(Next::After(PAUSE))
@@ -235,7 +233,7 @@ mod tests {
         assert_eq!(post(&broken), None);
         let unsent = Err(SendError {
             unsent: true,
-            ..SendError::passing(Failure::new(""))
+            ..SendError::transient(Failure::new(""))
         });
         assert_eq!(
             post(&unsent),

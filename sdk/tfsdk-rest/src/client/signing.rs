@@ -1,4 +1,4 @@
-//! Signing in for one call, and what is said when the API does not take it.
+//! Chooses and obtains the credentials for one request, and adds advice to authentication errors.
 
 use super::authentication::{Choice, Credentials, Token, TokenSource};
 use super::endpoint::Endpoint;
@@ -10,19 +10,21 @@ use crate::wire::response::Response;
 use std::sync::Arc;
 use tfsdk::Context;
 
-/// What one request carries, and which tokens it took for that.
+/// The credentials of one request, and the tokens among them with their sources.
 pub(super) struct Signed {
     pub credentials: Credentials,
     tokens: Vec<(Arc<TokenSource>, Token)>,
 }
 
 impl Signed {
-    /// Whether a token has come to its end since it was taken, while the request waited for its turn.
-    pub(super) fn has_aged(&self) -> bool {
-        self.tokens.iter().any(|(_, token)| token.has_aged())
+    /// Whether a token has expired while the request was queued.
+    pub(super) fn is_due_for_renewal(&self) -> bool {
+        self.tokens
+            .iter()
+            .any(|(_, token)| token.is_due_for_renewal())
     }
 
-    /// Whether the API has refused a token that can be got anew.
+    /// Whether the API has returned 401 for a token that can be renewed. If so, discards the token.
     pub(super) fn is_refused(&self, result: &Result<Response, SendError>) -> bool {
         let refused = matches!(result, Ok(response) if response.status == 401);
         if refused {
@@ -35,7 +37,7 @@ impl Signed {
 }
 
 impl Client {
-    /// What `request` signs in with.
+    /// Selects the security schemes for `request`.
     pub(super) fn choice(&self, request: &Request) -> Result<Choice, Failure> {
         let settings = &self.settings;
         let origin =
@@ -49,6 +51,7 @@ impl Client {
         }
     }
 
+    /// Obtains the credentials for `choice`, and fetches tokens where needed.
     pub(super) async fn signed(
         &self,
         context: &Context,
@@ -78,8 +81,8 @@ impl Client {
         Ok(signed)
     }
 
-    /// What to look at when the API lets nobody, or not everybody, do that.
-    pub(super) fn explained(
+    /// Adds advice on the credentials to a rejected request.
+    pub(super) fn with_credentials_advice(
         &self,
         failure: Failure,
         request: &Request,
@@ -99,7 +102,7 @@ impl Client {
         if response.status != 401 {
             return failure;
         }
-        let ways = authenticator.ways();
+        let ways = authenticator.describe_options();
         let origins = choice
             .origins
             .iter()

@@ -168,7 +168,10 @@ async fn another_host_never_gets_the_usual_credentials_in_the_place_of_its_own()
 #[tokio::test]
 async fn an_address_is_kept_without_the_key_that_it_repeats() {
     let client = client(&Mock::start(|_| answer(200, "")).await);
-    assert_eq!(client.unsigned(&[], "/job?k%65y=k&v=2"), "/job?v=2");
+    assert_eq!(
+        client.without_credentials(&[], "/job?k%65y=k&v=2"),
+        "/job?v=2"
+    );
 }
 
 #[tokio::test]

@@ -1,5 +1,5 @@
-//! The connection: reqwest over rustls with ring, named explicitly so that no process-wide choice
-//! of cryptography is made here or relied upon.
+//! Builds the HTTP client, and turns its transport errors into messages. It is reqwest over rustls with ring, named
+//! explicitly so that no process-wide crypto provider is installed or relied upon.
 
 use super::endpoint::Endpoint;
 use super::{SendError, Settings};
@@ -14,11 +14,11 @@ use std::sync::Arc;
 
 pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest::Client, Failure> {
     let mut builder = reqwest::Client::builder()
-        .tls_backend_preconfigured(encryption(endpoint, settings)?)
+        .tls_backend_preconfigured(tls_config(endpoint, settings)?)
         .user_agent(&settings.user_agent)
         .redirect(reqwest::redirect::Policy::none())
         .referer(false)
-        // No more are opened than calls are in flight, and each is kept, at any parallelism.
+        // There are never more connections than concurrent requests, so all can be kept.
         .pool_max_idle_per_host(usize::MAX)
         .connect_timeout(settings.limits.connect)
         .timeout(settings.limits.request);
@@ -37,9 +37,9 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
     })
 }
 
-/// The machine's own list of authorities is loaded for `https` only: a small container that talks
-/// plain `http` may have none.
-fn encryption(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
+/// The TLS configuration. The system's CA certificates are loaded only for `https`: a small container that uses plain
+/// `http` may have none.
+fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
     let certificates = &settings
         .connections
         .as_ref()
@@ -53,7 +53,7 @@ fn encryption(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         ))
     };
     if endpoint.is_encrypted() {
-        let mut config = certificates.encryption().map_err(wrong)?;
+        let mut config = certificates.tls_config().map_err(wrong)?;
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         return Ok(config);
     }
@@ -66,7 +66,7 @@ fn encryption(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         .with_no_client_auth())
 }
 
-/// What went wrong before an answer came, without the address, whose query may hold a key.
+/// Describes an error that occurred before any response. Omits the URL, whose query may contain a key.
 pub(super) fn explain(
     error: &reqwest::Error,
     request: &Request,
@@ -84,8 +84,8 @@ pub(super) fn explain(
     };
     let mut text = format!("{} {what}", request.describe(secrets));
     let cause = cause(error, secrets);
-    let told = timed_out || chain(error).any(is_end);
-    if !told && !cause.as_str().is_empty() {
+    let is_explained = timed_out || chain(error).any(is_connection_closed);
+    if !is_explained && !cause.as_str().is_empty() {
         text.push_str(&format!(" ({cause})"));
     }
     text.push('.');
@@ -94,7 +94,7 @@ pub(super) fn explain(
         let address = request.address();
         text.push_str(&format!(" The provider's `{address}` points to {origin}. Check that it is correct, and that the API is running."));
     }
-    // A change may have arrived although its answer has not.
+    // The write may have arrived although its response has not.
     if request.method != Method::Get && !error.is_connect() && !error.is_builder() {
         text.push_str(" The API may still have applied the request.");
     }
@@ -114,12 +114,12 @@ pub(super) fn explain(
     } else {
         SendError {
             unsent: error.is_connect(),
-            ..SendError::passing(failure)
+            ..SendError::transient(failure)
         }
     }
 }
 
-/// What went wrong in the middle of an answer.
+/// Describes an error that occurred while the response body was being read.
 pub(super) fn cut_off(
     error: &reqwest::Error,
     status: &str,
@@ -138,14 +138,13 @@ pub(super) fn cut_off(
     });
     match error.is_timeout() {
         true => too_slow(failure),
-        false => SendError::passing(failure),
+        false => SendError::transient(failure),
     }
 }
 
-/// Who has waited that long is not helped by sending it again at once; a look in a wait may be
-/// answered the next time.
+/// A timeout is not retried at once, but a poll may try again at its next turn.
 fn too_slow(failure: Failure) -> SendError {
-    SendError::lasting(failure.passing())
+    SendError::lasting(failure.transient())
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -162,7 +161,7 @@ fn kind(error: &reqwest::Error) -> Kind {
         if of_http.is_some_and(hyper::Error::is_parse) {
             return Kind::NotHttp;
         }
-        if is_end(error) {
+        if is_connection_closed(error) {
             return Kind::Closed;
         }
         if let Some(error) = error.downcast_ref::<std::io::Error>() {
@@ -181,7 +180,7 @@ fn kind(error: &reqwest::Error) -> Kind {
 }
 
 /// Whether the error says no more than that the connection ended.
-fn is_end(error: &(dyn Error + 'static)) -> bool {
+fn is_connection_closed(error: &(dyn Error + 'static)) -> bool {
     let error = error.downcast_ref::<hyper::Error>();
     error.is_some_and(|error| error.is_incomplete_message() || error.is_closed())
 }
@@ -192,11 +191,11 @@ fn chain<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn 
     })
 }
 
-/// The innermost cause: the libraries around it only say that there is one.
+/// The message of the innermost error; the outer ones add nothing.
 pub(crate) fn cause(error: &reqwest::Error, secrets: &Secrets) -> Shown {
     let texts = chain(error).map(|error| {
         let text = match error.downcast_ref::<reqwest::Error>() {
-            // Of the library's own errors the address is no part.
+            // reqwest's own messages contain the URL.
             Some(_) => String::new(),
             None => error.to_string(),
         };

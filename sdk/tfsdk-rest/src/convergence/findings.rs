@@ -28,7 +28,7 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
 pub(crate) struct Difference {
     pub path: AttributePath,
     pub mismatch: Mismatch,
-    /// What was planned and what was returned, unless that is secret.
+    /// The planned and the returned value, unless they are secret.
     pub values: Option<(Value, Value)>,
 }
 

@@ -1,12 +1,13 @@
-//! What an update does with the unconfigured values that follow an argument which it changes.
+//! Handles *followers* in an update: unconfigured values that the server derived from an argument which now changes,
+//! such as a slug or a link with the old name.
 //!
-//! The plan has links and slugs as unknown, and a request leaves them out, for the server to derive them again. What may
-//! only resemble the old value is planned and sent as usual.
+//! The plan has links and slugs as unknown, and the request omits them so that the server derives them again. A value
+//! that may resemble the argument only by chance is planned and sent as usual.
 
 use super::memory::{Fact, Memory};
 use super::plan::stale_members;
 use super::restore::in_edited_elements;
-use super::visit::{Beside, attribute_key, visit};
+use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Plan, Presence};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{is_zero, member};
@@ -36,7 +37,8 @@ impl<'a> Followers<'a> {
         }
     }
 
-    /// The top-level ones among the arguments, also those that only the memory has.
+    /// The names of the top-level arguments that are followers, including those whose value is only in the memory
+    /// (private state).
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         let unconfigured = self.attributes.iter().filter(|one| {
             !self.changes.is_empty() && one.is_argument() && member(self.config, one.name).is_null()
@@ -56,7 +58,7 @@ impl<'a> Followers<'a> {
         self.restore(plan, |value, tie| value.is_unknown() && tie < Tie::Link);
     }
 
-    /// Does that for those that the server has blanked, and so does not derive.
+    /// Gives the slugs that the server has blanked, and so does not derive, their old values.
     pub(crate) fn restore_blanked(&self, stored: &mut Value) {
         self.restore(stored, |value, tie| is_zero(value) && tie < Tie::Link);
     }
@@ -65,25 +67,25 @@ impl<'a> Followers<'a> {
         if self.changes.is_empty() {
             return;
         }
-        let root = Beside::root(self.prior, self.config);
+        let root = Peers::root(self.prior, self.config);
         visit(
             self.attributes,
             object,
             &root,
-            &mut |attribute, value, beside| {
+            &mut |attribute, value, peers| {
                 if attribute.presence == Presence::OptionalComputed
                     && attribute.plan == Plan::KeepsPriorValue
-                    && beside.other.is_null()
-                    && !self.memory.has(&beside.key, Fact::Configured)
+                    && peers.other.is_null()
+                    && !self.memory.has(&peers.key, Fact::Configured)
                     && self
                         .changes
-                        .tie_of(attribute, beside.prior)
+                        .tie_of(attribute, peers.prior)
                         .is_some_and(|tie| applies(value, tie))
                 {
-                    value.clone_from(beside.prior);
+                    value.clone_from(peers.prior);
                 }
-                !beside.guessed
-                    && stale_members(attribute, beside.other, beside.prior)
+                !peers.guessed
+                    && stale_members(attribute, peers.other, peers.prior)
                         .next()
                         .is_none()
             },
@@ -94,28 +96,28 @@ impl<'a> Followers<'a> {
     pub(crate) fn without_outdated_defaults(&self) -> Option<Memory> {
         self.memory.has_anywhere(Fact::Default).then_some(())?;
         let mut outdated = Vec::new();
-        let root = Beside::root(self.prior, &Value::Null);
+        let root = Peers::root(self.prior, &Value::Null);
         visit(
             self.attributes,
             &mut self.config.clone(),
             &root,
-            &mut |attribute, config, beside| {
+            &mut |attribute, config, peers| {
                 let default = self
                     .memory
-                    .value(&beside.key, Fact::Default, &attribute.kind);
+                    .value(&peers.key, Fact::Default, &attribute.kind);
                 let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
                 if default.as_ref().is_some_and(|default| {
-                    is_tied(default) || is_link(default) && is_tied(beside.prior)
+                    is_tied(default) || is_link(default) && is_tied(peers.prior)
                 }) {
-                    outdated.push(beside.key.clone());
+                    outdated.push(peers.key.clone());
                 }
-                let stale = stale_members(attribute, config, beside.prior);
-                outdated.extend(stale.map(|one| attribute_key(&beside.key, one)));
-                let in_elements = in_edited_elements(attribute, config, beside).into_iter();
+                let stale = stale_members(attribute, config, peers.prior);
+                outdated.extend(stale.map(|one| attribute_key(&peers.key, one)));
+                let in_elements = in_edited_elements(attribute, config, peers).into_iter();
                 outdated.extend(
                     in_elements.filter(|key| key.rsplit('/').next().is_some_and(id::names_target)),
                 );
-                self.memory.covers(&beside.key)
+                self.memory.covers(&peers.key)
             },
         );
         outdated.retain(|key| self.memory.has(key, Fact::Default));

@@ -1,9 +1,11 @@
-//! Values that an object has without Terraform having set them: after an import, an adoption, or an upgrade that adds
-//! attributes. The state of an import must be a valid configuration, which `-generate-config-out` copies.
+//! Handles values that an object has although Terraform never set them: after an import, an adoption, or a provider
+//! upgrade that adds attributes. Such values may move from the state to the *memory* (private state), so that plans do
+//! not show them and updates do not erase them. An imported state must be a valid configuration, since
+//! `-generate-config-out` copies it.
 
 use super::memory::{Fact, Memory};
 use super::variants::is_of_another_variant;
-use super::visit::{Beside, attribute_key, visit};
+use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Equality, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
 use crate::value::equality::json_text;
@@ -15,8 +17,7 @@ use crate::wire::identity;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Takes the optional values that no configuration may have out of `state`. The memory keeps them, like values
-/// that the server filled in, so updates do not erase them.
+/// Moves the optional values that would be invalid in a configuration from `state` to `memory`.
 pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state: &mut Value) {
     let (attributes, identity) = (resource.attributes, identity(resource));
     let stored = state.clone();
@@ -24,32 +25,32 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
     visit(
         attributes,
         state,
-        &Beside::root(&stored, &Value::Null),
-        &mut |attribute, value, beside| {
-            let is_id = identity.iter().any(|name| {
-                look_up(&stored, name).is_some_and(|id| std::ptr::eq(id, beside.prior))
-            });
+        &Peers::root(&stored, &Value::Null),
+        &mut |attribute, value, peers| {
+            let is_id = identity
+                .iter()
+                .any(|name| look_up(&stored, name).is_some_and(|id| std::ptr::eq(id, peers.prior)));
             if is_id || !attribute.is_argument() || !attribute.returned {
                 return false;
             }
-            let valid = match excluded.contains(&beside.key) {
+            let valid = match excluded.contains(&peers.key) {
                 true => Value::Null,
                 false => configurable(attribute, value),
             };
             if valid != *value {
-                let secret = beside.secret || holds_secrets(&attribute.kind);
-                memory.record(&beside.key, &attribute.kind, [&valid, value], secret);
+                let secret = peers.secret || holds_secrets(&attribute.kind);
+                memory.record(&peers.key, &attribute.kind, [&valid, value], secret);
                 *value = valid;
             }
             match attribute.kind {
                 Kind::Object(members) => {
-                    excluded.extend(excluded_members(members, &beside.key, value))
+                    excluded.extend(excluded_members(members, &peers.key, value))
                 }
                 Kind::List(Kind::Object(members)) => {
                     for (at, element) in elements(value).iter().enumerate() {
                         excluded.extend(excluded_members(
                             members,
-                            &format!("{}/{at}", beside.key),
+                            &format!("{}/{at}", peers.key),
                             element,
                         ));
                     }
@@ -61,8 +62,8 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
     );
 }
 
-/// Takes the imported value for the default of each flag that servers often turn on by themselves, and of every
-/// flag in a setting. Plans would otherwise turn off what the configuration does not mention.
+/// Records the imported value as the default of each boolean that servers often turn on by themselves, and of every
+/// boolean of a singleton. Plans would otherwise turn off those that are not configured.
 pub(crate) fn presume_defaults(
     resource: &Resource,
     is_setting: bool,
@@ -72,16 +73,16 @@ pub(crate) fn presume_defaults(
     visit(
         resource.attributes,
         &mut state.clone(),
-        &Beside::root(state, &Value::Null),
-        &mut |attribute, value, beside| {
+        &Peers::root(state, &Value::Null),
+        &mut |attribute, value, peers| {
             if matches!(value, Value::Bool(_))
                 && attribute.is_reset()
                 && attribute.presence == Presence::OptionalComputed
                 && attribute.server_default().is_none()
                 && (is_setting || is_often_on(attribute))
-                && !memory.has(&beside.key, Fact::Default)
+                && !memory.has(&peers.key, Fact::Default)
             {
-                memory.set(&beside.key, Fact::Default, value);
+                memory.set(&peers.key, Fact::Default, value);
             }
             attribute.is_argument()
         },
@@ -122,24 +123,24 @@ pub(crate) fn hide_unconfigured(
     visit(
         attributes,
         state,
-        &Beside::root(&stored, plan),
-        &mut |attribute, value, beside| {
-            if attribute.is_reset() && beside.other.is_null() && !value.is_null() {
-                let secret = beside.secret || holds_secrets(&attribute.kind);
+        &Peers::root(&stored, plan),
+        &mut |attribute, value, peers| {
+            if attribute.is_reset() && peers.other.is_null() && !value.is_null() {
+                let secret = peers.secret || holds_secrets(&attribute.kind);
                 memory.record(
-                    &beside.key,
+                    &peers.key,
                     &attribute.kind,
                     [&Value::Null, &std::mem::take(value)],
                     secret,
                 );
             }
-            beside.other.as_object().is_some()
+            peers.other.as_object().is_some()
         },
     );
     memory
 }
 
-/// Leaves the arguments at `added`, which the provider that wrote `prior` did not have, as the server has them.
+/// Keeps plans from changing the arguments at `added`, which the provider version that wrote `prior` did not have.
 pub(crate) fn hide_added(
     attributes: &'static [Attribute],
     added: &[String],
@@ -150,25 +151,20 @@ pub(crate) fn hide_added(
     visit(
         attributes,
         state,
-        &Beside::root(prior, &Value::Null),
-        &mut |attribute, value, beside| {
-            if !attribute.is_argument() || value.is_null() || !added.contains(&beside.address()) {
-                return attribute.is_argument() && !beside.prior.is_null();
+        &Peers::root(prior, &Value::Null),
+        &mut |attribute, value, peers| {
+            if !attribute.is_argument() || value.is_null() || !added.contains(&peers.address()) {
+                return attribute.is_argument() && !peers.prior.is_null();
             }
-            let secret = beside.secret || holds_secrets(&attribute.kind);
+            let secret = peers.secret || holds_secrets(&attribute.kind);
             if attribute.presence == Presence::Optional
                 && attribute.provider_default().is_none()
                 && !attribute.is_form()
             {
                 let stored = std::mem::take(value);
-                memory.record(
-                    &beside.key,
-                    &attribute.kind,
-                    [&Value::Null, &stored],
-                    secret,
-                );
+                memory.record(&peers.key, &attribute.kind, [&Value::Null, &stored], secret);
             } else if attribute.is_enforced() && !secret {
-                memory.set(&beside.key, Fact::Default, value);
+                memory.set(&peers.key, Fact::Default, value);
             }
             false
         },
@@ -217,11 +213,11 @@ pub(crate) fn is_unchanged_import(
     visit(
         attributes,
         &mut unchanged,
-        &Beside::root(prior, config),
-        &mut |attribute, value, beside| {
-            let is_same = is_in_import(attribute, value, beside.prior);
-            if is_same || value.is_unknown() && beside.other.is_null() {
-                value.clone_from(beside.prior);
+        &Peers::root(prior, config),
+        &mut |attribute, value, peers| {
+            let is_same = is_in_import(attribute, value, peers.prior);
+            if is_same || value.is_unknown() && peers.other.is_null() {
+                value.clone_from(peers.prior);
             }
             has_any |= is_same;
             true
@@ -231,7 +227,7 @@ pub(crate) fn is_unchanged_import(
 }
 
 /// The addresses of the values that `plan` changes although the configuration does not mention them.
-pub(crate) fn resets(
+pub(crate) fn unconfigured_changes(
     attributes: &'static [Attribute],
     [config, prior]: [&Value; 2],
     plan: &Value,
@@ -240,24 +236,24 @@ pub(crate) fn resets(
     visit(
         attributes,
         &mut plan.clone(),
-        &Beside::root(prior, config),
-        &mut |attribute, value, beside| {
+        &Peers::root(prior, config),
+        &mut |attribute, value, peers| {
             // Null and a zero value are the same to most servers.
-            let is_reset = changed(attribute, value, beside.prior)
-                && !(is_zero(value) && is_zero(beside.prior));
-            if beside.other.is_null() && is_reset && !beside.prior.is_null() && !attribute.is_form()
-            {
-                found.insert(beside.address());
+            let is_reset =
+                changed(attribute, value, peers.prior) && !(is_zero(value) && is_zero(peers.prior));
+            if peers.other.is_null() && is_reset && !peers.prior.is_null() && !attribute.is_form() {
+                found.insert(peers.address());
             }
-            attribute.is_argument() && !beside.other.is_null()
+            attribute.is_argument() && !peers.other.is_null()
         },
     );
     found
 }
 
+/// `value` if a configuration may have it; else its valid spelling, or null where the attribute may be omitted.
 fn configurable(attribute: &Attribute, value: &Value) -> Value {
     if value.is_null() {
-        return omitted(attribute)
+        return implied_zero(attribute)
             .filter(|zero| is_valid(attribute, zero))
             .unwrap_or_default();
     }
@@ -280,7 +276,7 @@ fn configurable(attribute: &Attribute, value: &Value) -> Value {
 }
 
 /// The zero value that an absent property stands for.
-fn omitted(attribute: &Attribute) -> Option<Value> {
+fn implied_zero(attribute: &Attribute) -> Option<Value> {
     match (attribute.presence, attribute.kind) {
         _ if attribute.sensitive || attribute.write_only => None,
         (Presence::Required, Kind::Boolean) => Some(Value::Bool(false)),
@@ -313,7 +309,7 @@ fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
         })
 }
 
-/// The keys of the members that may not be configured beside the others, or need not be.
+/// The memory keys of the members that conflict with others in `object`, or are derived from them.
 fn excluded_members<'a>(
     members: &'static [Attribute],
     key: &'a str,

@@ -1,4 +1,6 @@
-//! What the provider has observed of one object, kept in its private state.
+//! Defines [`Memory`]: the facts that writes have shown about how the server treats one object's values, such as "`Tea
+//! ` is stored as `Tea`" or "this list has no order". It is saved in the private state, so that later reads and plans
+//! do not take those rewrites for drift.
 
 use crate::declaration::{Equality, Kind};
 use crate::value::{View, canonical, decode_quietly, digest, untyped};
@@ -11,25 +13,26 @@ use tfsdk::value::json::Json;
 pub(super) enum Fact {
     /// The configured value, for which the server stores [`Fact::Stored`].
     Sent,
+    /// The server's form of [`Fact::Sent`].
     Stored,
     /// Replaces the two above for a secret.
     Digest,
     /// The value that the server chose when none was configured.
     Default,
-    /// The last apply had this optional and computed argument.
+    /// This optional and computed argument was configured in the last apply.
     Configured,
     /// The server does not keep the order of this list.
     Unordered,
     /// The server changes the letter case of the keys of this map.
     FoldsKeys,
-    /// [`Fact::Stored`] is another value than [`Fact::Sent`], and no update can change it.
+    /// The server stored a really different value than [`Fact::Sent`], and no update can change it.
     Substituted,
-    /// A value appeared here that the last update did not send, or is from an import. It may be the server's own. Of
-    /// the object: the response to the last update was lost.
+    /// This value came from an import, or appeared without the last update sending it, so it may be the server's own.
+    /// At the root: the response to the last update was lost.
     Unexplained,
-    /// Of the object: it has not been written since its import.
+    /// At the root: the object has not been written since its import.
     Imported,
-    /// Of the object: a partial update blanks the values that it leaves out.
+    /// At the root: a partial update blanks the values that it omits.
     BlanksOmitted,
 }
 
@@ -78,7 +81,7 @@ impl Memory {
         self.has("", Fact::Imported)
     }
 
-    /// Whether the provider has not seen what the server made of the last write.
+    /// Whether the provider has not seen the result of the last write.
     pub(super) fn has_missed_write(&self) -> bool {
         self.is_imported() || self.has("", Fact::Unexplained)
     }
@@ -160,7 +163,7 @@ impl Memory {
         facts.insert(&format!("/{}", fact.name()), json(value));
     }
 
-    /// Records "sent X, the server stored Y".
+    /// Records that the server stores `stored` for `sent`; of a secret, only a digest.
     pub(super) fn record(
         &mut self,
         key: &str,
@@ -176,7 +179,8 @@ impl Memory {
         }
     }
 
-    /// X, if the server still has Y. A secret's X is not recorded, so the state must still have it.
+    /// The recorded sent value, if the server still has the recorded stored one. For a secret, that is `state` if the
+    /// digest matches.
     pub(super) fn sent(
         &self,
         key: &str,

@@ -1,7 +1,9 @@
-//! Makes the server end up as configured, and the next plan empty. Pure, no IO.
+//! The rules that make the server end up as configured and the next plan empty, although servers rewrite, add and drop
+//! values. No IO.
 //!
-//! After a write, the [`comparison`] records in a [`Memory`] how the server normalised the configuration. A read
-//! undoes exactly that, so anything else is drift. The other modules correct plans and requests with the memory.
+//! After a write, the [`comparison`] records in a [`Memory`], which is saved in the object's private state, how the
+//! server *normalised* the configuration: for example, that it stores `"Tea "` as `"Tea"`. A read undoes exactly that,
+//! so anything else is drift. The other modules adjust plans and requests with the memory.
 
 mod comparison;
 pub mod findings;
@@ -27,7 +29,7 @@ pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
 pub(crate) use import::{
     hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable,
-    presume_defaults, resets,
+    presume_defaults, unconfigured_changes,
 };
 pub(crate) use memory::Memory;
 pub(crate) use restore::{restore_blanked, restore_filled};

@@ -1,6 +1,7 @@
-//! Recognises the rows of `failure/advice.rs` in a value that the API did not store or return as planned.
+//! Works out which mapping key would fix a value that the API did not store or return as planned. Each finding is an
+//! [`Observation`], which `failure/advice.rs` turns into a suggested line in the warning.
 //!
-//! Most differences get no line: one write cannot distinguish a harmless habit of the API from a value that it refused.
+//! Most differences get no suggestion: one write cannot distinguish a harmless habit of the API from a refused value.
 
 use super::findings::{Difference, Mismatch};
 use super::removal;
@@ -14,10 +15,10 @@ use tfsdk::{AttributePath, Number, Step, Value};
 use tfsdk_conventions::{fold, id};
 
 /// The deepest envelope in which a value is looked for.
-const DEEPEST: usize = 4;
+const MAX_DEPTH: usize = 4;
 
 /// A shorter string may be in another property by chance.
-const DISTINCTIVE: usize = 6;
+const MIN_DISTINCTIVE_LENGTH: usize = 6;
 
 /// A property with one of these in its name may have the requested value although another is in effect.
 const NOT_IN_EFFECT: [&str; 12] = [
@@ -36,7 +37,7 @@ const FLAGS: [[&str; 2]; 7] = [
     ["active", "inactive"],
 ];
 
-/// One value of an object, and what is known about it.
+/// A value to explain, with its context.
 pub(crate) struct Case<'a> {
     pub resource: &'a Resource,
     pub secrets: &'a Secrets,
@@ -87,13 +88,13 @@ impl<'a> Case<'a> {
         matches!(self.path.steps().last(), Some(Step::Attribute(_)))
     }
 
-    /// Whether a line may have this text from a configuration or a response.
+    /// Whether a suggestion may contain `text`: it is short, and no secret.
     fn may_show(&self, text: &str) -> bool {
         let is_secret = |one: &&Attribute| crate::value::secrets::may_be_secret(one);
         !self.chain().iter().any(is_secret) && self.secrets.shown(text, 80).as_str() == text
     }
 
-    /// For a value that differs from the plan.
+    /// Explains a value that differs from the plan.
     pub(crate) fn of_difference(&self, difference: &Difference) -> Option<Observation> {
         let attribute = *self.chain().last()?;
         let [config, prior, plan] = self.values();
@@ -114,7 +115,7 @@ impl<'a> Case<'a> {
             _ if config.is_none() => self
                 .follows_argument(values?)
                 .then_some(Trait::FollowsArgument),
-            Mismatch::Missing => return self.elsewhere(),
+            Mismatch::Missing => return self.find_elsewhere(),
             _ if is_masked(values?) => Some(Trait::Masked),
             Mismatch::Similar => in_format(attribute, values?),
             Mismatch::Changed => self.respelled(values?),
@@ -122,13 +123,13 @@ impl<'a> Case<'a> {
         observed.map(|one| self.observed(one))
     }
 
-    /// For a create-only value in whose place the API has `stored`.
+    /// Explains a create-only value for which the API has `stored` instead.
     pub(crate) fn of_substitute(&self, stored: &Value) -> Option<Observation> {
         let [_, prior, _] = self.values();
         Some(self.observed(self.respelled([prior?, stored])?))
     }
 
-    /// A value that is unknown in every update replaces the resources that refer to it.
+    /// Whether other resources may refer to the value. Making it unknown in every update would replace them.
     fn may_be_referred_to(&self) -> bool {
         let address = address(self.resource, self.path);
         let last = address.rsplit(['.', '_']).next().unwrap_or_default();
@@ -156,7 +157,8 @@ impl<'a> Case<'a> {
             })
     }
 
-    /// A number that has lost none of the digits that a person wrote, or an allowed word with other separators.
+    /// Recognises a number that was rounded to a float without losing digits that a person wrote, or an enum member
+    /// with other separators.
     fn respelled(&self, [planned, returned]: [&Value; 2]) -> Option<Trait> {
         let attribute = *self.chain().last()?;
         if let Value::Number(number) = planned {
@@ -183,8 +185,8 @@ impl<'a> Case<'a> {
             .then(|| Trait::RespelledMember([natural, wire].map(str::to_owned)))
     }
 
-    /// The only other place where the response has the planned value of a top-level argument.
-    fn elsewhere(&self) -> Option<Observation> {
+    /// Looks for the planned value of a top-level argument in exactly one other property of the response.
+    fn find_elsewhere(&self) -> Option<Observation> {
         let ([attribute], (object, base)) = (&self.chain()[..], self.response?) else {
             return None;
         };
@@ -209,7 +211,7 @@ impl<'a> Case<'a> {
         }
         let is_distinctive = planned
             .as_str()
-            .is_some_and(|text| text.len() >= DISTINCTIVE)
+            .is_some_and(|text| text.len() >= MIN_DISTINCTIVE_LENGTH)
             && enum_members(attribute).is_empty()
             && all()
                 .filter(|one| member(self.objects[2], one.name) == planned)
@@ -220,7 +222,7 @@ impl<'a> Case<'a> {
             .then(|| self.observed(Trait::ReturnedElsewhere(place)))
     }
 
-    /// For a value of another type than the schema's. `found` is that value, if it is a scalar.
+    /// Explains a value of another type than the schema's. `found` is that value, if it is a scalar.
     pub(crate) fn of_misfit(&self, found: Option<&Json>) -> Option<Observation> {
         let chain = self.chain();
         let attribute = *chain.last()?;
@@ -238,7 +240,7 @@ impl<'a> Case<'a> {
             (Kind::Integer, Some(Json::Number(_))) => Trait::OtherType("number"),
             (_, Some(_)) if is_computed && is_scalar => Trait::OtherType("string"),
             _ if is_computed => Trait::OtherType("json"),
-            _ => return self.elsewhere(),
+            _ => return self.find_elsewhere(),
         };
         Some(self.observed(observed))
     }
@@ -295,7 +297,7 @@ fn in_format(attribute: &Attribute, values: [&Value; 2]) -> Option<Trait> {
     }
 }
 
-/// The significant ones.
+/// The number of significant digits.
 fn digits(number: &Number) -> usize {
     let text = number.to_string().to_lowercase();
     let digits = text
@@ -305,13 +307,13 @@ fn digits(number: &Number) -> usize {
     String::from_iter(digits).trim_matches('0').len()
 }
 
-/// Adds the pointers of the members below `json` that are sought.
+/// Collects the pointers of the properties below `json` that `is_sought` accepts.
 fn search(json: &Json, at: &str, is_sought: &dyn Fn(&Json) -> bool, places: &mut Vec<String>) {
     for (name, member) in json.as_object().into_iter().flatten() {
         let place = format!("{at}/{}", pointer::escape(name));
         if is_sought(member) {
             places.push(place);
-        } else if place.matches('/').count() <= DEEPEST {
+        } else if place.matches('/').count() <= MAX_DEPTH {
             search(member, &place, is_sought, places);
         }
     }

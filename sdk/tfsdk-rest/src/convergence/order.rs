@@ -1,15 +1,16 @@
-//! Lists that come back in another order with each read. One read cannot distinguish that from a new order that
-//! someone has set, but two reads can.
+//! Detects lists that the server returns in another order with each read, and records that in the memory (private
+//! state), so that their order is no drift. One read cannot distinguish this from a new order that someone has set, but
+//! two reads can.
 
 use super::compare_read;
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, entry_key, visit};
+use super::visit::{Peers, entry_key, visit};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, elements, member};
 use tfsdk::Value;
 
 /// Whether `read`, the state for `stored`, differs from `state` by the order of a list.
-pub(crate) fn is_in_doubt(
+pub(crate) fn differs_by_order(
     attributes: &'static [Attribute],
     memory: &Memory,
     [state, read, stored]: [&Value; 3],
@@ -63,19 +64,19 @@ fn each_list(
     visit(
         attributes,
         &mut first.clone(),
-        &Beside::root(state, second),
-        &mut |attribute, value, beside| {
-            if !attribute.is_argument() || attribute.is_strict() || value == beside.other {
+        &Peers::root(state, second),
+        &mut |attribute, value, peers| {
+            if !attribute.is_argument() || attribute.is_strict() || value == peers.other {
                 return false;
             }
             match (&attribute.kind, &*value) {
-                (kind @ Kind::List(_), list) => visitor(&beside.key, kind, [list, beside.other]),
+                (kind @ Kind::List(_), list) => visitor(&peers.key, kind, [list, peers.other]),
                 (Kind::Map(kind @ Kind::List(_)), Value::Map(entries)) => {
                     for (name, list) in entries {
                         visitor(
-                            &entry_key(&beside.key, name),
+                            &entry_key(&peers.key, name),
                             kind,
-                            [list, member(beside.other, name)],
+                            [list, member(peers.other, name)],
                         );
                     }
                 }

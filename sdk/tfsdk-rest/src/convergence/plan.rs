@@ -1,8 +1,10 @@
-//! Corrects the plan of an update with what the state and the memory show.
+//! Adjusts the plan of an update: resets removed arguments to their defaults, and makes the computed values unknown
+//! that the update will change. Uses the prior state and the *memory*, the facts about the server that earlier writes
+//! saved in the private state.
 
 use super::is_respelled;
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, attribute_key, visit};
+use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{at, changed, declared, is_zero, look_up, member, put};
@@ -25,22 +27,22 @@ pub(crate) fn reset_removed(
     visit(
         attributes,
         plan,
-        &Beside::root(prior, config),
-        &mut |attribute, value, beside| {
+        &Peers::root(prior, config),
+        &mut |attribute, value, peers| {
             if attribute.replaces {
-                create_only.push(format!("{}/", beside.key));
+                create_only.push(format!("{}/", peers.key));
             }
-            if !beside.other.is_null() || beside.guessed {
-                return !beside.guessed;
+            if !peers.other.is_null() || peers.guessed {
+                return !peers.guessed;
             }
             let replaces =
-                attribute.replaces || create_only.iter().any(|key| beside.key.starts_with(key));
+                attribute.replaces || create_only.iter().any(|key| peers.key.starts_with(key));
             if attribute.is_reset()
                 && attribute.presence == Presence::OptionalComputed
                 && !replaces
-                && value == beside.prior
+                && value == peers.prior
                 && !value.is_null()
-                && let Some(reset) = reset_value(attribute, memory, beside)
+                && let Some(reset) = reset_value(attribute, memory, peers)
             {
                 *value = reset;
             }
@@ -50,17 +52,15 @@ pub(crate) fn reset_removed(
     );
 }
 
-/// Unknown leaves the choice to the server.
-fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> Option<Value> {
-    let was_configured = memory.has(&beside.key, Fact::Configured);
+/// The value to plan for an unconfigured argument; `None` keeps the prior one, and unknown leaves the choice to the
+/// server.
+fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Option<Value> {
+    let was_configured = memory.has(&peers.key, Fact::Configured);
     if !was_configured && !attribute.is_enforced() {
         return None;
     }
-    let observed = memory.value(&beside.key, Fact::Default, &attribute.kind);
-    match (
-        observed.or_else(|| attribute.server_default()),
-        beside.prior,
-    ) {
+    let observed = memory.value(&peers.key, Fact::Default, &attribute.kind);
+    match (observed.or_else(|| attribute.server_default()), peers.prior) {
         (Some(default), prior) if !changed(attribute, &default, prior) => None,
         (Some(default), prior) if !was_configured && is_respelled(&default, prior) => None,
         (Some(default), _) if attribute.kind.members().is_empty() => Some(default),
@@ -93,7 +93,7 @@ pub(crate) fn removed_create_only<'a>(
         .iter()
         .filter(|one| one.replaces && one.is_reset())
         .filter(move |attribute| {
-            let root = Beside::root(prior, config);
+            let root = Peers::root(prior, config);
             let own = root.attribute(attribute);
             let is_default = attribute
                 .server_default()
@@ -103,7 +103,7 @@ pub(crate) fn removed_create_only<'a>(
     removed.map(|attribute| attribute.name)
 }
 
-/// The members that describe what a nested object was before its `id`, `name` or `type` changed.
+/// The members of a nested object that are outdated because its `id`, `name` or `type` changes.
 pub(super) fn stale_members(
     attribute: &Attribute,
     plan: &Value,
@@ -160,42 +160,42 @@ pub(crate) fn predict_computed(
     visit(
         resource.attributes,
         plan,
-        &Beside::root(prior, config),
-        &mut |attribute, value, beside| {
-            if beside.guessed || is_servers_reference(attribute, beside) {
+        &Peers::root(prior, config),
+        &mut |attribute, value, peers| {
+            if peers.guessed || is_servers_reference(attribute, peers) {
                 return false;
             }
             let is_own_link = || {
-                let text = beside.prior.as_str().map(|text| text.trim_end_matches('/'));
+                let text = peers.prior.as_str().map(|text| text.trim_end_matches('/'));
                 text.zip(own_path.as_ref())
                     .is_some_and(|(text, path)| text.ends_with(path))
             };
             let is_id = || {
                 ids.iter().any(|id| {
-                    std::ptr::eq(*id, beside.prior)
-                        || stays && *id == beside.prior && attribute.presence == Presence::Computed
+                    std::ptr::eq(*id, peers.prior)
+                        || stays && *id == peers.prior && attribute.presence == Presence::Computed
                 })
             };
             if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
-                *value = beside.prior.clone();
+                *value = peers.prior.clone();
             } else if !changes.is_empty()
-                && value == beside.prior
-                && follows(attribute, beside, &changes)
+                && value == peers.prior
+                && follows_changes(attribute, peers, &changes)
                 && !is_id()
             {
                 *value = Value::unknown();
             }
-            for stale in stale_members(attribute, beside.other, beside.prior) {
+            for stale in stale_members(attribute, peers.other, peers.prior) {
                 let is_computed = matches!(
                     stale.presence,
                     Presence::Computed | Presence::OptionalComputed
                 );
                 if is_computed
                     && stale.provider_default().is_none()
-                    && member(beside.other, stale.name).is_null()
+                    && member(peers.other, stale.name).is_null()
                     && !ids
                         .iter()
-                        .any(|id| std::ptr::eq(*id, member(beside.prior, stale.name)))
+                        .any(|id| std::ptr::eq(*id, member(peers.prior, stale.name)))
                     && let Some(members) = value.as_object_mut()
                 {
                     members.insert(stale.name.to_owned(), Value::unknown());
@@ -206,17 +206,17 @@ pub(crate) fn predict_computed(
     );
 }
 
-/// An unknown id replaces the objects that refer to this one, so a resemblance is not enough: the id must be the old name,
-/// or a parent must be the one that the update replaces.
+/// Makes the computed ids unknown that the update changes. An unknown id replaces the objects that refer to this one,
+/// so a resemblance is not enough: the id must be the old name, or belong to a parent that the update changes.
 fn predict_identity(resource: &Resource, changes: &Changes, prior: &Value, plan: &mut Value) {
     let identity = identity(resource);
     for name in (identity.iter()).filter(|_| resource.binding.update.is_some()) {
-        let follows = |one: &Attribute| match Some(name) == identity.last() {
+        let follows_changes = |one: &Attribute| match Some(name) == identity.last() {
             true => changes.renames(resource.type_name, one, at(prior, name)),
             false => changes.retargets(one.name),
         };
         if declared(resource.attributes, name).is_some_and(|one| {
-            one.presence == Presence::Computed && one.may_follow_name() && follows(one)
+            one.presence == Presence::Computed && one.may_follow_name() && follows_changes(one)
         }) {
             put(plan, name, Value::unknown());
         }
@@ -224,30 +224,30 @@ fn predict_identity(resource: &Resource, changes: &Changes, prior: &Value, plan:
 }
 
 /// Whether it is an unconfigured object with an id of its own, whose names are not derived from this object's.
-fn is_servers_reference(attribute: &Attribute, beside: &Beside<'_>) -> bool {
+fn is_servers_reference(attribute: &Attribute, peers: &Peers<'_>) -> bool {
     let is_id = |one: &Attribute| id::PLAIN.contains(&one.name);
     attribute.is_argument()
-        && beside.other.is_null()
+        && peers.other.is_null()
         && matches!(attribute.kind, Kind::Object(members) if members.iter().any(is_id))
 }
 
 /// Whether the server chooses the value, and may choose another for the changed arguments.
-fn follows(attribute: &Attribute, beside: &Beside<'_>, changes: &Changes) -> bool {
+fn follows_changes(attribute: &Attribute, peers: &Peers<'_>, changes: &Changes) -> bool {
     let is_open = match attribute.presence {
         Presence::OptionalComputed => {
-            beside.other.is_null() && attribute.default.is_none() && !attribute.replaces
+            peers.other.is_null() && attribute.default.is_none() && !attribute.replaces
         }
         presence => presence == Presence::Computed,
     };
     is_open
         && attribute.returned
-        && changes.tie_of(attribute, beside.prior) >= Some(Tie::Slug)
-        && (attribute.may_follow_name() && !beside.secret
+        && changes.tie_of(attribute, peers.prior) >= Some(Tie::Slug)
+        && (attribute.may_follow_name() && !peers.secret
             || attribute.presence == Presence::Computed
-                && beside.prior.as_str().is_some_and(|text| text.contains('/')))
+                && peers.prior.as_str().is_some_and(|text| text.contains('/')))
 }
 
-/// Replaces the values that are the server's to choose by those that it now has, unless it blanked them.
+/// Copies the values that the server chooses from `stored` to `plan`, unless the server has blanked them.
 pub(crate) fn follow_server(
     attributes: &'static [Attribute],
     [config, stored]: [&Value; 2],
@@ -256,34 +256,34 @@ pub(crate) fn follow_server(
     visit(
         attributes,
         plan,
-        &Beside::root(stored, config),
-        &mut |attribute, value, beside| {
+        &Peers::root(stored, config),
+        &mut |attribute, value, peers| {
             let is_servers = match attribute.presence {
                 Presence::Computed => true,
                 Presence::OptionalComputed => {
-                    beside.other.is_null()
+                    peers.other.is_null()
                         && attribute.default.is_none()
                         && !attribute.is_enforced()
-                        && !is_zero(beside.prior)
+                        && !is_zero(peers.prior)
                         && !(value.is_null() && attribute.is_reset())
                 }
                 _ => false,
             };
             if is_servers && attribute.returned {
-                *value = beside.prior.clone();
+                *value = peers.prior.clone();
             }
-            value != beside.prior
+            value != peers.prior
         },
     );
 }
 
-/// A version for optimistic locking changes with each update, and the request must still have the prior one.
+/// Puts the prior version for optimistic locking into `plan`. The plan has it as unknown, but the request must send it.
 pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
     visit(
         attributes,
         plan,
-        &Beside::root(prior, &Value::Null),
-        &mut |attribute, value, beside| {
+        &Peers::root(prior, &Value::Null),
+        &mut |attribute, value, peers| {
             if value.is_unknown()
                 && matches!(
                     attribute.name,
@@ -291,7 +291,7 @@ pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, pla
                 )
                 && (attribute.name != "version" || matches!(attribute.kind, Kind::Integer))
             {
-                *value = beside.prior.clone();
+                *value = peers.prior.clone();
             }
             matches!(attribute.kind, Kind::Object(_))
         },

@@ -1,12 +1,12 @@
-//! The values that an update sends for removed arguments.
+//! Chooses the values that an update sends to clear removed arguments: null, an empty value, a default, or none.
 //!
-//! Documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one the
-//! other way if the server rejects the first or keeps the value. Neither has a value that the plan did not show: an
-//! empty value may stand for null, but 0 never does.
+//! OpenAPI documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one
+//! the other way if the server rejects the first or keeps the value. Neither sends a value that the plan did not show:
+//! an empty value may stand for null, but 0 never does.
 
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, visit};
+use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Body, Clear, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
 use crate::value::{is_zero, member};
@@ -23,12 +23,12 @@ pub(crate) fn mark(
     visit(
         attributes,
         plan,
-        &Beside::root(prior, &Value::Null),
-        &mut |_, value, beside| {
-            if value.is_unknown() && memory.has(&beside.key, Fact::Configured) {
+        &Peers::root(prior, &Value::Null),
+        &mut |_, value, peers| {
+            if value.is_unknown() && memory.has(&peers.key, Fact::Configured) {
                 *value = Value::Null;
             }
-            memory.covers(&beside.key)
+            memory.covers(&peers.key)
         },
     );
 }
@@ -72,26 +72,26 @@ pub(crate) struct Removal<'a> {
 impl Removal<'_> {
     /// `plan` with the values of the first request. Null is left to the body's style: omitted, null or `remove`.
     pub(crate) fn first(self, plan: &Value) -> Value {
-        self.each(plan, self.prior, |attribute, beside, is_top| {
-            self.likeliest(attribute, beside, is_top)
+        self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            self.first_value(attribute, peers, is_top)
         })
     }
 
     /// `plan` with another value for each removed argument that `stored` still has.
     pub(crate) fn second(self, plan: &Value, stored: &Value) -> Value {
-        self.each(plan, stored, |attribute, beside, is_top| {
-            self.other(attribute, beside, is_top)
+        self.fill_removed(plan, stored, |attribute, peers, is_top| {
+            self.second_value(attribute, peers, is_top)
         })
     }
 
     /// The plans to try after the server has rejected the first. A rejection does not name the value, and is
     /// usually of a null, so the other values are kept at first.
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
-        let without_nulls = self.each(plan, self.prior, |attribute, beside, is_top| {
-            let first = self.likeliest(attribute, beside, is_top);
-            let unchanged = || is_zero(beside.prior).then(|| beside.prior.clone());
+        let without_nulls = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            let first = self.first_value(attribute, peers, is_top);
+            let unchanged = || is_zero(peers.prior).then(|| peers.prior.clone());
             first
-                .or_else(|| self.other(attribute, beside, is_top))
+                .or_else(|| self.second_value(attribute, peers, is_top))
                 .or_else(unchanged)
         });
         let mut plans = vec![
@@ -100,9 +100,9 @@ impl Removal<'_> {
             self.second(plan, self.prior),
         ];
         plans.dedup();
-        let last = self.each(plan, self.prior, |attribute, beside, is_top| {
-            self.likeliest(attribute, beside, is_top)
-                .or_else(|| instead_of_nothing(attribute, beside.prior))
+        let last = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            self.first_value(attribute, peers, is_top)
+                .or_else(|| last_resort_value(attribute, peers.prior))
         });
         if !plans.contains(&last) {
             plans.push(last);
@@ -110,11 +110,12 @@ impl Removal<'_> {
         plans.split_off(1)
     }
 
-    fn other(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
-        let first = self.likeliest(attribute, beside, is_top);
+    /// The value for the second attempt.
+    fn second_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
+        let first = self.first_value(attribute, peers, is_top);
         let is_new_default =
-            attribute.presence == Presence::OptionalComputed && beside.other != beside.prior;
-        if is_zero(beside.other) || is_new_default || !attribute.returned {
+            attribute.presence == Presence::OptionalComputed && peers.other != peers.prior;
+        if is_zero(peers.other) || is_new_default || !attribute.returned {
             return first;
         }
         let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
@@ -130,7 +131,7 @@ impl Removal<'_> {
             }
             // The empty list of a nullable property is a value of its own.
             (None, Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json) if is_nullable => {
-                empty(attribute, beside.other)
+                empty(attribute, peers.other)
             }
             (first, _) if attribute.clear != Clear::ByBody => first,
             // An empty map merges to nothing; its keys are then sent as null.
@@ -140,11 +141,12 @@ impl Removal<'_> {
                 Some(explicit_null())
             }
             (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
-            (None, _) => empty(attribute, beside.other).or_else(|| (!was_null).then(explicit_null)),
+            (None, _) => empty(attribute, peers.other).or_else(|| (!was_null).then(explicit_null)),
         }
     }
 
-    fn likeliest(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
+    /// The value for the first attempt; `None` leaves it to the body's style.
+    fn first_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
         if !attribute.is_reset() || attribute.clear != Clear::ByBody {
             return None;
         }
@@ -158,31 +160,32 @@ impl Removal<'_> {
         );
         let observed = self
             .memory
-            .value(&beside.key, Fact::Default, &attribute.kind);
+            .value(&peers.key, Fact::Default, &attribute.kind);
         observed
-            .map(|default| clearing_others(attribute, default, beside.prior))
+            .map(|default| clearing_others(attribute, default, peers.prior))
             .or_else(|| attribute.server_default())
             .or_else(|| empty(attribute, &Value::Null).filter(|_| needs_value && has_empty))
     }
 
-    fn each(
+    /// `plan`, with the value that `choose` gives for each removed argument.
+    fn fill_removed(
         self,
         plan: &Value,
         stored: &Value,
-        choose: impl Fn(&Attribute, &Beside<'_>, bool) -> Option<Value>,
+        choose: impl Fn(&Attribute, &Peers<'_>, bool) -> Option<Value>,
     ) -> Value {
         let mut plan = plan.clone();
         visit(
             self.attributes,
             &mut plan,
-            &Beside::root(self.prior, stored),
-            &mut |attribute, value, beside| {
-                if !value.is_null() || beside.prior.is_null() {
-                    return attribute.is_argument() && value != beside.prior;
+            &Peers::root(self.prior, stored),
+            &mut |attribute, value, peers| {
+                if !value.is_null() || peers.prior.is_null() {
+                    return attribute.is_argument() && value != peers.prior;
                 }
-                let is_top = std::ptr::eq(beside.prior, member(self.prior, attribute.name));
+                let is_top = std::ptr::eq(peers.prior, member(self.prior, attribute.name));
                 if attribute.is_argument() && !attribute.inline && attribute.sent != Sent::Never {
-                    *value = choose(attribute, beside, is_top).unwrap_or_default();
+                    *value = choose(attribute, peers, is_top).unwrap_or_default();
                 }
                 false
             },
@@ -208,7 +211,7 @@ fn clearing_others(attribute: &Attribute, mut default: Value, prior: &Value) -> 
 
 /// For a server that accepts neither null nor omission: the empty value, or else the prior one. The rest of the update
 /// then succeeds, and the comparison warns of the value that stayed.
-fn instead_of_nothing(attribute: &Attribute, prior: &Value) -> Option<Value> {
+fn last_resort_value(attribute: &Attribute, prior: &Value) -> Option<Value> {
     let applies = attribute.clear == Clear::ByBody && attribute.returned;
     applies.then(|| empty(attribute, prior).unwrap_or_else(|| prior.clone()))
 }

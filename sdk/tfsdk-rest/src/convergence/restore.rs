@@ -1,16 +1,16 @@
-//! Puts the values that the server filled in back into a request, so that an update does not erase them.
+//! Adds the values that the server once filled in to a request, so that an update that replaces the object does not
+//! erase them. The state hides these values; the *memory*, a part of the private state, has them.
 
 use super::memory::Memory;
 use super::plan::stale_members;
-use super::visit::{Beside, attribute_key, entry_key, visit};
+use super::visit::{Peers, attribute_key, entry_key, visit};
 use crate::declaration::{Attribute, Kind};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, elements, is_zero, member, pair, pointer};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Puts the values that the server filled in back into `object`, a plan or the prior state itself.
-/// A body that replaces the object would otherwise erase them.
+/// Adds the filled-in values to `object`, a plan or the prior state.
 pub(crate) fn restore_filled(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -20,13 +20,13 @@ pub(crate) fn restore_filled(
     restore(
         attributes,
         memory,
-        &Beside::root(prior, &Value::Null),
+        &Peers::root(prior, &Value::Null),
         Tie::Mention,
         object,
     );
 }
 
-/// The same for those that `stored` has lost.
+/// Adds to `plan` only those filled-in values that `stored` has lost.
 pub(crate) fn restore_blanked(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -36,17 +36,17 @@ pub(crate) fn restore_blanked(
     restore(
         attributes,
         memory,
-        &Beside::root(prior, stored),
+        &Peers::root(prior, stored),
         Tie::Slug,
         plan,
     );
 }
 
-/// Leaves out the values that are tied more closely than `closest` to one that `object` changes.
+/// Skips the values that seem derived from a changed argument: those whose [`Tie`] to it is closer than `closest`.
 fn restore(
     attributes: &'static [Attribute],
     memory: &Memory,
-    root: &Beside<'_>,
+    root: &Peers<'_>,
     closest: Tie,
     object: &mut Value,
 ) {
@@ -55,8 +55,8 @@ fn restore(
     }
     let changes = Changes::of(attributes, object, root.prior);
     let mut stale = BTreeSet::new();
-    visit(attributes, object, root, &mut |attribute, value, beside| {
-        if !memory.covers(&beside.key) || stale.contains(&beside.key) {
+    visit(attributes, object, root, &mut |attribute, value, peers| {
+        if !memory.covers(&peers.key) || stale.contains(&peers.key) {
             return false;
         }
         let lost = |key: &str, kind: &Kind, [planned, prior, stored]: [&Value; 3]| {
@@ -64,9 +64,9 @@ fn restore(
             filled.filter(|_| planned.is_null() && prior.is_null() && is_zero(stored))
         };
         if let Some(filled) = lost(
-            &beside.key,
+            &peers.key,
             &attribute.kind,
-            [value, beside.prior, beside.other],
+            [value, peers.prior, peers.other],
         ) {
             if changes.tie_of(attribute, &filled) <= Some(closest) {
                 *value = filled;
@@ -75,13 +75,13 @@ fn restore(
         }
         if let Kind::Map(element) = attribute.kind {
             for name in memory
-                .children(&beside.key)
+                .children(&peers.key)
                 .into_iter()
                 .map(pointer::unescape)
             {
-                let entries = [&*value, beside.prior, beside.other].map(|map| member(map, &name));
+                let entries = [&*value, peers.prior, peers.other].map(|map| member(map, &name));
                 match (
-                    lost(&entry_key(&beside.key, &name), element, entries),
+                    lost(&entry_key(&peers.key, &name), element, entries),
                     &mut *value,
                 ) {
                     (Some(filled), Value::Map(entries)) => drop(entries.insert(name, filled)),
@@ -90,10 +90,9 @@ fn restore(
                 }
             }
         }
-        stale.extend(in_edited_elements(attribute, value, beside));
+        stale.extend(in_edited_elements(attribute, value, peers));
         stale.extend(
-            stale_members(attribute, value, beside.prior)
-                .map(|one| attribute_key(&beside.key, one)),
+            stale_members(attribute, value, peers.prior).map(|one| attribute_key(&peers.key, one)),
         );
         true
     });
@@ -103,13 +102,13 @@ fn restore(
 pub(super) fn in_edited_elements(
     attribute: &Attribute,
     list: &Value,
-    beside: &Beside<'_>,
+    peers: &Peers<'_>,
 ) -> Vec<String> {
     let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = attribute.kind
     else {
         return Vec::new();
     };
-    let (planned, priors) = (elements(list), elements(beside.prior));
+    let (planned, priors) = (elements(list), elements(peers.prior));
     let edited = planned
         .iter()
         .zip(pair(planned, priors))
@@ -125,7 +124,7 @@ pub(super) fn in_edited_elements(
         .flat_map(|at| {
             members
                 .iter()
-                .map(move |one| attribute_key(&format!("{}/{at}", beside.key), one))
+                .map(move |one| attribute_key(&format!("{}/{at}", peers.key), one))
         })
         .collect()
 }

@@ -1,22 +1,22 @@
 //! Keeps a secret that the API returned once, when later responses omit or mask it.
 
-use super::visit::{Beside, visit};
+use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{is_empty, member};
 use tfsdk::Value;
 use tfsdk_conventions::secret;
 
-/// Takes out of a request the masks that the state has for secrets which nobody configured.
+/// Removes from a request the masks, such as `****`, that the state has for unconfigured secrets.
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
     visit(
         attributes,
         object,
-        &Beside::root(&Value::Null, config),
-        &mut |_, value, beside| {
-            if beside.secret
-                && beside.other.is_null()
-                && !beside.guessed
+        &Peers::root(&Value::Null, config),
+        &mut |_, value, peers| {
+            if peers.secret
+                && peers.other.is_null()
+                && !peers.guessed
                 && value.as_str().is_some_and(mask::is_mask)
             {
                 *value = Value::Null;
@@ -34,9 +34,9 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
     visit(
         attributes,
         stored,
-        &Beside::root(known, &Value::Null),
-        &mut |attribute, value, beside| {
-            let known = beside.prior;
+        &Peers::root(known, &Value::Null),
+        &mut |attribute, value, peers| {
+            let known = peers.prior;
             if value == known || is_empty(known) {
                 return false;
             }
@@ -53,8 +53,8 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
                     .zip(known.as_str())
                     .is_some_and(|(shown, secret)| is_shortened(shown, secret));
             let is_secret = match attribute.presence {
-                Presence::Computed => beside.secret || has_secret(attribute, known),
-                Presence::OptionalComputed => beside.secret,
+                Presence::Computed => peers.secret || has_secret(attribute, known),
+                Presence::OptionalComputed => peers.secret,
                 _ => false,
             };
             if is_hidden && is_secret && known.is_wholly_known() {
@@ -76,7 +76,8 @@ pub(crate) fn is_unread(attribute: &Attribute, shown: &Value, secret: &Value) ->
     (is_empty(shown) || shown.as_str().is_some_and(hides)) && may_be_secret(attribute)
 }
 
-/// Documents often fail to mark a secret, and a lost one costs more than an outdated value.
+/// Whether `value` is or contains a secret, judging also by its name and shape. Documents often fail to mark one, and a
+/// lost secret costs more than an outdated value.
 fn has_secret(attribute: &Attribute, value: &Value) -> bool {
     let noun = attribute.name.rsplit('_').next().unwrap_or_default();
     let is_token = |text: &str| {

@@ -1,8 +1,9 @@
-//! Create-only arguments for which the server stored another value. A replacement would end the same way, so the state
-//! keeps the configured value, and every plan warns.
+//! Tracks *substitutes*: values that the server stored in place of a configured create-only argument. A replacement
+//! would end the same way, so the state keeps the configured value, the memory (private state) records the server's,
+//! and every plan warns.
 
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, attribute_key};
+use super::visit::{Peers, attribute_key};
 use crate::declaration::{Attribute, Kind};
 use crate::value::{at, changed, holds_secrets};
 use tfsdk::Value;
@@ -20,7 +21,7 @@ fn create_only(attributes: &'static [Attribute]) -> Vec<CreateOnly> {
     collect(
         attributes,
         "",
-        &Beside::root(&Value::Null, &Value::Null),
+        &Peers::root(&Value::Null, &Value::Null),
         &mut found,
     );
     found
@@ -29,7 +30,7 @@ fn create_only(attributes: &'static [Attribute]) -> Vec<CreateOnly> {
 fn collect(
     attributes: &'static [Attribute],
     prefix: &str,
-    parent: &Beside<'_>,
+    parent: &Peers<'_>,
     found: &mut Vec<CreateOnly>,
 ) {
     for attribute in attributes
@@ -62,7 +63,7 @@ impl CreateOnly {
             && memory.sent(&self.key, &self.attribute.kind, pair).as_ref() == Some(pair[0])
     }
 
-    /// What the server has instead; `None` for a secret.
+    /// The server's value; `None` for a secret.
     pub(crate) fn stored(&self, memory: &Memory) -> Option<Value> {
         memory.value(&self.key, Fact::Stored, &self.attribute.kind)
     }

@@ -1,14 +1,15 @@
-//! Accounts for the habits of the provider that wrote a state.
+//! Adapts a state that another provider (the *predecessor*, often built on SDKv2) has written, so that switching to
+//! this provider causes no diff and no unwanted request.
 
 use super::memory::Memory;
-use super::visit::{Beside, entry_key, visit};
+use super::visit::{Peers, entry_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence};
 use crate::schema::is_valid;
 use crate::value::{holds_secrets, is_zero, member};
 use tfsdk::Value;
 
-/// Takes out of `state` what the predecessor hid from `prior`, and remembers it as filled in by the server: optional
-/// objects, and map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Anything else is drift.
+/// Moves the values that the predecessor kept out of `prior` from `state` to `memory`, as filled in by the server:
+/// optional objects, and map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Anything else is drift.
 pub(crate) fn hide_filled(
     attributes: &'static [Attribute],
     memory: &mut Memory,
@@ -19,35 +20,30 @@ pub(crate) fn hide_filled(
     visit(
         attributes,
         state,
-        &Beside::root(&stored, prior),
-        &mut |attribute, value, beside| {
+        &Peers::root(&stored, prior),
+        &mut |attribute, value, peers| {
             if !attribute.is_argument() {
                 return false;
             }
-            let secret = beside.secret || holds_secrets(&attribute.kind);
+            let secret = peers.secret || holds_secrets(&attribute.kind);
             match (attribute.kind, &mut *value) {
                 (Kind::Object(_), Value::Object(_))
-                    if attribute.presence == Presence::Optional && beside.other.is_null() =>
+                    if attribute.presence == Presence::Optional && peers.other.is_null() =>
                 {
                     let filled = std::mem::take(value);
-                    memory.record(
-                        &beside.key,
-                        &attribute.kind,
-                        [&Value::Null, &filled],
-                        secret,
-                    );
+                    memory.record(&peers.key, &attribute.kind, [&Value::Null, &filled], secret);
                 }
                 (Kind::Map(element), Value::Map(entries)) => {
                     entries.retain(|name, entry| {
                         let is_filled =
-                            name.contains(['/', ':']) && member(beside.other, name).is_null();
+                            name.contains(['/', ':']) && member(peers.other, name).is_null();
                         if is_filled {
-                            let key = entry_key(&beside.key, name);
+                            let key = entry_key(&peers.key, name);
                             memory.record(&key, element, [&Value::Null, entry], secret);
                         }
                         !is_filled
                     });
-                    if entries.is_empty() && beside.other.is_null() {
+                    if entries.is_empty() && peers.other.is_null() {
                         *value = Value::Null;
                     }
                 }
@@ -71,10 +67,10 @@ pub(crate) fn drop_zeros(
     visit(
         attributes,
         plan,
-        &Beside::root(&planned, config),
-        &mut |attribute, value, beside| {
+        &Peers::root(&planned, config),
+        &mut |attribute, value, peers| {
             if is_empty(value)
-                && beside.other.is_null()
+                && peers.other.is_null()
                 && attribute.is_argument()
                 && attribute.provider_default().is_none()
                 && !matches!(attribute.kind, Kind::Boolean)
@@ -88,13 +84,13 @@ pub(crate) fn drop_zeros(
     visit(
         attributes,
         prior,
-        &Beside::root(&Value::Null, plan),
-        &mut |attribute, value, beside| {
+        &Peers::root(&Value::Null, plan),
+        &mut |attribute, value, peers| {
             if is_empty(value)
-                && is_empty(beside.other)
-                && (beside.other.is_null() || attribute.replaces)
+                && is_empty(peers.other)
+                && (peers.other.is_null() || attribute.replaces)
             {
-                value.clone_from(beside.other);
+                value.clone_from(peers.other);
             }
             true
         },
@@ -107,12 +103,12 @@ fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &
     visit(
         attributes,
         plan,
-        &Beside::root(prior, &Value::Null),
-        &mut |attribute, value, beside| {
+        &Peers::root(prior, &Value::Null),
+        &mut |attribute, value, peers| {
             if matches!(attribute.kind, Kind::Integer | Kind::Number)
                 && (attribute.presence, attribute.clear) == (Presence::Optional, Clear::ByBody)
                 && value.is_null()
-                && !is_zero(beside.prior)
+                && !is_zero(peers.prior)
                 && is_valid(attribute, &zero)
             {
                 value.clone_from(&zero);

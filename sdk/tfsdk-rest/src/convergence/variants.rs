@@ -1,4 +1,4 @@
-//! Removes from a plan the attributes of the variants that the object does not have.
+//! Removes from a plan the attributes that belong to another variant of a discriminated `oneOf` than the planned one.
 
 use crate::declaration::{Attribute, Kind, Validator};
 use crate::schema::is_valid;
@@ -6,8 +6,8 @@ use crate::value::member;
 use crate::wire::request::argument;
 use tfsdk::Value;
 
-/// Takes away, in `plan`, what the configuration leaves out and the planned variant does not have: it
-/// would be kept from the variant before, and sent.
+/// Sets the unconfigured attributes of other variants to null in `plan`. They would otherwise keep their prior values,
+/// and be sent.
 pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan: &mut Value) {
     let others: Vec<&str> = attributes
         .iter()
@@ -63,7 +63,7 @@ fn has_known_variant(siblings: &[Attribute], attribute: &Attribute, plan: &Value
         })
 }
 
-/// Whether what the object is planned to be excludes `attribute`.
+/// Whether the discriminator in `plan` excludes `attribute`.
 pub(crate) fn is_of_another_variant(attribute: &Attribute, plan: &Value) -> bool {
     attribute.validators.iter().any(|validator| {
         let Validator::OnlyWith(name, values) = validator else {

@@ -1,4 +1,5 @@
-//! Walks the attributes of a value at every depth, beside the prior state and the configuration.
+//! Visits the attributes of a value at every depth, each with its counterparts in the prior state and in a second
+//! value, and with its key in the [`Memory`](super::Memory).
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::{collection, elements, member, pair, pointer};
@@ -20,7 +21,7 @@ pub(super) fn entry_key(parent: &str, name: &str) -> String {
 
 /// The counterparts of a visited value.
 #[derive(Clone, Debug)]
-pub(super) struct Beside<'a> {
+pub(super) struct Peers<'a> {
     /// The key of the prior value in the memory.
     pub key: String,
     pub prior: &'a Value,
@@ -30,10 +31,10 @@ pub(super) struct Beside<'a> {
     /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
     pub guessed: bool,
     /// The counterparts of the object around an attribute, and the attribute's name.
-    within: Option<(&'a Beside<'a>, &'static str)>,
+    within: Option<(&'a Peers<'a>, &'static str)>,
 }
 
-impl<'a> Beside<'a> {
+impl<'a> Peers<'a> {
     pub(super) fn root(prior: &'a Value, other: &'a Value) -> Self {
         Self {
             key: String::new(),
@@ -73,13 +74,13 @@ impl<'a> Beside<'a> {
     }
 }
 
-/// Returns whether to go on into the value.
-pub(super) type Visitor<'v> = dyn FnMut(&'static Attribute, &mut Value, &Beside<'_>) -> bool + 'v;
+/// Returns whether to descend into the value.
+pub(super) type Visitor<'v> = dyn FnMut(&'static Attribute, &mut Value, &Peers<'_>) -> bool + 'v;
 
 pub(super) fn visit(
     attributes: &'static [Attribute],
     object: &mut Value,
-    beside: &Beside<'_>,
+    peers: &Peers<'_>,
     visitor: &mut Visitor<'_>,
 ) {
     let Some(members) = object.as_object_mut() else {
@@ -87,39 +88,39 @@ pub(super) fn visit(
     };
     for attribute in attributes {
         if let Some(value) = members.get_mut(attribute.name) {
-            let beside = beside.attribute(attribute);
-            if visitor(attribute, value, &beside) {
-                inside(&attribute.kind, value, &beside, visitor);
+            let peers = peers.attribute(attribute);
+            if visitor(attribute, value, &peers) {
+                inside(&attribute.kind, value, &peers, visitor);
             }
         }
     }
 }
 
-fn inside(kind: &Kind, value: &mut Value, beside: &Beside<'_>, visitor: &mut Visitor<'_>) {
+fn inside(kind: &Kind, value: &mut Value, peers: &Peers<'_>, visitor: &mut Visitor<'_>) {
     match (kind, &mut *value) {
-        (Kind::Object(attributes), value) => visit(attributes, value, beside, visitor),
+        (Kind::Object(attributes), value) => visit(attributes, value, peers, visitor),
         (Kind::Map(Kind::Object(attributes)), Value::Map(entries)) => {
             for (name, entry) in entries {
-                visit(attributes, entry, &beside.entry(name), visitor);
+                visit(attributes, entry, &peers.entry(name), visitor);
             }
         }
         (
             Kind::List(Kind::Object(attributes)) | Kind::Set(Kind::Object(attributes)),
             Value::List(all) | Value::Set(all),
         ) => {
-            let (priors, others) = (elements(beside.prior), elements(beside.other));
+            let (priors, others) = (elements(peers.prior), elements(peers.other));
             let partners = pair(all, priors).into_iter().zip(pair(all, others));
             for (position, (element, (prior, other))) in all.iter_mut().zip(partners).enumerate() {
-                let beside = Beside {
-                    key: prior.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", beside.key)),
+                let peers = Peers {
+                    key: prior.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", peers.key)),
                     prior: prior.map_or(&Value::Null, |at| &priors[at]),
                     other: other.map_or(&Value::Null, |at| &others[at]),
-                    guessed: beside.guessed
+                    guessed: peers.guessed
                         || other != Some(position)
                         || matches!(kind, Kind::Set(_)),
-                    ..*beside
+                    ..*peers
                 };
-                visit(attributes, element, &beside, visitor);
+                visit(attributes, element, &peers, visitor);
             }
             *value = collection(kind, std::mem::take(all));
         }

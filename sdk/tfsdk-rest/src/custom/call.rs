@@ -1,4 +1,4 @@
-//! One call of the API.
+//! Builds and sends one API request for a hand-written resource, data source or function.
 
 use crate::client::Client;
 use crate::declaration::{Operation, delete, get, patch, post, put};
@@ -119,11 +119,11 @@ impl Call {
     /// A message for the user if the request fails or the API returns an error status other than
     /// 404 or 410.
     pub async fn send(self, client: &Client, context: &Context) -> Result<Reply, String> {
-        let sent = self.sent(client, context).await;
-        sent.map_err(|failure| failure.to_string())
+        let try_send = self.try_send(client, context).await;
+        try_send.map_err(|failure| failure.to_string())
     }
 
-    async fn sent(self, client: &Client, context: &Context) -> Result<Reply, Failure> {
+    async fn try_send(self, client: &Client, context: &Context) -> Result<Reply, Failure> {
         let mut secrets = Secrets::default();
         for secret in &self.secrets {
             secrets.add(secret);

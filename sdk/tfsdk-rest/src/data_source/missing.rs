@@ -11,8 +11,8 @@ use tfsdk::schema::{Attribute, AttributeKind, Presence};
 use tfsdk::{Type, Value};
 use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 
-/// Whether the data source looks up one object, and the API has left both names free.
-pub(super) fn fits(source: &declaration::DataSource) -> bool {
+/// Whether `source` gets the two attributes: it looks up one object, and has no attribute of either name.
+pub(super) fn applies_to(source: &declaration::DataSource) -> bool {
     let shown = source.attributes.iter().filter(|one| one.is_shown());
     let mut all = shown.chain(source.arguments);
     matches!(source.lookup, Lookup::One)

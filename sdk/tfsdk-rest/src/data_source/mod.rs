@@ -3,13 +3,13 @@
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
 use crate::exchange::elements::{Elements, Found};
-use crate::exchange::{Exchange, Reply, fitting, further_reads};
+use crate::exchange::{Exchange, Reply, check_types, further_reads};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
-use crate::wire::response::{is_disguised, is_excluded, lacks_object, unwrap};
+use crate::wire::response::{is_error_body, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -39,12 +39,15 @@ impl RestDataSourceType {
     }
 
     pub(crate) fn extended(mut self, extensions: &declaration::Extensions) -> Self {
-        self.reports_missing = extensions.has_controls && missing::fits(self.declaration);
+        self.reports_missing = extensions.has_controls && missing::applies_to(self.declaration);
         self
     }
 
     /// Shares the further reads of the resource that it looks up, if that is among `resources`.
-    pub(crate) fn beside(mut self, resources: &[&'static declaration::Resource]) -> Self {
+    pub(crate) fn with_further_reads(
+        mut self,
+        resources: &[&'static declaration::Resource],
+    ) -> Self {
         let source = self.declaration;
         let is_shown = |name: &&str| source.attributes.iter().any(|one| one.name == *name);
         self.resource = resources.iter().copied().find(|resource| {
@@ -160,7 +163,7 @@ impl RestDataSource {
             &[&arguments],
         )
         .returning(declaration.attributes)
-        .hooked(
+        .with_hooks(
             Owner::DataSource(declaration),
             Known::nothing().config(&arguments),
         );
@@ -184,7 +187,7 @@ impl RestDataSource {
             Lookup::Many(name) => {
                 let read = &declaration.read;
                 let mut elements = Elements::new(&exchange, read, &arguments, Some(content))?;
-                let found = self.many(&exchange, &mut elements).await?;
+                let found = self.read_all(&exchange, &mut elements).await?;
                 if let Some(unread) = elements.unread() {
                     response.diagnostics.attribute_warning(
                         AttributePath::root().attribute(name),
@@ -205,7 +208,7 @@ impl RestDataSource {
         Ok(())
     }
 
-    /// The object that is addressed, or else looked for.
+    /// Reads the object by its id, or else searches the list for it.
     async fn found(
         &self,
         exchange: &Exchange<'_>,
@@ -262,7 +265,7 @@ impl RestDataSource {
         let declaration = self.declaration;
         let read: &'static Operation = &declaration.read;
         let accepted = match exchange.call(read, arguments, Some(content)).await? {
-            Reply::Gone(failure) => return Err(no_such(failure)),
+            Reply::Gone(failure) => return Err(not_found_failure(failure)),
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
@@ -287,13 +290,13 @@ impl RestDataSource {
             Some(object) if crate::value::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
                 let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
-                if is_disguised(declaration.attributes, &decoded, &accepted.response.body) {
-                    return Err(exchange.disguised(&accepted, "the object"));
+                if is_error_body(declaration.attributes, &decoded, &accepted.response.body) {
+                    return Err(exchange.error_in_success(&accepted, "the object"));
                 }
                 if let Some(resource) = self.resource {
                     further_reads::complete(resource, exchange, arguments, &mut decoded).await?;
                 }
-                fitting(exchange, &decoded)?;
+                check_types(exchange, &decoded)?;
                 Ok(computed_object(declaration.attributes, &decoded.value))
             }
             Some(other) => Err(Failure::new(format!(
@@ -314,7 +317,7 @@ impl RestDataSource {
         }
     }
 
-    async fn many(
+    async fn read_all(
         &self,
         exchange: &Exchange<'_>,
         elements: &mut Elements<'_>,
@@ -324,7 +327,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(no_such(failure)),
+                Found::Gone(failure) => return Err(not_found_failure(failure)),
                 Found::End => return Ok(Value::list(values)),
             };
             let mut misfits = Vec::new();
@@ -346,8 +349,8 @@ impl RestDataSource {
     }
 }
 
-/// A 403 that the mapping lists under `gone` may also be a lack of permission.
-fn no_such(gone: Failure) -> Failure {
+/// The error for a missing object. A 403 that the mapping lists under `gone` may also be a lack of permission.
+fn not_found_failure(gone: Failure) -> Failure {
     let is_missing = !gone.is_forbidden();
     gone.advise("The object was not found. Check the data source's arguments.")
         .missing(is_missing)
@@ -358,7 +361,7 @@ mod search;
 #[cfg(test)]
 mod tests;
 
-/// What was found, under what was asked for: that keeps the user's spelling.
+/// The result with the configured arguments on top, which keeps the user's spelling.
 pub(crate) fn merged(
     given: Value,
     mut found: BTreeMap<String, Value>,

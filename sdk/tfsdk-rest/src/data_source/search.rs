@@ -1,21 +1,20 @@
-//! One object, found in a list by what its data source is given: by its name, say.
+//! Finds the one object of a data source by searching a list for its arguments, such as a name.
 
 use super::{RestDataSource, no_such};
 use crate::declaration::{Operation, Search};
 use crate::exchange::elements::{Elements, Found};
-use crate::exchange::{Exchange, fitting};
+use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::value::{View, equal};
 use crate::wire::request::Content;
 use crate::wire::response::decode;
 use tfsdk::Value;
 
-/// So many objects that fit are named in a message.
-const NAMED: usize = 5;
+/// The most matches that an error message names.
+const MAX_NAMED: usize = 5;
 
 impl RestDataSource {
-    /// What is looked for: names of arguments with their values. Empty when what is given
-    /// addresses the object.
+    /// The search arguments that are set, with their values. Empty if the object is read by its id instead.
     pub(super) fn sought<'v>(
         &self,
         search: &Search,
@@ -28,7 +27,7 @@ impl RestDataSource {
         search.by.iter().filter_map(given).collect()
     }
 
-    /// The only object in the list that is like what is `sought`.
+    /// The only object in the list that has the `sought` values.
     pub(super) async fn search(
         &self,
         exchange: &Exchange<'_>,
@@ -70,8 +69,8 @@ impl RestDataSource {
             });
             if is_like {
                 count += 1;
-                if matches.len() < NAMED {
-                    fitting(exchange, &decoded)?;
+                if matches.len() < MAX_NAMED {
+                    check_types(exchange, &decoded)?;
                     matches.push(decoded.value);
                 }
             }
@@ -92,7 +91,7 @@ impl RestDataSource {
                  arguments."
             ))
             .missing(unread.is_empty())),
-            // Another one may be among those that were not read.
+            // Another match may be on a page that was not read.
             ([_], 1) if !unread.is_empty() => Err(Failure::new(format!(
                 "{call} lists an object whose {conditions}, but the provider cannot confirm that \
                  it is the only one.{unread} Narrow the search with the data source's arguments."
@@ -101,13 +100,13 @@ impl RestDataSource {
             _ => Err(Failure::new(format!(
                 "{call} lists {count} objects whose {conditions}, but the data source requires \
                  exactly one.{}",
-                self.told_apart(exchange, &matches, count)
+                self.suggest_ids(exchange, &matches, count)
             ))),
         }
     }
 
-    /// The objects by what addresses each of them.
-    fn told_apart(&self, exchange: &Exchange<'_>, matches: &[Value], count: usize) -> String {
+    /// Advice for an ambiguous search, with the ids of the matches.
+    fn suggest_ids(&self, exchange: &Exchange<'_>, matches: &[Value], count: usize) -> String {
         let search = self.declaration.search;
         let keys = self.declaration.arguments.iter().filter(|argument| {
             let by = search.map_or(&[][..], |search| search.by);

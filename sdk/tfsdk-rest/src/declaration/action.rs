@@ -1,4 +1,4 @@
-//! One kind of action: a call that does something and leaves no object behind.
+//! The declaration of a Terraform action.
 
 use super::{Attribute, Operation, Wait};
 use std::time::Duration;

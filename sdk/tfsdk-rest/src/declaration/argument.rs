@@ -1,4 +1,4 @@
-//! Values in queries, headers and cookies, and how they are written there.
+//! The values of query parameters, headers and cookies, and their serialization styles.
 
 /// The value of a query parameter, header or cookie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

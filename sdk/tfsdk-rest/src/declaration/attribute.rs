@@ -1,4 +1,4 @@
-//! One attribute: what a practitioner writes, and what becomes of it in the API.
+//! The declaration of an attribute: its Terraform schema, and how it maps to a property of the API.
 
 use super::compared::Compared;
 use super::{Clear, Form, Kind, Literal, Validator, Wire};
@@ -99,7 +99,7 @@ pub struct Attribute {
     pub name: &'static str,
     /// The property name or JSON pointer in the API.
     pub wire: Wire,
-    /// Its type.
+    /// The type.
     pub kind: Kind,
     /// Who sets it.
     pub presence: Presence,

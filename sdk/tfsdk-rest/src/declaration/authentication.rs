@@ -1,4 +1,4 @@
-//! How requests prove who sends them. Each scheme adds attributes to the provider block.
+//! The security schemes with which requests authenticate. Each adds attributes to the provider block.
 
 use super::Grant;
 

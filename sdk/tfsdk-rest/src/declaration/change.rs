@@ -1,4 +1,4 @@
-//! Changes that an update cannot make, of an attribute that it can change otherwise.
+//! The kinds of change that can force the replacement of an otherwise updatable attribute.
 
 /// A kind of change of one attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

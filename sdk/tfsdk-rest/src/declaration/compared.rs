@@ -1,11 +1,12 @@
-//! How an attribute stores its equality: in four bytes, for there are tens of thousands of attributes.
+//! The compact form in which an attribute stores its [`Equality`]: four bytes, since a provider may have tens of
+//! thousands of attributes.
 
 use super::{Attribute, Equality, Form, Kind};
 
-/// An [`Equality`] in which the key is a place among the element's attributes, and not a text.
+/// An [`Equality`] whose key is an index into the element's attributes instead of a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Compared {
-    /// Exact by default, which leaves room for the normalisations that a write shows.
+    /// No equality is declared, so the rewrites that a write shows are accepted.
     Exact,
     /// Declared as exact.
     Strict,
@@ -20,7 +21,7 @@ pub(super) enum Compared {
 }
 
 impl Compared {
-    /// `equality` of an attribute of `kind`.
+    /// The compact form of `equality` for an attribute of `kind`.
     pub(super) const fn by(equality: Equality, kind: &Kind) -> Self {
         match equality {
             Equality::Exact => Self::Strict,
@@ -65,7 +66,7 @@ const fn members(kind: &Kind) -> &'static [Attribute] {
     }
 }
 
-/// Where the attribute is that `key` names, in Terraform's words or the API's.
+/// The index of the attribute that has the name `key` in Terraform or in the API.
 const fn place(key: &str, members: &[Attribute]) -> Option<u16> {
     let mut place = 0;
     while place < members.len() && place < u16::MAX as usize {

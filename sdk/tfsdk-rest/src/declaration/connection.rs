@@ -1,4 +1,4 @@
-//! How the provider talks to the API: certificates, further headers, patience.
+//! The settings of the HTTP client: certificates, extra headers, retries and limits.
 
 use super::Source;
 

@@ -1,4 +1,4 @@
-//! Bodies that are no JSON: parts of multipart forms, and bodies that are one value.
+//! Encodings other than JSON: the fields of forms, and bodies that are one raw value.
 
 /// The encoding of a form field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

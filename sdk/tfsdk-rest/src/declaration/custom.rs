@@ -1,4 +1,4 @@
-//! What the provider's author has written by hand, offered beside what is declared.
+//! The hand-written types that a provider serves beside the declared ones.
 
 use crate::client::Client;
 use tfsdk::data_source::DataSourceType;

@@ -1,4 +1,4 @@
-//! One kind of data source: an object looked up, or a list of them.
+//! The declaration of a data source, which looks up one object or lists many.
 
 use super::{Attribute, Hooks, Operation, Search};
 
@@ -119,7 +119,7 @@ impl DataSource {
         self
     }
 
-    /// What each element is, in a list of single values.
+    /// The attribute of each element, if the list holds scalars.
     pub(crate) fn single_value(&self) -> Option<&'static Attribute> {
         match self.attributes {
             [only] if only.whole => Some(only),

@@ -1,4 +1,4 @@
-//! One kind of ephemeral resource: a session or token that is had for one run.
+//! The declaration of an ephemeral resource, such as a session or token for one run.
 
 use super::{Attribute, Operation};
 

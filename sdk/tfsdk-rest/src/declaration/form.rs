@@ -1,4 +1,4 @@
-//! Forms of text and number that an API's document names.
+//! The string and number formats of OpenAPI's `format` keyword.
 
 /// A string or number format. It defines which values are valid and which are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! Tokens that are got before they are sent, and renewed: by OAuth 2, a login, a command or a file.
+//! Tokens that the provider obtains and renews at run time: by OAuth 2, a login, a command or a file.
 
 use super::{Authentication, Placement};
 
@@ -141,7 +141,7 @@ impl Grant {
         self
     }
 
-    /// What the login calls the user's name and the password.
+    /// The names of the username and password fields in the login request.
     pub const fn names(mut self, user: &'static str, password: &'static str) -> Self {
         self.names = (user, password);
         self

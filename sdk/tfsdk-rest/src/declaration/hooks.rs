@@ -1,4 +1,4 @@
-//! Where code of an author's own steps in: the whole list of places.
+//! The points at which hand-written functions can change a resource's plans, requests and responses.
 
 use crate::hooks::{AfterDelete, AfterRead, BeforeCall, Convert, Plan};
 

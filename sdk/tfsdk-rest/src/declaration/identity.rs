@@ -1,4 +1,4 @@
-//! How it is told which object is meant.
+//! How a create learns the new object's ID, and what it does if the object exists.
 
 /// Where the create response returns the new object's ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

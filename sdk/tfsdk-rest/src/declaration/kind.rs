@@ -11,7 +11,7 @@ pub enum Kind {
     Integer,
     /// A decimal number.
     Number,
-    /// A boolean attribute.
+    /// A boolean.
     Boolean,
     /// Any JSON value in the API; a JSON string in Terraform.
     Json,

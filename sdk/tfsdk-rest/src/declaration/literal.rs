@@ -7,13 +7,13 @@ pub enum Literal {
     Text(&'static str),
     /// A decimal number, written as a string to stay exact.
     Number(&'static str),
-    /// A boolean attribute.
+    /// A boolean.
     Boolean(bool),
     /// A list, set, map or object as JSON text.
     Json(&'static str),
 }
 
-/// A string attribute.
+/// A string literal.
 pub const fn text(text: &'static str) -> Literal {
     Literal::Text(text)
 }
@@ -23,7 +23,7 @@ pub const fn number_value(digits: &'static str) -> Literal {
     Literal::Number(digits)
 }
 
-/// A boolean attribute.
+/// A boolean literal.
 pub const fn boolean_value(value: bool) -> Literal {
     Literal::Boolean(value)
 }

@@ -1,4 +1,4 @@
-//! One call of the API.
+//! The declaration of an API operation.
 
 use super::{Argument, Gone, IfMatch, Mask, Paging, Part, Signing, Told, Whole};
 

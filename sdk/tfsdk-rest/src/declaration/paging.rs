@@ -1,4 +1,4 @@
-//! How a list goes on after its first page.
+//! The pagination styles of list operations.
 
 /// How to request the next page. A parameter such as `body:/page/cursor` is sent at that JSON
 /// pointer in the request body instead of in the query.

@@ -1,4 +1,4 @@
-//! Parts of paths that the provider block may give for all resources.
+//! Path parameters whose defaults the provider block sets for all resources.
 
 /// A provider argument that supplies a path parameter's default for all resources.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

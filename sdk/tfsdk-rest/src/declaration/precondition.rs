@@ -1,4 +1,4 @@
-//! What a call says of the object that it changes.
+//! Optimistic locking: how a write names the version of the object that it changes.
 
 /// How a request specifies the object version that it applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

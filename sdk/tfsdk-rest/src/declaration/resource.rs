@@ -1,4 +1,4 @@
-//! One kind of managed resource.
+//! The declaration of a managed resource type.
 
 use super::{Attribute, Binding, Hooks, Migration};
 

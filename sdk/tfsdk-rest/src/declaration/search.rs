@@ -1,4 +1,4 @@
-//! How a data source finds one object by something else than what addresses it.
+//! How a data source finds an object by another argument than its ID, such as a name.
 
 use super::Operation;
 

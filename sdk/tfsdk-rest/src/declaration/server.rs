@@ -1,4 +1,4 @@
-//! Where calls go: variables of addresses, and further addresses beside the provider's `endpoint`.
+//! The variables in server URLs, and the servers other than the provider's `endpoint`.
 
 /// A server URL variable, such as `{region}`, that is set in the provider block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

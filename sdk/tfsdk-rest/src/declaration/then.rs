@@ -1,4 +1,4 @@
-//! Calls that go with the making, changing or deleting of an object.
+//! Additional requests that accompany a create, an update or a delete.
 
 use super::Operation;
 

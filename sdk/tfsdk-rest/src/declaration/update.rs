@@ -1,4 +1,4 @@
-//! How changes are told to the API.
+//! How an update clears a removed value, and where it sends its update mask.
 
 /// The value to send for an attribute that was removed from the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! What is waited for after a call, and for how long.
+//! Declarations of what to poll for after a write, and of eventual consistency.
 
 use std::time::Duration;
 
@@ -171,12 +171,11 @@ impl Wait {
         self
     }
 
-    /// Whether it is waited for after `step`.
     pub(crate) fn is_after(&self, step: Step) -> bool {
         self.after.contains(&step)
     }
 
-    /// Whether an operation is asked and not the object.
+    /// Whether it polls an asynchronous operation, and not the object.
     pub(crate) fn is_of_operation(&self) -> bool {
         !matches!(self.sign, Sign::Attribute(_) | Sign::Gone)
     }

@@ -1,4 +1,4 @@
-//! Where the API has an attribute.
+//! The location of an attribute in requests and responses.
 
 /// The API's name of a property, or a JSON pointer (starting with `/`) to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

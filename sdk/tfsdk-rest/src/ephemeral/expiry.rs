@@ -1,4 +1,4 @@
-//! When something ends, and when to renew it before that. Pure, no IO.
+//! Computes when an ephemeral resource expires, and when to renew it. No IO.
 
 use crate::declaration::Expires;
 use crate::value::look_up;
@@ -7,18 +7,18 @@ use crate::wire::request::argument;
 use std::time::{Duration, SystemTime};
 use tfsdk::Value;
 
-/// Earlier than this before its end nothing is renewed.
+/// The longest time by which a renewal precedes the expiry.
 const MARGIN: Duration = Duration::from_secs(5 * 60);
 
-/// When to renew: a quarter of what is left before the end, at most five minutes before it. `None`
-/// where nothing tells, or where it has ended already.
+/// When to renew: with a quarter of the lifetime left, but at most five minutes early. `None` if the expiry is unknown
+/// or past.
 pub(super) fn renew_at(expires: Expires, answer: &Value, now: SystemTime) -> Option<SystemTime> {
     let left = end(expires, answer, now)?.duration_since(now).ok()?;
     now.checked_add(left - (left / 4).min(MARGIN))
         .filter(|_| !left.is_zero())
 }
 
-/// The end that an answer tells.
+/// The expiry time in the returned object `answer`.
 pub(super) fn end(expires: Expires, answer: &Value, now: SystemTime) -> Option<SystemTime> {
     let text = |name| look_up(answer, name).and_then(argument);
     match expires {

@@ -1,4 +1,4 @@
-//! Ephemeral resources: sessions and tokens that are obtained for one run and given back.
+//! Implements ephemeral resources: sessions and tokens that are opened for one run, renewed, and closed.
 
 pub(crate) mod expiry;
 mod private;
@@ -7,7 +7,7 @@ mod tests;
 
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
-use crate::exchange::{Accepted, Exchange, Reply, fitting};
+use crate::exchange::{Accepted, Exchange, Reply, check_types};
 use crate::failure::Failure;
 use crate::private_state::Record;
 use crate::schema;
@@ -47,7 +47,7 @@ impl EphemeralResourceType<Client> for RestEphemeralType {
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
         let mut attributes = schema::attributes(declaration.attributes, schema::Sets::AsDeclared);
-        attributes.values_mut().for_each(unplanned);
+        attributes.values_mut().for_each(remove_plan_rules);
         let block = schema::block(attributes, declaration.doc, declaration.deprecated);
         Schema::new(block)
     }
@@ -60,11 +60,11 @@ impl EphemeralResourceType<Client> for RestEphemeralType {
     }
 }
 
-/// Nothing is planned, so nothing can be kept from before.
-fn unplanned(attribute: &mut tfsdk::schema::Attribute) {
+/// Removes the plan rules, since an ephemeral resource has no plan.
+fn remove_plan_rules(attribute: &mut tfsdk::schema::Attribute) {
     attribute.plan_rules.clear();
     if let AttributeKind::Nested(_, members) = &mut attribute.kind {
-        members.values_mut().for_each(unplanned);
+        members.values_mut().for_each(remove_plan_rules);
     }
 }
 
@@ -78,27 +78,27 @@ pub struct RestEphemeral {
 #[async_trait]
 impl EphemeralResource for RestEphemeral {
     async fn open(&self, request: OpenRequest<'_>, response: &mut OpenResponse) {
-        if let Err(failure) = self.obtain(request, response).await {
+        if let Err(failure) = self.send_open(request, response).await {
             self.report("Cannot open", failure, &mut response.diagnostics);
         }
     }
 
     async fn renew(&self, request: RenewRequest<'_>, response: &mut RenewResponse) {
-        if let Err(failure) = self.prolong(request, response).await {
+        if let Err(failure) = self.send_renew(request, response).await {
             self.report("Cannot renew", failure, &mut response.diagnostics);
         }
     }
 
     async fn close(&self, request: CloseRequest<'_>, response: &mut CloseResponse) {
         let known = private::decode(self.declaration, &Record::load(request.private));
-        if let Err(failure) = self.give_back(request.context, &known).await {
-            let failure = failure.and(LEFT);
+        if let Err(failure) = self.send_close(request.context, &known).await {
+            let failure = failure.and(MAY_BE_OPEN);
             self.report("Cannot close", failure, &mut response.diagnostics);
         }
     }
 }
 
-const LEFT: &str = "The ephemeral resource may still be open. Close it through the API unless it \
+const MAY_BE_OPEN: &str = "The ephemeral resource may still be open. Close it through the API unless it \
                     expires automatically.";
 
 impl RestEphemeral {
@@ -127,7 +127,7 @@ impl RestEphemeral {
         ))
     }
 
-    async fn obtain(
+    async fn send_open(
         &self,
         request: OpenRequest<'_>,
         response: &mut OpenResponse,
@@ -141,7 +141,7 @@ impl RestEphemeral {
         let arguments = with_defaults(declaration.attributes, &config);
         let exchange = self.exchange(request.context, &arguments)?;
         let reply = call(&exchange, &declaration.open, &arguments).await?;
-        let accepted = reply.done()?;
+        let accepted = reply.accepted_action()?;
         let found = object(&exchange, &declaration.open, &accepted);
         let (answer, fault) = match found {
             Ok(Some(found)) => found,
@@ -150,7 +150,7 @@ impl RestEphemeral {
         };
         let known = filled(declaration, &config, &answer);
         if let Some(fault) = fault {
-            return Err(self.not_kept(request.context, &known, fault).await);
+            return Err(self.close_unusable(request.context, &known, fault).await);
         }
         let now = SystemTime::now();
         if declaration.renew.is_some()
@@ -175,20 +175,20 @@ impl RestEphemeral {
         Ok(())
     }
 
-    /// Gives back what was opened and cannot be used.
-    async fn not_kept(&self, context: &Context, known: &Value, fault: Failure) -> Failure {
+    /// Closes a resource that was opened but whose response is unusable, and adds the outcome to `fault`.
+    async fn close_unusable(&self, context: &Context, known: &Value, fault: Failure) -> Failure {
         if self.declaration.close.is_none() {
             return fault;
         }
-        match self.give_back(context, known).await {
+        match self.send_close(context, known).await {
             Ok(()) => fault.and("The provider closed the ephemeral resource again."),
             Err(_) => fault
                 .and("The provider opened the ephemeral resource but could not close it.")
-                .and(LEFT),
+                .and(MAY_BE_OPEN),
         }
     }
 
-    async fn prolong(
+    async fn send_renew(
         &self,
         request: RenewRequest<'_>,
         response: &mut RenewResponse,
@@ -224,13 +224,13 @@ impl RestEphemeral {
         Ok(())
     }
 
-    async fn give_back(&self, context: &Context, known: &Value) -> Result<(), Failure> {
+    async fn send_close(&self, context: &Context, known: &Value) -> Result<(), Failure> {
         let Some(close) = &self.declaration.close else {
             return Ok(());
         };
         let exchange = self.exchange(context, known)?;
         match call(&exchange, close, known).await? {
-            // It is over, whoever has ended it.
+            // It has expired or is closed already.
             Reply::Gone(_) => Ok(()),
             reply => reply.accepted().map(|_| ()),
         }
@@ -251,7 +251,7 @@ async fn call(
     exchange.call(operation, known, Some(content)).await
 }
 
-/// What an answer has, and what is wrong with it; `None` when it has nothing.
+/// The decoded object of a response, with the failure for its type mismatches; `None` if there is no object.
 fn object(
     exchange: &Exchange<'_>,
     operation: &'static Operation,
@@ -266,7 +266,7 @@ fn object(
         {
             Some(object @ Json::Object(_)) => {
                 let decoded = decode(attributes, object, &pointer::of(operation.unwraps));
-                let fault = fitting(exchange, &decoded).err();
+                let fault = check_types(exchange, &decoded).err();
                 Some((
                     Value::Object(computed_object(attributes, &decoded.value)),
                     fault,
@@ -292,7 +292,7 @@ fn empty(accepted: &Accepted) -> Failure {
     ))
 }
 
-/// What is configured stays; the rest is what was answered.
+/// The configured values, and the returned ones for the rest.
 fn filled(declaration: &declaration::Ephemeral, config: &Value, answer: &Value) -> Value {
     let attributes = declaration.attributes.iter().filter(|one| one.is_shown());
     let members = attributes.map(|attribute| {

@@ -1,4 +1,5 @@
-//! What is remembered of an open one: the values that `renew` and `close` send, and no others.
+//! Keeps the values of an open ephemeral resource in its private data: those that `renew` and `close` send, and no
+//! others.
 
 use crate::declaration::{self, Attribute, Body, Expires, Operation};
 use crate::private_state::Record;
@@ -23,7 +24,7 @@ pub(super) fn record(declaration: &declaration::Ephemeral, known: &Value) -> Rec
     }
 }
 
-/// What was remembered; all else is null.
+/// The values in `record`; all others are null.
 pub(super) fn decode(declaration: &declaration::Ephemeral, record: &Record) -> Value {
     let members = declaration.attributes.iter().map(|attribute| {
         let known = record
@@ -45,7 +46,7 @@ fn needed(declaration: &declaration::Ephemeral) -> impl Iterator<Item = &'static
     })
 }
 
-/// Whether a call has the value of an attribute somewhere.
+/// Whether the request of `call` contains `attribute` anywhere.
 fn takes(
     declaration: &declaration::Ephemeral,
     call: &Operation,

@@ -1,4 +1,5 @@
-//! Suggests `gone` for a response to the read that looks like one for a deleted object.
+//! Suggests a `gone` entry for the mapping when a read fails with a response that seems to mean a deleted object, such
+//! as a 400 with "pet not found".
 
 use super::{Exchange, Reply};
 use crate::declaration::{Gone, Operation};
@@ -7,7 +8,7 @@ use crate::wire::response::{Response, parse_quietly, reports_error};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::suggestion::Value;
 
-/// A line quotes only these words of an error and the object's noun, so that it has no secret and fits every object.
+/// A suggestion quotes only these phrases and the object's noun, so that it has no secret and fits every object.
 const AFTER_SUBJECT: [&str; 5] = [
     "not found",
     "notfound",
@@ -35,7 +36,8 @@ const REMOVE: &str =
     "If the object was deleted outside Terraform, remove it with `terraform state rm`.";
 
 impl Exchange<'_> {
-    /// For an error which says that the object at `path` is missing, and not its tenant, a token or a backend.
+    /// The suggestion for an error which says that the object at `path` is missing, and not its tenant, a token or a
+    /// backend.
     pub(super) fn gone_by_error(
         &self,
         read: &Operation,
@@ -134,7 +136,8 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     })
 }
 
-/// The known responses for a missing object and this one, because a list in the mapping replaces the former one.
+/// The `gone` list of `read` with one more response. It repeats the known ones, because a list in the mapping replaces
+/// the default.
 pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
     let entry = |status: u16, body| match body {
         Some(body) => Value::object([("status", status.into()), ("body", body)]),

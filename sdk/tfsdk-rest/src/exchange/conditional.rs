@@ -8,8 +8,8 @@ use crate::wire::response::Response;
 use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
 
 impl Exchange<'_> {
-    /// Sends a request about the object, with its `ETag` if `operation` takes one.
-    pub(super) async fn send_about(
+    /// Sends a request for the managed object, with its `ETag` if `operation` takes one.
+    pub(super) async fn send_conditional(
         &self,
         operation: &Operation,
         mut request: Request,
@@ -47,7 +47,11 @@ impl Exchange<'_> {
     }
 
     /// Explains a 428 response.
-    pub(super) fn without_condition(&self, failure: Failure, request: &Request) -> Failure {
+    pub(super) fn explain_missing_precondition(
+        &self,
+        failure: Failure,
+        request: &Request,
+    ) -> Failure {
         if request.headers.iter().any(|(name, _)| name == IF_MATCH) {
             return failure.advise(REPORT);
         }
@@ -71,7 +75,11 @@ fn demands_condition(response: &Response) -> bool {
 }
 
 /// Explains a 412 response to a conditional request.
-pub(super) fn not_the_version(failure: Failure, request: &Request, response: &Response) -> Failure {
+pub(super) fn explain_failed_precondition(
+    failure: Failure,
+    request: &Request,
+    response: &Response,
+) -> Failure {
     let is_conditional = request.headers.iter().any(|(name, _)| name == IF_MATCH);
     match (is_conditional, response.doubtful) {
         (false, _) => failure,

@@ -14,7 +14,8 @@ impl Exchange<'_> {
         self.after_write.get().unwrap_or(self.context)
     }
 
-    /// For reads of any method, and for waits that the next run could not resume.
+    /// A copy whose requests all get that grace period: for reads of any method, and for waits that the next run could
+    /// not resume.
     pub(crate) fn confirming(&self) -> Box<Exchange<'_>> {
         Box::new(Exchange {
             context: self.read_context(),
@@ -22,7 +23,7 @@ impl Exchange<'_> {
         })
     }
 
-    /// Whether Ctrl-C has ended those reads too.
+    /// Whether Ctrl-C has been pressed and the grace period has passed.
     pub(crate) fn is_cut_short(&self) -> bool {
         self.after_write
             .get()

@@ -8,7 +8,7 @@ use crate::wire::response::Response;
 pub(crate) const CHANGED: &str = "The object has changed since Terraform last read it. Nothing \
     was overwritten. Run `terraform plan` to review the changes, then apply again.";
 
-/// Takes the `ETag` of a successful response to `operation`. A write without one outdates the known one.
+/// Stores the `ETag` of a successful response to `operation`. A write that returns none invalidates the stored one.
 pub(crate) fn learn(
     private: &Private,
     binding: &Binding,

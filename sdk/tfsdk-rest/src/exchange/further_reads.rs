@@ -1,4 +1,5 @@
-//! Reads of attributes that the response of the main read lacks.
+//! Sends the *further reads* of a resource: requests for attributes that the main read lacks, such as `GET
+//! /teams/{id}/members`. Their results are merged into the object.
 
 use super::elements::{Elements, Found};
 use super::{Exchange, Reply};
@@ -119,7 +120,7 @@ async fn value(
     let is_unusable = found.is_none_or(|found| read.wraps.is_empty() && !has_attribute(found));
     let is_no_object = read.wraps.is_empty() && found.is_some_and(|one| one.as_object().is_none());
     match is_no_object || is_unusable && response::reports_error(&json) {
-        true => Err(exchange.disguised(&accepted, "the expected object")),
+        true => Err(exchange.error_in_success(&accepted, "the expected object")),
         false => Ok(found.cloned()),
     }
 }

@@ -1,4 +1,5 @@
-//! Errors and warnings for response values that do not match the schema.
+//! Reports *misfits*: values in a response whose type does not match the schema. They are errors in arguments, and
+//! otherwise warnings for a value that is read as null.
 
 use super::Exchange;
 use crate::convergence::observations::Case;
@@ -13,7 +14,7 @@ const MAX_SHOWN: usize = 5;
 const UPGRADE: &str = "Upgrade the provider, or report this to its maintainer.";
 
 impl Exchange<'_> {
-    /// The failure for a value that the provider cannot do without.
+    /// The error for a misfit in a value that the provider needs.
     pub(crate) fn misfit(&self, misfit: &Misfit) -> Failure {
         Failure::new(misfit.describe(&self.secrets).to_string()).or_advise(UPGRADE)
     }
@@ -26,7 +27,7 @@ impl Exchange<'_> {
         found.cloned()
     }
 
-    /// Adds a line for the mapping, if the requests are about a resource.
+    /// Adds the mapping line that `observation` suggests, if the requests are for a managed resource.
     pub(super) fn suggest(&self, failure: Failure, observation: Option<Observation>) -> Failure {
         match self.resource {
             Some(resource) => failure.suggest(resource.type_name, observation),
@@ -34,7 +35,8 @@ impl Exchange<'_> {
         }
     }
 
-    /// Lets `choose` see the value at `path` in the configuration, the prior state and the plan, and in the response.
+    /// Calls `choose` with the context that explains the value at `path`: `objects` (configuration, prior state, plan)
+    /// and the last response.
     pub(crate) fn case<T>(
         &self,
         resource: &Resource,
@@ -52,7 +54,7 @@ impl Exchange<'_> {
         })
     }
 
-    /// What would make a value readable. `plan` is null unless the response is to a write.
+    /// The mapping change that would make the value readable. `plan` is null unless the response is to a write.
     pub(crate) fn observation_of(&self, misfit: &Misfit, plan: &Value) -> Option<Observation> {
         let resource = self
             .resource
@@ -90,11 +92,11 @@ impl Exchange<'_> {
     }
 }
 
-/// Checks that a response is usable.
+/// Checks that a decoded response is usable.
 ///
 /// # Errors
 /// The values that do not match the schema, as one failure.
-pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), Failure> {
+pub(crate) fn check_types(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), Failure> {
     // Computed values are the whole result of anything but a managed resource.
     let computed = of(decoded, Weight::Computed).filter(|_| exchange.object.is_none());
     let texts: Vec<_> = of(decoded, Weight::Wrong)
@@ -113,7 +115,7 @@ pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), 
 }
 
 /// Warns of the values that are read as null in a response that is usable otherwise.
-pub(crate) fn other_forms(
+pub(crate) fn warn_of_misfits(
     exchange: &Exchange<'_>,
     decoded: &Decoded,
     diagnostics: &mut Diagnostics,

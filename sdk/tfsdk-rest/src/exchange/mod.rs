@@ -1,4 +1,5 @@
-//! The requests of one RPC for one object: builds each, runs its hooks, sends it and classifies the response.
+//! Sends the requests of one RPC for one object: [`Exchange`] builds each request, runs its hooks, sends it through the
+//! client, and classifies and decodes the response.
 
 mod absence;
 mod conditional;
@@ -19,7 +20,7 @@ pub(crate) mod siblings;
 mod writes;
 
 pub(crate) use absence::gone_with;
-pub(crate) use misfits::{fitting, other_forms};
+pub(crate) use misfits::{check_types, warn_of_misfits};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
@@ -32,7 +33,7 @@ use crate::value::Misfit;
 use crate::value::secrets::{Secrets, Shown, is_sensitive, may_be_secret};
 use crate::wire::request::{Content, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
-use conditional::not_the_version;
+use conditional::explain_failed_precondition;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
@@ -47,8 +48,8 @@ pub(crate) struct Exchange<'a> {
     pub attributes: &'static [Attribute],
     pub path_parameters: &'static [(&'static str, &'static str)],
     secrets: Secrets,
-    /// Whose hooks step in, and what they know when a response comes.
-    hooked: Option<(Owner, Known<'a>)>,
+    /// The resource or data source whose hooks run, and the values that they can see.
+    hooks_of: Option<(Owner, Known<'a>)>,
     /// The pause that the last response asked for, in milliseconds; 0 for none.
     asked: Arc<AtomicU64>,
     /// Whether an earlier attempt of the last request may have been applied.
@@ -60,7 +61,7 @@ pub(crate) struct Exchange<'a> {
     writing: Option<Arc<siblings::Writing>>,
     /// The context of reads, once a write was accepted.
     after_write: Arc<OnceLock<Context>>,
-    /// The object's version, where calls may name it.
+    /// The resource's binding and private state, which has the `ETag`; `None` for anything but a managed resource.
     object: Option<(&'static Binding, Private)>,
     resource: Option<&'static Resource>,
     /// The last object that was decoded after a write, and its pointer in the response.
@@ -68,7 +69,7 @@ pub(crate) struct Exchange<'a> {
 }
 
 impl<'a> Exchange<'a> {
-    /// `known` are values in which secrets may be; none of these is ever shown.
+    /// The secrets in `known` are masked in all messages and logs.
     pub(crate) fn new(
         client: &'a Client,
         context: &'a Context,
@@ -77,7 +78,7 @@ impl<'a> Exchange<'a> {
         known: &[&Value],
     ) -> Self {
         let mut secrets = Secrets::of(attributes);
-        // Plans show a likely secret anyway, but logs get passed on.
+        // Plans show an unmarked secret anyway, but logs get passed on, so they mask likely ones too.
         let is_secret = match context.logger().is_silent() {
             true => is_sensitive,
             false => may_be_secret,
@@ -91,7 +92,7 @@ impl<'a> Exchange<'a> {
             attributes,
             path_parameters,
             secrets: client.secrets(&secrets),
-            hooked: None,
+            hooks_of: None,
             asked: Arc::default(),
             doubtful: Arc::default(),
             not_found: Arc::default(),
@@ -105,13 +106,13 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The same with the hooks of a resource or data source.
-    pub(crate) fn hooked(mut self, owner: Owner, known: Known<'a>) -> Self {
-        self.hooked = owner.hooks().map(|_| (owner, known));
+    /// Enables the hooks of a resource or data source.
+    pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
+        self.hooks_of = owner.hooks().map(|_| (owner, known));
         self
     }
 
-    /// Lets hooks step in before a request is sent.
+    /// Runs the hooks that may change `request`.
     fn run_hooks(
         &self,
         operation: &Operation,
@@ -119,7 +120,7 @@ impl<'a> Exchange<'a> {
         content: Option<Content<'_>>,
         request: &mut Request,
     ) -> Result<(), Failure> {
-        let Some((owner, known)) = self.hooked else {
+        let Some((owner, known)) = self.hooks_of else {
             return Ok(());
         };
         let is_planned = !known.plan.is_null();
@@ -131,20 +132,20 @@ impl<'a> Exchange<'a> {
         hooks::request(owner, self.attributes, operation, known, request)
     }
 
-    /// The attributes of `object`, which stands at `base` in a response.
+    /// Decodes `object`, which is at the pointer `base` in a response.
     ///
     /// # Errors
-    /// A hook cannot understand it.
+    /// A response hook fails.
     pub(crate) fn decoded(
         &self,
         attributes: &'static [Attribute],
         object: &Json,
         base: &str,
     ) -> Result<Decoded, Failure> {
-        let understood = self.understood(object)?;
-        let object = understood.as_ref().unwrap_or(object);
+        let changed = self.after_hooks(object)?;
+        let object = changed.as_ref().unwrap_or(object);
         let decoded = response::decode(attributes, object, base);
-        self.inspect(object);
+        self.capture_object(object);
         if let Ok(mut misfits) = self.misfits.lock() {
             misfits.clone_from(&decoded.misfits);
         }
@@ -156,9 +157,9 @@ impl<'a> Exchange<'a> {
         Ok(decoded)
     }
 
-    /// An object of a response as hooks have changed it; `None` when there are none.
-    pub(crate) fn understood(&self, object: &Json) -> Result<Option<Json>, Failure> {
-        let Some((owner, known)) = self.hooked else {
+    /// `object` after the response hooks; `None` if there are no hooks.
+    pub(crate) fn after_hooks(&self, object: &Json) -> Result<Option<Json>, Failure> {
+        let Some((owner, known)) = self.hooks_of else {
             return Ok(None);
         };
         let mut object = object.clone();
@@ -166,7 +167,7 @@ impl<'a> Exchange<'a> {
         Ok(Some(object))
     }
 
-    /// The pause that the last response asked for, unless a wait would sleep through all its time.
+    /// The pause that the last response asked for (`Retry-After`), unless it would use up the remaining time.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
         let asked = Duration::from_millis(self.asked.load(Ordering::Relaxed));
         let left = self
@@ -176,8 +177,8 @@ impl<'a> Exchange<'a> {
         (!asked.is_zero() && asked < left).then_some(asked)
     }
 
-    /// That a success has an error in the place of what was `wanted`.
-    pub(crate) fn disguised(&self, accepted: &Accepted, wanted: &str) -> Failure {
+    /// The failure for a 2xx response that has an error instead of the `wanted` content.
+    pub(crate) fn error_in_success(&self, accepted: &Accepted, wanted: &str) -> Failure {
         let said = self
             .explanation(&accepted.response)
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
@@ -192,22 +193,22 @@ impl<'a> Exchange<'a> {
         )
     }
 
-    /// What the server itself says in a response.
+    /// The server's own message in a response.
     pub(crate) fn message(&self, response: &Response) -> Option<Shown> {
         response.message(&self.secrets)
     }
 
-    /// The same with its reasons, for messages.
+    /// Like `message`, with the details that the server adds.
     pub(crate) fn explanation(&self, response: &Response) -> Option<Shown> {
         response.explanation(&self.secrets)
     }
 
-    /// Text of a response, for messages.
+    /// `text` with secrets masked, shortened for messages.
     pub(crate) fn shown_text(&self, text: &str) -> Shown {
         self.secrets.shown(text, 200)
     }
 
-    /// A value of a response, for messages.
+    /// `value` with secrets masked, shortened for messages.
     pub(crate) fn shown(&self, value: &Value) -> Shown {
         self.secrets.shown_value(value, 200)
     }
@@ -216,12 +217,13 @@ impl<'a> Exchange<'a> {
         self.secrets.shown_pair(values, 200)
     }
 
-    /// The same for responses that hold other attributes than the arguments.
+    /// Also masks the secrets among `attributes`, for responses that have other attributes than the arguments.
     pub(crate) fn returning(mut self, attributes: &'static [Attribute]) -> Self {
         self.secrets.add_attributes(attributes);
         self
     }
 
+    /// Builds and sends the request of `operation`.
     pub(crate) async fn call(
         &self,
         operation: &'static Operation,
@@ -231,7 +233,7 @@ impl<'a> Exchange<'a> {
         self.call_onto(operation, arguments, content, None).await
     }
 
-    /// The request for an object that the API has as `current`.
+    /// Like `call`, with a body that is built on top of `current`, the object as the API returns it.
     pub(crate) async fn call_onto(
         &self,
         operation: &'static Operation,
@@ -244,13 +246,13 @@ impl<'a> Exchange<'a> {
         self.keep_members(operation, &mut request);
         self.run_hooks(operation, arguments, content, &mut request)?;
         match operation.method {
-            Method::Get => self.send_about(operation, request).await,
+            Method::Get => self.send_conditional(operation, request).await,
             _ => Box::pin(self.send_in_turn(operation, request)).await,
         }
     }
 
-    /// The same for calls that are about one object, whose `ETag` is in `private`.
-    pub(crate) fn about(mut self, resource: &'static Resource, private: Private) -> Self {
+    /// Ties the exchange to a managed object, whose `ETag` is in `private`.
+    pub(crate) fn for_resource(mut self, resource: &'static Resource, private: Private) -> Self {
         self.object = Some((resource.binding, private));
         self.resource = Some(resource);
         self
@@ -264,7 +266,7 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The request of a request.
+    /// Builds the request of `operation` and runs its hooks, without sending it.
     pub(crate) fn request(
         &self,
         operation: &'static Operation,
@@ -276,7 +278,7 @@ impl<'a> Exchange<'a> {
         Ok(request)
     }
 
-    /// The request for what a response to `request` says is at `address`.
+    /// The request for `address`, a link in the response to `request`.
     pub(crate) fn next(&self, request: &Request, address: &str) -> Result<Request, Failure> {
         self.client.next(request, address, &self.secrets)
     }
@@ -286,7 +288,7 @@ impl<'a> Exchange<'a> {
         request.describe(&self.secrets)
     }
 
-    /// Looks at the operation at `address`, which the API has begun with `call`.
+    /// Polls the asynchronous operation at `address`, which `call` has started.
     pub(crate) async fn follow(&self, call: &Operation, address: &str) -> Result<Reply, Failure> {
         let request = self
             .client
@@ -351,13 +353,13 @@ impl<'a> Exchange<'a> {
             let failure =
                 failure.in_use(request.method != Method::Get && self.says_in_use(&response));
             let failure = match response.status {
-                412 => not_the_version(failure, request, &response),
+                412 => explain_failed_precondition(failure, request, &response),
                 400 | 422 if request.body.is_some() => {
                     rejected::locate(failure, self.attributes, &response.body)
                 }
-                428 => self.without_condition(failure, request),
-                408 | 500..=599 if response.late.is_none() => failure.passing(),
-                _ if response.is_rate_limited() && response.late.is_none() => failure.passing(),
+                428 => self.explain_missing_precondition(failure, request),
+                408 | 500..=599 if response.late.is_none() => failure.transient(),
+                _ if response.is_rate_limited() && response.late.is_none() => failure.transient(),
                 _ => failure,
             };
             let failure = match response.doubtful
@@ -377,7 +379,7 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The object whose one attribute is the response.
+    /// Wraps a raw body, such as a file, in an object whose only attribute it is.
     fn whole(
         &self,
         whole: Whole,
@@ -398,7 +400,7 @@ impl<'a> Exchange<'a> {
         Ok(json)
     }
 
-    fn unbroken(&self, accepted: &Accepted) -> Result<(), Failure> {
+    fn check_not_truncated(&self, accepted: &Accepted) -> Result<(), Failure> {
         match &accepted.response.cut_off {
             None => Ok(()),
             Some(cause) => Err(Failure::new(format!(
@@ -409,14 +411,14 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The JSON of a response to `operation`, which has `attributes`; `None` when it is empty.
+    /// Parses the response to `operation`; `None` if it is empty.
     pub(crate) fn json(
         &self,
         operation: &Operation,
         accepted: &Accepted,
         attributes: &[Attribute],
     ) -> Result<Option<Json>, Failure> {
-        self.unbroken(accepted)?;
+        self.check_not_truncated(accepted)?;
         if let Some(whole) = operation.answers {
             return self.whole(whole, accepted, attributes).map(Some);
         }
@@ -452,7 +454,7 @@ impl<'a> Exchange<'a> {
                 let base = crate::value::pointer::of(operation.unwraps);
                 // A hook may already unwrap it.
                 match response::undocumented_envelope(self.attributes, object)
-                    .filter(|_| self.hooked.is_none())
+                    .filter(|_| self.hooks_of.is_none())
                 {
                     Some((name, inner)) => self.decoded(
                         self.attributes,

@@ -1,4 +1,5 @@
-//! Whether a 404 came from the API, or from a proxy in front of it.
+//! Judges whether a 404 came from the API or from a proxy in front of it, by its wording and by the responses of nearby
+//! paths.
 
 use super::Exchange;
 use crate::wire::request::Request;

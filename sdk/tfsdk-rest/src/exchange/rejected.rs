@@ -1,4 +1,5 @@
-//! The arguments that the field errors of a response refer to.
+//! Maps the field errors in a 400 or 422 response to arguments, so that Terraform can point to the line in the
+//! configuration.
 
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;

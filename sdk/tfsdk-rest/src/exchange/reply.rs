@@ -1,9 +1,9 @@
-//! What an answer means for the call: accepted, gone or refused.
+//! The classification of a response: accepted, "the object does not exist", or refused.
 
 use crate::failure::Failure;
 use crate::wire::response::Response;
 
-/// An answer that is not a refusal.
+/// A successful response.
 #[derive(Debug)]
 pub(crate) struct Accepted {
     pub response: Response,
@@ -11,32 +11,29 @@ pub(crate) struct Accepted {
     pub call: String,
 }
 
-/// The answer to a call.
+/// A classified response.
 #[derive(Debug)]
 pub(crate) enum Reply {
     Accepted(Box<Accepted>),
-    /// The object does not exist; holds what to say if that is unexpected.
+    /// The object does not exist. The failure is for callers that do not expect that.
     Gone(Failure),
     Refused(Failure, Refusal),
 }
 
-/// What kind of refusal an answer is.
+/// The reason why a request was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
-    /// Something is in the way.
+    /// 409 Conflict.
     Conflict,
-    /// The object is no longer what it was when it was read.
+    /// 412 Precondition Failed: the object has changed since it was read.
     Stale,
-    /// The server failed, perhaps after it had done what it was asked.
+    /// The server failed, perhaps after it had applied the request.
     Fault,
     Other,
 }
 
 impl Reply {
-    /// Whatever was accepted.
-    ///
-    /// # Errors
-    /// The refusal.
+    /// The successful response, or else the failure.
     pub(crate) fn accepted(self) -> Result<Accepted, Failure> {
         match self {
             Self::Accepted(accepted) => Ok(*accepted),
@@ -44,11 +41,9 @@ impl Reply {
         }
     }
 
-    /// Whatever was accepted of a call that leaves no object to read.
-    ///
-    /// # Errors
-    /// The refusal; where the call may have been carried out all the same, it says so.
-    pub(crate) fn done(self) -> Result<Accepted, Failure> {
+    /// Like `accepted`, for a request that leaves no object to read. The failure says if it may have been applied
+    /// anyway.
+    pub(crate) fn accepted_action(self) -> Result<Accepted, Failure> {
         match self {
             Self::Refused(failure, Refusal::Fault) => Err(failure.and(
                 "The API may still have applied the request, so check its result before you \
@@ -58,11 +53,8 @@ impl Reply {
         }
     }
 
-    /// Whatever was accepted of a change to a known object.
-    ///
-    /// # Errors
-    /// The refusal; where the change may have happened all the same, it says so.
-    pub(crate) fn carried_out(self) -> Result<Accepted, Failure> {
+    /// Like `accepted`, for a write to a known object. The failure says if it may have been applied anyway.
+    pub(crate) fn accepted_write(self) -> Result<Accepted, Failure> {
         match self {
             Self::Refused(failure, Refusal::Fault) => Err(failure.and(
                 "The API may still have applied the request. The next plan shows the object's \

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 const LONGEST: Duration = Duration::from_secs(5);
 
-/// Three pauses, unless there is a time limit.
+/// An exponential backoff: three pauses, or as many as fit into a time limit.
 pub(crate) struct Retries<'a> {
     exchange: &'a Exchange<'a>,
     started: Instant,
@@ -25,7 +25,7 @@ impl<'a> Retries<'a> {
         }
     }
 
-    /// Goes on until `limit` after the start. Returns false if the retries had that long already.
+    /// Raises the time limit to `limit` after the start. Returns false if it was that high already.
     pub(crate) fn extend(&mut self, limit: Duration) -> bool {
         let is_longer = self.limit < Some(limit);
         self.limit = self.limit.max(Some(limit));

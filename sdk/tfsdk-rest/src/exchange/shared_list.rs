@@ -1,7 +1,7 @@
-//! One paginated list for the reads of many objects.
+//! Caches one paginated list, so that it can replace the reads of many objects in a refresh (`refresh: list`).
 //!
-//! A page is requested only when a read needs it and the list has earned it: each read that it has saved pays for one
-//! page, and the first reads pay for [`ADVANCE`] more. So it never adds more than that many pages to a run.
+//! A page is requested only when a read needs it and the budget allows: each saved read pays for one page, and the
+//! first reads get [`ADVANCE`] more. So the list never adds more than that many requests to a run.
 
 use super::Exchange;
 use super::elements::{Elements, Position};
@@ -38,7 +38,7 @@ struct OfType {
 
 #[derive(Debug, Default)]
 struct List {
-    /// The keys of the objects that were read.
+    /// The keys of the objects that reads have asked for.
     asked: Mutex<HashSet<String>>,
     saved: AtomicUsize,
     /// Held while a page is requested, so that other reads wait for it.
@@ -71,14 +71,14 @@ pub(crate) struct SharedList<'a> {
 }
 
 impl<'a> SharedList<'a> {
-    /// `parent` stands for the `arguments` that the list's request has.
+    /// Gets or creates the shared list. `parent` is a key for the `arguments` of its request.
     pub(crate) fn join(
         exchange: &'a Exchange<'a>,
         (type_name, parent): (&'static str, String),
         operation: &'static Operation,
         arguments: Value,
     ) -> Self {
-        let lists = exchange.client.unwritten.get::<Lists>();
+        let lists = exchange.client.until_write.get::<Lists>();
         let of_type = entry(&lists.types, type_name);
         let list = entry(&of_type.by_parent, parent);
         Self {
@@ -99,7 +99,7 @@ impl<'a> SharedList<'a> {
     ) -> Option<Json> {
         if !self.list.asked().insert(key.to_owned()) {
             // Terraform reads an object once in a run. A test may keep the provider for the next one.
-            self.exchange.client.unwritten.discard();
+            self.exchange.client.until_write.discard();
             return None;
         }
         if self.list.asked().len() <= self.reads_before_listing() {
@@ -115,10 +115,10 @@ impl<'a> SharedList<'a> {
                 self.bytes.fetch_sub(text.len(), Relaxed);
                 return Json::parse_bytes(text.as_bytes()).ok();
             }
-            if !self.may_turn(&pages) {
+            if !self.may_read_page(&pages) {
                 return None;
             }
-            for element in self.turn(&mut pages).await? {
+            for element in self.read_page(&mut pages).await? {
                 if let Some(key) = key_of(&element) {
                     self.keep(&mut pages, key, &element);
                 }
@@ -126,7 +126,8 @@ impl<'a> SharedList<'a> {
         }
     }
 
-    /// Whether elements can stand for reads. The first caller finds that out with `compare`; the others wait.
+    /// Whether an element equals the object's own read. The first caller finds that out with `compare`; the others
+    /// wait.
     pub(crate) async fn equals_reads(&self, compare: impl Future<Output = bool>) -> bool {
         *self.of_type.equals_reads.get_or_init(|| compare).await
     }
@@ -136,7 +137,8 @@ impl<'a> SharedList<'a> {
         self.list.saved.fetch_add(1, Relaxed);
     }
 
-    /// A list is not worth it for one object, nor a list without pages, which may have any size, for a few.
+    /// How many reads come before the list is used. It does not pay for one object, nor for a few if it is unpaginated
+    /// and may have any size.
     fn reads_before_listing(&self) -> usize {
         match self.operation.pages.map(|paging| paging.pages) {
             None | Some(crate::declaration::Pages::Whole) => ADVANCE,
@@ -144,7 +146,7 @@ impl<'a> SharedList<'a> {
         }
     }
 
-    fn may_turn(&self, pages: &Pages) -> bool {
+    fn may_read_page(&self, pages: &Pages) -> bool {
         let advance = self.list.asked().len().min(ADVANCE);
         pages.count < advance + self.list.saved.load(Relaxed)
             && !self.of_type.has_failed.load(Relaxed)
@@ -152,7 +154,7 @@ impl<'a> SharedList<'a> {
     }
 
     /// The next page. If this is cancelled, the list has ended.
-    async fn turn(&self, pages: &mut Pages) -> Option<Vec<Json>> {
+    async fn read_page(&self, pages: &mut Pages) -> Option<Vec<Json>> {
         let position = match pages.count {
             0 => Elements::new(self.exchange, self.operation, &self.arguments, None)
                 .ok()?
@@ -160,7 +162,7 @@ impl<'a> SharedList<'a> {
             _ => pages.position.take(),
         }?;
         pages.count += 1;
-        let Some((page, next)) = position.turn(self.exchange).await else {
+        let Some((page, next)) = position.read_page(self.exchange).await else {
             self.of_type.has_failed.store(true, Relaxed);
             return None;
         };

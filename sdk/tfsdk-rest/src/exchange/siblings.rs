@@ -1,4 +1,5 @@
-//! Writes that overlap with those of related objects, which some APIs refuse. A refused one waits for its turn.
+//! Retries a write that the API refused while the provider was writing a related object (a *sibling*, such as another
+//! rule of the same firewall). The refused write waits until the running ones have ended.
 
 use super::{Exchange, Reply, Retries};
 use crate::declaration::Operation;
@@ -8,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{OwnedMutexGuard, watch};
 
-/// Like locks, it spans the provider blocks of this process.
+/// The running writes by family, shared by all provider blocks of this process.
 static ALL: Mutex<BTreeMap<Family, Arc<Siblings>>> = Mutex::new(BTreeMap::new());
 
 /// A base URL and the collection at the start of a path, which parents and their children share.
@@ -23,7 +24,7 @@ struct Siblings {
 
 #[derive(Debug, Default)]
 struct Writes {
-    /// By their numbers. A write that waits is not among them, and then goes on with a new number.
+    /// The sequence numbers of the running writes. A waiting write leaves the set, and resumes with a new number.
     running: BTreeSet<u64>,
     begun: u64,
 }
@@ -53,17 +54,17 @@ impl Writing {
                 .clone(),
             own: Mutex::default(),
         };
-        writing.go_on();
+        writing.resume();
         writing
     }
 
-    /// Whether another write has run since this one began or last went on.
+    /// Whether another write has run since this one began or last resumed.
     pub(crate) fn has_overlapped(&self) -> bool {
         let own = self.own();
         own.began_beside_others || self.siblings.writes.borrow().begun > own.number
     }
 
-    fn go_on(&self) {
+    fn resume(&self) {
         let mut own = self.own();
         self.siblings.writes.send_modify(|writes| {
             writes.begun += 1;
@@ -72,7 +73,7 @@ impl Writing {
         });
     }
 
-    fn step_aside(&self) -> Option<OwnedMutexGuard<()>> {
+    fn suspend(&self) -> Option<OwnedMutexGuard<()>> {
         let mut own = self.own();
         self.siblings
             .writes
@@ -82,7 +83,7 @@ impl Writing {
 
     /// Waits for the refused writes before it, and for those that are running then. Later ones cannot starve it.
     async fn await_turn(&self) {
-        let turn = match self.step_aside() {
+        let turn = match self.suspend() {
             Some(turn) => turn,
             None => self.siblings.turn.clone().lock_owned().await,
         };
@@ -92,7 +93,7 @@ impl Writing {
         // The sender lives as long as `self`.
         _ = writes.wait_for(have_ended).await;
         self.own().turn = Some(turn);
-        self.go_on();
+        self.resume();
     }
 
     fn own(&self) -> MutexGuard<'_, Own> {
@@ -102,12 +103,12 @@ impl Writing {
 
 impl Drop for Writing {
     fn drop(&mut self) {
-        self.step_aside();
+        self.suspend();
     }
 }
 
 impl Exchange<'_> {
-    /// The same for the requests of `writing`.
+    /// Makes the requests of this exchange part of `writing`.
     pub(crate) fn among_siblings(mut self, writing: Option<Arc<Writing>>) -> Self {
         self.writing = writing;
         self
@@ -121,11 +122,13 @@ impl Exchange<'_> {
         request: Request,
     ) -> Result<Reply, Failure> {
         let Some(writing) = self.writing.as_deref().filter(|_| self.client.may_retry()) else {
-            return self.send_patiently(operation, request).await;
+            return self.send_retrying_not_found(operation, request).await;
         };
         let mut retries: Option<Retries<'_>> = None;
         loop {
-            let reply = self.send_patiently(operation, request.clone()).await?;
+            let reply = self
+                .send_retrying_not_found(operation, request.clone())
+                .await?;
             let is_busy = matches!(&reply, Reply::Refused(failure, _) if failure.may_be_busy());
             if !is_busy || self.is_doubtful() {
                 return Ok(reply);
@@ -141,10 +144,10 @@ impl Exchange<'_> {
             let Some(retries) = &mut retries else {
                 return Ok(reply);
             };
-            writing.step_aside();
+            writing.suspend();
             let goes_on = retries.pause().await && !self.context.is_cancelled();
             match goes_on {
-                true => writing.go_on(),
+                true => writing.resume(),
                 false => return Ok(reply),
             }
         }

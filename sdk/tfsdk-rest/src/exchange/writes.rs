@@ -1,4 +1,5 @@
-//! What the writes of one RPC share: the members that they send back, what they have carried, and their patience with 404.
+//! The state that the write requests of one RPC share, so that a retry can adapt its body to the last rejection. Also
+//! retries a write that gets a 404 because its object is too new.
 
 use super::{Exchange, Reply, Retries};
 use crate::declaration::{Method, Operation};
@@ -15,11 +16,11 @@ use tfsdk_conventions::fold;
 
 #[derive(Debug, Default)]
 pub(crate) struct Writes {
-    /// The members that the create or the main update sends back.
+    /// The unmanaged properties that the create or the main update sends back, so that they are not erased.
     pub kept: Vec<Kept>,
-    /// Those that it cannot send, or that the server rejects.
+    /// The unmanaged properties that it cannot send, or that the server rejects.
     pub withheld: Vec<Kept>,
-    /// The pointers of those that a rejection has named.
+    /// The pointers of the properties that a rejection has named.
     pub rejected: BTreeSet<String>,
     /// Whether a write with members that were sent back has failed with 500.
     pub has_failed: bool,
@@ -31,11 +32,11 @@ pub(crate) struct Writes {
     pub carried: BTreeSet<&'static str>,
     /// The attributes that a read before the update has found changed since the plan.
     pub contested: BTreeSet<&'static str>,
-    /// The state that this read would give.
+    /// The state according to that read.
     pub theirs: Value,
     /// For how long a write is repeated after a 404, because its object or parent is new.
     pub patience: Option<Duration>,
-    /// Receives the next object that is decoded, unless it is `None`.
+    /// If `Some`, receives the JSON of the next object that is decoded.
     pub object: Option<Json>,
     /// The folded words of the last error response.
     rejection: BTreeSet<String>,
@@ -72,13 +73,13 @@ impl Writes {
 }
 
 impl Exchange<'_> {
-    /// Locks them, so a statement must not call this twice.
+    /// Locks the shared state, so a statement must not call this twice.
     pub(crate) fn writes(&self) -> MutexGuard<'_, Writes> {
         self.writes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Keeps the JSON of a resource's object, if a write has asked for it.
-    pub(crate) fn inspect(&self, object: &Json) {
+    pub(crate) fn capture_object(&self, object: &Json) {
         if let Some(wanted) = &mut self.writes().object {
             wanted.clone_from(object);
         }
@@ -94,6 +95,7 @@ impl Exchange<'_> {
             .collect();
     }
 
+    /// Adds the `kept` properties to the body of a create or update.
     pub(super) fn keep_members(&self, operation: &Operation, request: &mut Request) {
         let writes = self.writes();
         let mut main = self
@@ -105,8 +107,9 @@ impl Exchange<'_> {
         }
     }
 
-    /// Sends a request about the object. A write that gets a 404 has changed nothing, so it can be repeated.
-    pub(super) async fn send_patiently(
+    /// Sends a request, and repeats a write after a 404 for as long as `patience` says. Such a write has changed
+    /// nothing.
+    pub(super) async fn send_retrying_not_found(
         &self,
         operation: &Operation,
         request: Request,
@@ -115,11 +118,11 @@ impl Exchange<'_> {
         let is_write = !matches!(operation.method, Method::Get | Method::Delete)
             && !reads.any(|one| std::ptr::eq(one, operation));
         let Some(patience) = self.writes().patience.filter(|_| is_write) else {
-            return self.send_about(operation, request).await;
+            return self.send_conditional(operation, request).await;
         };
         let mut retries = Retries::new(self, Some(patience));
         loop {
-            match self.send_about(operation, request.clone()).await? {
+            match self.send_conditional(operation, request.clone()).await? {
                 Reply::Gone(_) if !self.is_doubtful() && retries.pause().await => {}
                 reply => return Ok(reply),
             }

@@ -1,7 +1,8 @@
-//! The table of every mapping line that the provider suggests, by what it has observed.
+//! Turns an observed behaviour of the API into the mapping line that errors and warnings suggest to the provider's
+//! maintainer, such as `{equal: decimal}` for a padded number. All suggestions are in this file.
 //!
-//! A row must be safe in the worst case that fits its observation: the line hides no real difference, and destroys or
-//! takes over no object. `tests/it/advice/runtime` has a test of each row, and one of a lookalike that gets no line.
+//! A suggestion must be safe in the worst case that fits its observation: it hides no real difference, and destroys or
+//! takes over no object. `tests/it/advice/runtime` has a test of each, and one of a lookalike that gets none.
 
 use super::FOR_MAINTAINER;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -9,7 +10,7 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 /// A behaviour of the API that implies a line. It never holds a secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Observation {
-    /// Of the attribute at this dotted address.
+    /// A behaviour of the attribute at this dotted address.
     Attribute(String, Trait),
     /// Where responses have the object.
     ResponseEnvelope(String),
@@ -22,7 +23,7 @@ pub(crate) enum Observation {
     MayHaveExisted(Lookup),
     ReturnedNamesake,
     ConflictWithSibling,
-    /// With all responses to the read that mean that the object does not exist.
+    /// Holds all responses of the read that mean that the object does not exist.
     ErrorSaysMissing(Vec<Value>),
     EmptyWhenUnlisted(Vec<Value>),
     /// The marking property, and its value unless any will do.
@@ -153,7 +154,7 @@ impl Observation {
             ),
             Self::ReadByOtherId(place) => (
                 "this value of the response reads the new object",
-                place.allowed(entry.set("id", place.path.as_str()), "create"),
+                place.with_undocumented(entry.set("id", place.path.as_str()), "create"),
             ),
             Self::NoUsableId(lookup) => (
                 "the response does not lead to the new object, and the list shows names",
@@ -192,7 +193,7 @@ impl Observation {
                     .chain(values);
                 (
                     "the list marks an object as deleted that the read does not find",
-                    field.allowed(entry.set("soft_delete", Value::object(sign)), "read"),
+                    field.with_undocumented(entry.set("soft_delete", Value::object(sign)), "read"),
                 )
             }
             Self::PreconditionRequired => {
@@ -205,7 +206,7 @@ impl Observation {
         }
     }
 
-    /// Starts in lower case.
+    /// The suggestion as a sentence that starts in lower case.
     pub(super) fn sentence(&self, type_name: &str) -> String {
         // A provider's name has no underscore.
         let name = type_name.split_once('_').map_or(type_name, |parts| parts.1);
@@ -226,8 +227,9 @@ fn one(key: &str, value: impl Into<Value>) -> Value {
 }
 
 impl Place {
-    /// `line`, which names this place in the response to `step`, with what makes the generator accept it.
-    fn allowed(&self, line: Suggestion, step: &str) -> Suggestion {
+    /// Adds `undocumented: true` for `step` to `line` if the document lacks this place, so that the generator accepts
+    /// it.
+    fn with_undocumented(&self, line: Suggestion, step: &str) -> Suggestion {
         let Some(call) = self.undocumented_in.as_deref() else {
             return line;
         };

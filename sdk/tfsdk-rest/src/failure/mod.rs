@@ -1,4 +1,5 @@
-//! Why an operation failed, and what the user can do about it.
+//! [`Failure`], the error type of this crate: what went wrong, and what the user and the provider's maintainer can do
+//! about it.
 
 mod advice;
 
@@ -35,8 +36,8 @@ pub(crate) struct Failure {
     empty_status: Option<u16>,
     /// Whether the text already says how the new object was saved.
     describes_state: bool,
-    /// Whether it may pass by itself.
-    passing: bool,
+    /// Whether a retry may succeed.
+    transient: bool,
     /// Whether the request got no response, and may have arrived.
     is_unanswered: bool,
     /// Whether the API says that another object has the name.
@@ -45,7 +46,7 @@ pub(crate) struct Failure {
     is_missing: bool,
     /// Whether the API says that other objects depend on this one.
     is_in_use: bool,
-    /// The headline, where the kind of failure has one of its own.
+    /// Overrides the summary of the diagnostic.
     summary: Option<&'static str>,
 }
 
@@ -59,7 +60,7 @@ impl Failure {
             status: None,
             empty_status: None,
             describes_state: false,
-            passing: false,
+            transient: false,
             is_unanswered: false,
             is_conflict: false,
             is_missing: false,
@@ -121,7 +122,7 @@ impl Failure {
 
     /// Whether the API denied access, and not for a rate limit.
     pub(crate) fn is_forbidden(&self) -> bool {
-        self.status == Some(403) && !self.passing
+        self.status == Some(403) && !self.transient
     }
 
     /// Whether the status is one with which APIs refuse a write while they work on another.
@@ -144,17 +145,17 @@ impl Failure {
         matches!(self.status, Some(400 | 422))
     }
 
-    /// The same under a headline of its own.
+    /// Overrides the summary of the diagnostic.
     #[must_use]
-    pub(crate) fn under(mut self, summary: &'static str) -> Self {
+    pub(crate) fn with_summary(mut self, summary: &'static str) -> Self {
         self.summary = Some(summary);
         self
     }
 
-    /// The same as one that may pass by itself.
+    /// Marks the failure as one that a retry may resolve.
     #[must_use]
-    pub(crate) fn passing(mut self) -> Self {
-        self.passing = true;
+    pub(crate) fn transient(mut self) -> Self {
+        self.transient = true;
         self
     }
 
@@ -188,9 +189,8 @@ impl Failure {
         self.is_in_use
     }
 
-    /// Whether asking again later may help.
-    pub(crate) fn is_passing(&self) -> bool {
-        self.passing
+    pub(crate) fn is_transient(&self) -> bool {
+        self.transient
     }
 
     /// Adds an error under `summary`.
@@ -231,7 +231,8 @@ impl Failure {
         self
     }
 
-    /// Names the mapping keys to look at, where no line follows from what is known. Lines go through [`Self::suggest`].
+    /// Names the mapping keys to look at, where no exact line can be suggested. Exact lines go through
+    /// [`Self::suggest`].
     #[must_use]
     pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
         self.for_maintainer = Some(fix.into());

@@ -1,4 +1,4 @@
-//! Calls hooks, on what travels. Pure, no IO.
+//! Runs the hand-written hooks of a resource or data source on its requests, responses and plans. No IO.
 
 use super::{BeforeCall, Json, Known, Outcome, Outgoing, Planning};
 use crate::declaration::{Attribute, Body, DataSource, Hooks, Operation, Resource};
@@ -8,14 +8,14 @@ use crate::wire::request::{Request, kind};
 use tfsdk::Diagnostics;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
-/// Whose calls hooks step into.
+/// The resource or data source that has the hooks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Owner {
     Resource(&'static Resource),
     DataSource(&'static DataSource),
 }
 
-/// A hook before a call, with its name in the mapping.
+/// A request hook, with its name in the mapping.
 type Named = (&'static str, Option<BeforeCall>);
 
 impl Owner {
@@ -26,7 +26,7 @@ impl Owner {
         }
     }
 
-    /// The attributes of the objects in its answers.
+    /// The attributes of the objects in its responses.
     fn attributes(self) -> &'static [Attribute] {
         match self {
             Self::Resource(resource) => resource.attributes,
@@ -78,7 +78,7 @@ enum Encoded {
     No,
 }
 
-/// Lets hooks change a request.
+/// Runs the `encode` and `before_*` hooks on a request.
 pub(crate) fn request(
     owner: Owner,
     attributes: &[Attribute],
@@ -108,36 +108,36 @@ pub(crate) fn request(
     }
     if let Some(body) = &mut body {
         for (name, hook) in encode {
-            for value in sent(attributes, name, operation, body) {
-                told("encode", Some(name), hook(value))?;
+            for value in values_in_body(attributes, name, operation, body) {
+                check_outcome("encode", Some(name), hook(value))?;
             }
         }
     }
     let mut outgoing = Outgoing::new(operation, body);
     if let Some(hook) = hook {
-        told(name, None, hook(&mut outgoing, known))?;
+        check_outcome(name, None, hook(&mut outgoing, known))?;
     }
     outgoing.apply(request)
 }
 
-/// Lets hooks change the object in an answer.
+/// Runs the `after_read` and `decode` hooks on the object in a response.
 pub(crate) fn response(owner: Owner, known: Known<'_>, object: &mut Json) -> Result<(), Failure> {
     let (Some(hooks), attributes) = (owner.hooks(), owner.attributes()) else {
         return Ok(());
     };
     if let Some(hook) = hooks.after_read {
-        told("after_read", None, hook(object, known))?;
+        check_outcome("after_read", None, hook(object, known))?;
     }
     for (name, hook) in hooks.decode {
         let place = place_of(attributes, name);
         if let Some(value) = place.and_then(|place| object.pointer_mut(&place)) {
-            told("decode", Some(name), hook(value))?;
+            check_outcome("decode", Some(name), hook(value))?;
         }
     }
     Ok(())
 }
 
-/// Lets a hook look at a plan.
+/// Runs the `plan` hook.
 pub(crate) fn planned(
     resource: &Resource,
     request: &ModifyPlanRequest<'_>,
@@ -146,10 +146,10 @@ pub(crate) fn planned(
     let Some(hook) = resource.hooks.and_then(|hooks| hooks.plan) else {
         return Ok(());
     };
-    told("plan", None, hook(&mut Planning::new(request, response)))
+    check_outcome("plan", None, hook(&mut Planning::new(request, response)))
 }
 
-/// Lets a hook step in after an object is gone.
+/// Runs the `after_delete` hook.
 pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut Diagnostics) {
     let hook = resource.hooks.and_then(|hooks| hooks.after_delete);
     if let Some(Err(why)) = hook.map(|hook| hook(known)) {
@@ -175,8 +175,8 @@ fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     )
 }
 
-/// Where a body has the value of an attribute; several times, where it has commands.
-fn sent<'j>(
+/// The values of the attribute `name` in `body`; several if it is a JSON Patch.
+fn values_in_body<'j>(
     attributes: &[Attribute],
     name: &str,
     operation: &Operation,
@@ -202,7 +202,7 @@ fn sent<'j>(
         .collect()
 }
 
-fn told(place: &str, attribute: Option<&str>, outcome: Outcome) -> Result<(), Failure> {
+fn check_outcome(place: &str, attribute: Option<&str>, outcome: Outcome) -> Result<(), Failure> {
     outcome.map_err(|why| {
         let place = match attribute {
             Some(name) => format!("{place}.{name}"),

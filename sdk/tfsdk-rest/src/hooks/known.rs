@@ -1,4 +1,4 @@
-//! What is known of an object, by typed keys of its attributes.
+//! Typed access for hooks to an object's configuration, plan and prior state.
 
 use std::marker::PhantomData;
 use tfsdk::Value;
@@ -9,7 +9,7 @@ use tfsdk::value::ValueError;
 /// hooks.
 #[derive(Debug)]
 pub struct Key<T> {
-    /// Names with dots between them, from the object that has the first.
+    /// The dotted path, relative to the resource or to the element of a collection.
     path: &'static str,
     holds: PhantomData<fn() -> T>,
 }
@@ -113,7 +113,7 @@ pub struct Known<'a> {
 }
 
 impl<'a> Known<'a> {
-    /// Nothing.
+    /// All three are null.
     pub(crate) fn nothing() -> Self {
         let null = Object(&Value::Null);
         Self {
@@ -138,7 +138,7 @@ impl<'a> Known<'a> {
         self
     }
 
-    /// Values in which secrets may be.
+    /// All three values, to be searched for secrets.
     pub(crate) fn values(self) -> [&'a Value; 3] {
         [self.config.value(), self.plan.value(), self.prior.value()]
     }

@@ -51,7 +51,7 @@ impl Outgoing {
         self.headers.push((name.to_owned(), value.to_owned()));
     }
 
-    /// Puts into `request` what was changed.
+    /// Applies the hook's changes to `request`.
     pub(super) fn apply(self, request: &mut Request) -> Result<(), Failure> {
         if let Some(body) = self.body {
             request.body = Some(body.to_string().into());

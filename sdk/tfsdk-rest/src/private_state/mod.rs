@@ -29,6 +29,7 @@ pub(crate) struct Record {
     pub findings: Vec<Finding>,
     /// The object was imported, so the state may lack secrets that it has. Until the first update, the memory says so.
     pub imported: bool,
+    /// How the server has rewritten this object's values in earlier writes.
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
     pub open: Option<Json>,
@@ -63,7 +64,7 @@ impl Record {
 
     /// Writes the entries that differ from those that were `loaded`.
     pub(crate) fn save(&self, loaded: &Self, private: &mut PrivateState) {
-        // `None` removes the key. The releases clear `etag` and `underway` with null instead.
+        // `None` removes the key. Released versions clear `etag` and `underway` with null instead, so that stays.
         let mut set = |key, json: Option<Json>| {
             let text = json.map(|json| json.to_string()).unwrap_or_default();
             // The key is not reserved, and the text is JSON.
@@ -121,8 +122,8 @@ impl Record {
         }
     }
 
-    /// Takes back what a refresh of an unchanged object has noted, because Terraform counts any change of the private
-    /// state as drift. Only the end of an operation is news. A write must find out the rest by itself.
+    /// Discards what a refresh of an unchanged object has recorded, because Terraform counts any change of the private
+    /// state as drift. Only the end of an operation is kept; a write must find out the rest by itself.
     pub(crate) fn revert_to(&mut self, loaded: Self) {
         *self = Self {
             underway: self.underway.take(),
@@ -135,7 +136,7 @@ impl Record {
         self.endpoint.is_none() && self.memory.is_imported()
     }
 
-    /// Whether this runtime has never seen the object.
+    /// Whether another provider wrote the state, and this one has never seen the object.
     pub(crate) fn is_foreign(&self) -> bool {
         self.endpoint.is_none() && !self.memory.is_imported()
     }

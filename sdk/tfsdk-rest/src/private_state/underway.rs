@@ -1,4 +1,5 @@
-//! What a write has started and the provider waits for. An interrupted run leaves it to the next one.
+//! The asynchronous operations that a write has started and the provider waits for. An interrupted run saves them in
+//! the private state, and the next one resumes the wait.
 
 use crate::declaration::Step;
 use std::time::Duration;

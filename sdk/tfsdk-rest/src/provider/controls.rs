@@ -1,4 +1,4 @@
-//! The arguments by which a user overrides the provider's retries, rate limit and timeout.
+//! The built-in provider arguments (*controls*) by which a user overrides retries, the rate limit and the timeout.
 
 use crate::client::Settings;
 use crate::client::authentication::Environment;
@@ -28,10 +28,10 @@ pub(super) fn attribute(control: Control, provider: &str) -> Attribute {
     ))
 }
 
-/// What the provider block and the environment say.
+/// The sources of the controls' values: the provider block and the environment.
 #[derive(Clone, Copy)]
 pub(super) struct Controls<'a> {
-    /// Those whose names the API has left free.
+    /// The controls whose names the API does not use for something else.
     pub offered: &'a [Control],
     pub provider: &'a str,
     pub config: &'a Value,
@@ -91,8 +91,7 @@ fn text(value: &Value) -> String {
     }
 }
 
-/// # Errors
-/// What the value must be.
+/// Applies one control. The error says what the value must be.
 fn set(control: Control, texts: &[String], settings: &mut Settings) -> Result<(), &'static str> {
     let only = match texts {
         [only] => only.as_str(),

@@ -36,7 +36,7 @@ pub(super) fn attributes(
         .collect()
 }
 
-/// By the address of the resources' attribute. A null entry is none.
+/// The configured defaults, by the address of the resources' attribute. Null entries are dropped.
 pub(super) fn configured(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
     let value = |name: &str| match config.attribute(&default_name(name)).cloned() {
         _ if config.is_unknown() => Value::unknown(),

@@ -1,11 +1,11 @@
-//! How a provider introduces itself to the API.
+//! The `User-Agent` and the fixed headers that the provider sends with every request.
 
 use crate::client::authentication::Environment;
 use crate::declaration::Provider;
 use http::HeaderMap;
 use http::header::{HeaderName, HeaderValue};
 
-/// What Terraform's own providers add to their user agents.
+/// The environment variable whose value HashiCorp's providers append to their user agents.
 const APPENDED: &str = "TF_APPEND_USER_AGENT";
 
 /// `terraform-provider-kiosk/1.2.3 Terraform/1.11.4`

@@ -37,7 +37,7 @@ use tfsdk::schema::{Attribute, AttributeKind, Block, Presence, Schema};
 use tfsdk::{AttributePath, Diagnostics, Type, Value};
 use tfsdk_conventions::control::{self, Control};
 
-const NOT_WELL: &str = "Invalid provider configuration";
+const INVALID_CONFIG: &str = "Invalid provider configuration";
 
 /// A provider backed by a declaration.
 #[derive(Clone, Debug)]
@@ -89,8 +89,8 @@ impl RestProvider {
         self
     }
 
-    /// What the author has written by hand of one kind.
-    fn own<T>(&self, of: impl Fn(&Custom) -> &'static [T]) -> &'static [T] {
+    /// The hand-written items of one category, such as resources.
+    fn hand_written<T>(&self, of: impl Fn(&Custom) -> &'static [T]) -> &'static [T] {
         self.declaration.custom.map_or(&[], of)
     }
 
@@ -141,7 +141,7 @@ impl RestProvider {
         attributes
     }
 
-    /// The controls whose names the API has left free.
+    /// The built-in arguments (`max_retries` and so on) whose names the API does not use.
     fn controls(&self) -> Vec<Control> {
         let declared = self.declared_attributes();
         control::of_provider(!self.extensions.refreshed_from_list.is_empty())
@@ -268,13 +268,12 @@ impl Provider for RestProvider {
             environment: &|_| None,
         };
         for failure in servers.faults() {
-            failure.report(NOT_WELL, &mut diagnostics);
+            failure.report(INVALID_CONFIG, &mut diagnostics);
         }
         diagnostics
     }
 
-    /// Calls to an API that is not known yet fail, and say why. Where Terraform allows it, nothing is
-    /// called before that.
+    /// Defers while the configuration is unknown, if Terraform allows that. Otherwise requests fail, and say why.
     async fn deferral(&self, request: &ConfigureRequest<'_>) -> Option<Deferred> {
         let is_open = !request.config.is_wholly_known() && request.context.allows_deferral();
         is_open.then_some(Deferred::ProviderConfigUnknown)
@@ -288,9 +287,9 @@ impl Provider for RestProvider {
         let environment = |name: &str| std::env::var(name).ok();
         let mut settings = self.settings(request.config, &environment, request.terraform_version);
         for failure in self.control(&mut settings, request.config, &environment) {
-            failure.report(NOT_WELL, diagnostics);
+            failure.report(INVALID_CONFIG, diagnostics);
         }
-        // Also what is logged by others, such as the message of a panic, must not show these.
+        // Also mask these secrets in what other code logs, such as the message of a panic.
         let secrets = settings.authenticator.secrets();
         let mut secrets = secrets;
         if let Ok(connections) = &settings.connections {
@@ -310,7 +309,7 @@ impl Provider for RestProvider {
         for secret in secrets.spellings() {
             request.context.logger().add_secret(&secret);
         }
-        // Calls explain what is not known yet; what is wrong for certain is said at once.
+        // Report definite errors now. Requests report those that depend on unknown values.
         if request.config.is_wholly_known() {
             let endpoint = settings.endpoint.as_ref().err().cloned();
             let connections = settings.connections.as_ref().err().cloned();
@@ -319,7 +318,7 @@ impl Provider for RestProvider {
                 (credentials.fault()).or_else(|| credentials.unsent(self.declaration));
             let failures = endpoint.into_iter().chain(credentials);
             for failure in failures.chain(connections) {
-                failure.report(NOT_WELL, diagnostics);
+                failure.report(INVALID_CONFIG, diagnostics);
             }
         }
         if diagnostics.has_errors() {
@@ -346,7 +345,11 @@ impl Provider for RestProvider {
                     Box::new(WithDefaultsType::new(inner, resource.attributes, name))
                 })
             })
-            .chain(self.own(|custom| custom.resources).iter().map(|own| own()))
+            .chain(
+                self.hand_written(|custom| custom.resources)
+                    .iter()
+                    .map(|build| build()),
+            )
             .collect()
     }
 
@@ -358,20 +361,21 @@ impl Provider for RestProvider {
         let data_sources = self.declaration.data_sources.iter();
         data_sources
             .map(|data_source| {
-                let plain = RestDataSourceType::new(data_source).beside(self.declaration.resources);
+                let plain = RestDataSourceType::new(data_source)
+                    .with_further_reads(self.declaration.resources);
                 Box::new(plain.extended(&self.extensions)) as _
             })
             .chain(
-                self.own(|custom| custom.data_sources)
+                self.hand_written(|custom| custom.data_sources)
                     .iter()
-                    .map(|own| own()),
+                    .map(|build| build()),
             )
             .collect()
     }
 
     fn functions(&self) -> Vec<Box<dyn Function>> {
-        let functions = self.own(|custom| custom.functions).iter();
-        functions.map(|own| own()).collect()
+        let functions = self.hand_written(|custom| custom.functions).iter();
+        functions.map(|build| build()).collect()
     }
 
     fn action_types(&self) -> Vec<Box<dyn ActionType<Client>>> {

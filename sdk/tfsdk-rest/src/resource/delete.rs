@@ -1,4 +1,5 @@
-//! Deleting an object, or what stands for it.
+//! Destroys a resource as `on_destroy` says: deletes the object, resets it to given values, only removes it from the
+//! state, or refuses.
 
 use super::RestResource;
 use super::etag::Write;
@@ -13,20 +14,21 @@ use crate::wire::request::{Content, Phase};
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 
-/// Terraform destroys a resource before it updates those that have referred to it.
-const WAYS_OUT: &str = "If another resource refers to it, remove that reference in a separate apply first, for example \
+/// Advice for a delete that fails because the object is in use. Terraform destroys a resource before it updates those
+/// that referred to it.
+const IN_USE_ADVICE: &str = "If another resource refers to it, remove that reference in a separate apply first, for example \
     with `-target`. To do both in one apply, or to replace the object, first apply `lifecycle { create_before_destroy \
     = true }` to this resource. If an object outside Terraform uses it, detach or delete that one. To keep the \
     object, run `terraform state rm`.";
 
-/// Names the ways out of a refused delete, if the object may be in use.
-fn with_ways_out(failure: Failure) -> Failure {
+/// Adds advice to a refused delete if the object may be in use.
+fn with_in_use_advice(failure: Failure) -> Failure {
     match failure.status() {
         _ if failure.is_in_use() => {
-            failure.or_advise(&format!("The object seems to be in use. {WAYS_OUT}"))
+            failure.or_advise(&format!("The object seems to be in use. {IN_USE_ADVICE}"))
         }
         Some(400 | 409 | 422 | 423 | 424) => failure.or_advise(&format!(
-            "Check whether the object is in use, protected or busy. {WAYS_OUT}"
+            "Check whether the object is in use, protected or busy. {IN_USE_ADVICE}"
         )),
         _ => failure,
     }
@@ -38,7 +40,7 @@ impl RestResource {
         request: DeleteRequest<'_>,
         response: &mut DeleteResponse,
     ) -> Result<(), Failure> {
-        self.may_be_destroyed(request.prior)?;
+        self.check_destroy_allowed(request.prior)?;
         let _locks = self.lock(request.context, &[request.prior]).await?;
         let binding = self.declaration.binding;
         let known = Known::nothing().prior(request.prior);
@@ -86,8 +88,11 @@ impl RestResource {
                 let send = || self.send_write(&exchange, Write::Delete(delete), &known, content);
                 let mut reply = send().await?;
                 if let Reply::Refused(failure, Refusal::Conflict) = reply {
-                    let refusal = with_ways_out(failure);
-                    if self.out_of_the_way(&exchange, &request, refusal).await? {
+                    let refusal = with_in_use_advice(failure);
+                    if self
+                        .await_blocking_operation(&exchange, &request, refusal)
+                        .await?
+                    {
                         return self.after_delete(&exchange, &known, content).await;
                     }
                     reply = send().await?;
@@ -101,10 +106,10 @@ impl RestResource {
                     Reply::Refused(failure, _)
                         if Box::pin(self.means_gone(&exchange, &failure, &known)).await => {}
                     reply => {
-                        let accepted = reply.carried_out().map_err(with_ways_out)?;
+                        let accepted = reply.accepted_write().map_err(with_in_use_advice)?;
                         self.check_reported_error(&exchange, &accepted, &known)
                             .await
-                            .map_err(with_ways_out)?;
+                            .map_err(with_in_use_advice)?;
                         let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
                         self.wait_gone(&exchange, &underway, &known).await?;
                         // An element is removed by an update of its parent.
@@ -115,7 +120,7 @@ impl RestResource {
                 self.after_delete(&exchange, &known, content).await?;
                 match may_linger {
                     true => {
-                        self.outwait_lingering(&exchange, &known, &mut response.diagnostics)
+                        self.await_lingering(&exchange, &known, &mut response.diagnostics)
                             .await
                     }
                     false => Ok(()),
@@ -124,8 +129,8 @@ impl RestResource {
         }
     }
 
-    /// Why an object may not be destroyed, whatever the API says.
-    pub(super) fn may_be_destroyed(&self, prior: &Value) -> Result<(), Failure> {
+    /// Fails if `on_destroy` or the deletion protection attribute forbids the destroy.
+    pub(super) fn check_destroy_allowed(&self, prior: &Value) -> Result<(), Failure> {
         let binding = self.declaration.binding;
         if binding.on_destroy == OnDestroy::Error {
             return Err(Failure::new(
@@ -135,7 +140,7 @@ impl RestResource {
             ));
         }
         let name = binding.protected_by;
-        // Only a plain false ends the protection: after an import, nothing is known.
+        // Only an explicit false ends the protection: after an import, the value may be null.
         if name.is_empty() || prior.attribute(name) == Some(&Value::Bool(false)) {
             return Ok(());
         }
@@ -148,7 +153,7 @@ impl RestResource {
         ))
     }
 
-    /// What has been imported is protected, as what has been made is.
+    /// Turns deletion protection on for an imported object, as it is for a created one.
     pub(super) fn protect(&self, state: &mut Value) {
         let name = self.declaration.binding.protected_by;
         if !name.is_empty() && state.as_object().is_some() {
@@ -168,7 +173,7 @@ impl RestResource {
         plan
     }
 
-    /// Gives the object these values. What has them already is not sent.
+    /// Updates the object to `values`. Sends nothing if it has them already.
     async fn reset(
         &self,
         exchange: &Exchange<'_>,
@@ -191,7 +196,7 @@ impl RestResource {
                     return self.confirm_deleted(exchange, update, prior, failure).await;
                 }
                 reply => {
-                    let accepted = reply.carried_out()?;
+                    let accepted = reply.accepted_write()?;
                     let underway = self.underway(Step::Update, exchange, &accepted, prior);
                     let waited = self.wait(exchange, &underway, prior, prior).await;
                     waited.map(|_| ()).map_err(WaitFailure::failure)?;

@@ -1,7 +1,8 @@
-//! The requests that a sample object causes, built without a server.
+//! Builds the requests of a resource's lifecycle for a sample object, without sending them. `gen explain --requests`
+//! prints them.
 //!
 //! In the sample, a string is its attribute's name in upper case, or one of its allowed values. Requests that depend on
-//! a response, such as polls, retries and further pages, are not among them.
+//! a response, such as polls, retries and further pages, are left out.
 
 use super::RestResource;
 use super::members::Edit;
@@ -34,7 +35,7 @@ pub enum Purpose {
     FurtherRead(&'static [&'static str]),
     /// An update of every argument that can be updated.
     Update,
-    /// The delete, or the update that stands for it.
+    /// The delete, or the update that resets the object instead.
     Delete,
     /// The first page of the list.
     List,
@@ -196,7 +197,7 @@ impl Run<'_> {
     }
 
     fn then(&mut self, when: When, arguments: &Value, content: Content<'_>) {
-        for then in self.resource.after(when) {
+        for then in self.resource.follow_ups(when) {
             self.push(
                 Purpose::Then(when),
                 Some(&then.operation),

@@ -1,8 +1,9 @@
-//! Updates whose body is the object as the API has it, with what changes: read, change, write back.
+//! Sends one attempt of an update. With a [`Body::Echo`], that is a read-modify-write: the body is the object as the
+//! API returns it, with the planned changes applied.
 
 use super::RestResource;
 use super::element::Intent;
-use super::etag::explained;
+use super::etag::explain_version_conflict;
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -12,7 +13,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// One attempt of an update. Values that it must send back are read first.
+    /// Sends the update, after reading the values that it must send back unchanged.
     pub(super) async fn send_update_once(
         &self,
         exchange: &Exchange<'_>,
@@ -20,9 +21,11 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
-        // The body is the plan, which has not seen a later version that this read may find.
+        // Keep the ETag of the plan: the body does not reflect a later version that this read may find.
         let planned = self.private.etag();
-        let completed = self.completed(exchange, update, arguments, content).await;
+        let completed = self
+            .with_foreign(exchange, update, arguments, content)
+            .await;
         if planned.is_some() {
             self.private.get().etag = planned;
         }
@@ -45,7 +48,7 @@ impl RestResource {
             (Body::Echo, Some(read)) => read,
             _ => {
                 let reply = exchange.call(update, arguments, Some(content)).await?;
-                return Ok(explained(reply, update));
+                return Ok(explain_version_conflict(reply, update));
             }
         };
         let accepted = match exchange.call(read, arguments, None).await? {
@@ -71,6 +74,6 @@ impl RestResource {
         let reply = exchange
             .call_onto(update, arguments, Some(content), Some(current))
             .await?;
-        Ok(explained(reply, update))
+        Ok(explain_version_conflict(reply, update))
     }
 }

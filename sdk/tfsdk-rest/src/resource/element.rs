@@ -1,5 +1,5 @@
-//! Objects that are elements of a parent: read the parent, change the element, write the parent back.
-//! Other elements, and what nobody manages here, survive.
+//! Writes a resource that is one element of a list or map in a parent object, such as a rule of a firewall: reads the
+//! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
 use super::{RestResource, find, lock};
 use crate::declaration::{Element, Operation};
@@ -10,13 +10,13 @@ use crate::wire::request::{Content, Phase, Request, argument, element_body, is_m
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// What becomes of the element.
+/// The change to the element.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Intent<'a> {
-    /// It is made or changed.
+    /// Create or update it.
     Put(Content<'a>),
-    /// It is taken out.
-    Take,
+    /// Remove it.
+    Remove,
 }
 
 impl RestResource {
@@ -43,7 +43,7 @@ impl RestResource {
             tries += 1;
             let accepted = match exchange.call(read, arguments, None).await? {
                 Reply::Gone(failure) => match intent {
-                    Intent::Take => return Ok(Reply::Gone(failure)),
+                    Intent::Remove => return Ok(Reply::Gone(failure)),
                     Intent::Put(_) => {
                         return Err(failure.advise(
                             "The parent object does not exist. Nothing was changed. Create it \
@@ -72,7 +72,9 @@ impl RestResource {
             };
             let place = (read, element, &accepted);
             let before = is_merge_patch(write).then(|| parent.clone());
-            if let Some(gone) = self.intend(exchange, place, &mut parent, arguments, intent)? {
+            if let Some(gone) =
+                self.change_element(exchange, place, &mut parent, arguments, intent)?
+            {
                 return Ok(Reply::Gone(gone));
             }
             if let Some(before) = &before {
@@ -93,8 +95,9 @@ impl RestResource {
         }
     }
 
-    /// Changes the element in `parent`. What is to be changed and is not there comes back.
-    fn intend(
+    /// Applies `intent` to the element in `parent`. Returns `Some` not-found failure if the element to update or remove
+    /// is missing.
+    fn change_element(
         &self,
         exchange: &Exchange<'_>,
         (read, element, accepted): (&'static Operation, &Element, &Accepted),
@@ -111,8 +114,8 @@ impl RestResource {
                     .map_or(Json::Array(Vec::new()), |_| Json::object()),
             );
         }
-        let wanted = find::wanted(attributes, read, arguments)?;
-        let which = find::described(exchange, &wanted);
+        let wanted = find::criteria(attributes, read, arguments)?;
+        let which = find::describe_criteria(exchange, &wanted);
         let call = &accepted.call;
         let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
         let gone = || {
@@ -125,7 +128,7 @@ impl RestResource {
                  instead of creating it."
             ))),
             Intent::Put(content) => element_body(attributes, content, current).map(Some),
-            Intent::Take => Ok(None),
+            Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
             (Some(Json::Array(elements)), None, _) => {
@@ -177,7 +180,7 @@ impl RestResource {
         Ok(None)
     }
 
-    /// Calls what makes the object.
+    /// Sends the create request, or adds the element to its parent.
     pub(super) async fn send_create(
         &self,
         exchange: &Exchange<'_>,
@@ -194,7 +197,7 @@ impl RestResource {
         }
     }
 
-    /// Calls what deletes the object.
+    /// Sends the delete request, or removes the element from its parent.
     pub(super) async fn send_delete(
         &self,
         exchange: &Exchange<'_>,
@@ -205,7 +208,7 @@ impl RestResource {
         match self.declaration.binding.element {
             None => exchange.call(delete, known, Some(content)).await,
             Some(element) => {
-                self.write_element(exchange, (element, delete), known, Intent::Take)
+                self.write_element(exchange, (element, delete), known, Intent::Remove)
                     .await
             }
         }
@@ -213,8 +216,8 @@ impl RestResource {
 }
 
 impl Request {
-    /// Has `parent` as the body. A parent of which the API tells the version is only to be replaced
-    /// as long as it has that one; a weak tag says less than that (RFC 9110, 13.1.1).
+    /// Sets `parent` as the body, and its ETag `version` as `If-Match`. A weak ETag cannot be used there (RFC 9110,
+    /// 13.1.1).
     fn write(&mut self, operation: &Operation, parent: Json, version: Option<String>) {
         let mut body = Json::Null;
         body.insert(&pointer::of(operation.wraps), parent);

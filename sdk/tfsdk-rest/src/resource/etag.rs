@@ -1,10 +1,10 @@
-//! Optimistic concurrency: a write never overwrites a concurrent change to a managed attribute, and
-//! is retried when only the object's version has moved.
+//! Sends updates and deletes with optimistic concurrency (an ETag, or a version property). A write never overwrites a
+//! concurrent change to a managed attribute, and is retried if only the object's version has changed.
 
 use super::RestResource;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, etag, fitting};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types, etag};
 use crate::failure::{Failure, Observation};
 use crate::value::{at, changed, put};
 use crate::wire::request::{Content, Phase, carries};
@@ -37,8 +37,8 @@ enum Recovery {
     Failed(Failure),
 }
 
-/// Says of a refused change that its body named a version.
-pub(super) fn explained(reply: Reply, operation: &Operation) -> Reply {
+/// Adds an explanation to a conflict if the request body contained a version.
+pub(super) fn explain_version_conflict(reply: Reply, operation: &Operation) -> Reply {
     match (reply, operation.if_match) {
         (
             Reply::Refused(failure, refusal @ (Refusal::Conflict | Refusal::Stale)),
@@ -65,7 +65,8 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
         let operation = write.operation();
-        self.know_version(exchange, operation, arguments).await?;
+        self.fetch_missing_tag(exchange, operation, arguments)
+            .await?;
         if etag::is_withheld(operation, &self.private) {
             Box::pin(self.check_weak_tag(exchange, arguments, content)).await?;
         }
@@ -174,8 +175,8 @@ impl RestResource {
         self.accept_tag(planned, content, current)
     }
 
-    /// A refresh stores no tag for an unchanged object. So an RPC reads it before its first write if there is none, or
-    /// if a request that is not retried would fail with an old one.
+    /// Reads the current ETag before the first write of an RPC, if none is stored (a refresh stores none for an
+    /// unchanged object), or if a follow-up request, which is not retried, would fail with an old one.
     pub(super) async fn renew_tag(
         &self,
         exchange: &Exchange<'_>,
@@ -223,14 +224,14 @@ impl RestResource {
     ) -> Result<Option<Value>, Failure> {
         let found = self.fetch(exchange, arguments).await?;
         found
-            .map(|found| fitting(exchange, &found).map(|()| found.value))
+            .map(|found| check_types(exchange, &found).map(|()| found.value))
             .transpose()
     }
 
     /// A sentence naming the managed attributes that have neither their prior nor their planned value.
     fn concurrent_changes(&self, content: Content<'_>, current: &Value) -> Option<String> {
-        let unplanned = self.differs(content.plan, current);
-        let mut names = self.differs(content.prior, current);
+        let unplanned = self.drifted_attributes(content.plan, current);
+        let mut names = self.drifted_attributes(content.prior, current);
         let identity = self.identity();
         names.retain(|name| unplanned.contains(name) && !identity.contains(name));
         (!names.is_empty()).then(|| format!("Changed outside Terraform: `{}`.", names.join("`, `")))
@@ -243,19 +244,20 @@ impl RestResource {
                 && changed(one, at(content.plan, one.name), at(content.prior, one.name))
         };
         let mut sent = self.declaration.attributes.iter().filter(is_sent);
-        let [moved, pending] = [content.prior, content.plan].map(|one| self.differs(one, current));
+        let [moved, pending] =
+            [content.prior, content.plan].map(|one| self.drifted_attributes(one, current));
         sent.clone().any(|one| moved.contains(&one.name))
             && !sent.any(|one| pending.contains(&one.name))
     }
 
     /// The configurable attributes in which a refresh of `expected` would find drift.
-    fn differs(&self, expected: &Value, current: &Value) -> Vec<&'static str> {
+    fn drifted_attributes(&self, expected: &Value, current: &Value) -> Vec<&'static str> {
         let attributes = self.declaration.attributes;
         let recalled = self.refreshed(expected, current.clone());
         let mut current = current.clone();
         self.take_foreign(expected, &mut current);
         let current = compare(attributes, expected, &current, Against::State).value;
-        let differs = |one: &&Attribute| {
+        let drifted_attributes = |one: &&Attribute| {
             // `expected` may have a value as configured, or as the server filled it in.
             [&current, &recalled]
                 .iter()
@@ -263,13 +265,13 @@ impl RestResource {
         };
         attributes
             .iter()
-            .filter(differs)
+            .filter(drifted_attributes)
             .map(|one| one.name)
             .collect()
     }
 
-    /// Reads the object if `operation` has to name its version, and none is known.
-    async fn know_version(
+    /// Reads the object if `operation` needs an ETag and none is known.
+    async fn fetch_missing_tag(
         &self,
         exchange: &Exchange<'_>,
         operation: &Operation,
@@ -282,7 +284,7 @@ impl RestResource {
             return Ok(());
         }
         let read = match exchange.call(read, known, None).await? {
-            // The call itself tells what that means.
+            // The response to the write will show that the object is gone.
             Reply::Gone(_) => return Ok(()),
             reply => reply.accepted()?,
         };

@@ -1,4 +1,6 @@
-//! Where a response may name an object's id, documented or not. Pure, no IO.
+//! Collects the values in a response that may be an object's id ([`Evidence`]), and scores whether an object that was
+//! read by one of them is the expected object ([`Likeness`]). Creates, lists and imports use both when the id is not
+//! where the declaration expects it. No IO.
 
 use super::RestResource;
 use crate::declaration::{Attribute, Operation, Presence, Sent};
@@ -45,7 +47,8 @@ pub(super) struct Evidence {
 }
 
 impl RestResource {
-    /// `path` in the response to `operation`, which has the object at `unwraps`.
+    /// Describes the property `path` of the response to `operation` for a suggestion, and notes whether it is
+    /// undocumented. The response has the object at `unwraps`.
     pub(super) fn place(&self, operation: &Operation, unwraps: &str, path: String) -> Place {
         let mut read = self
             .declaration
@@ -61,7 +64,7 @@ impl RestResource {
         }
     }
 
-    /// No candidates yet; `None` if no path parameter identifies the object.
+    /// An empty [`Evidence`] for the object's id; `None` if no path parameter identifies the object.
     pub(super) fn evidence(&self) -> Option<Evidence> {
         let resource = self.declaration;
         let template = self
@@ -141,7 +144,8 @@ impl Evidence {
         }
     }
 
-    /// Searches a body, whose object is at `unwraps`. `root` is the weight of a plain `id` at its root.
+    /// Adds the candidates in a response body, which has the object at `unwraps`. A top-level `id` gets the rank
+    /// `root`.
     pub(super) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
         // Of a list, only a single element is sure to be the object.
         let unwraps = unwraps.split("/0").next().unwrap_or_default();
@@ -220,11 +224,12 @@ impl Evidence {
         }
     }
 
+    /// Whether `name` names this resource type, as `drink` does `kiosk_drink`.
     fn is_noun(&self, name: &str) -> bool {
         name.len() > 2 && fold(self.resource.type_name).ends_with(name)
     }
 
-    /// Some APIs call the parameter `id` and take the name.
+    /// Adds the configured names as candidates: some APIs call the parameter `id` but expect the name.
     pub(super) fn add_names(&mut self, object: &Value) {
         for name in id::alternatives() {
             let attribute = declared(self.resource.attributes, name).filter(|one| !one.sensitive);
@@ -247,14 +252,15 @@ const SHORTEST_LIMIT: usize = 4;
 pub(super) struct Likeness {
     pub same: usize,
     pub different: usize,
-    /// Those that are different, and neither respelled nor truncated.
+    /// The number of different values that are neither respelled nor truncated.
     pub unrelated: usize,
-    /// Whether a name is among them.
+    /// Whether a name attribute is unrelated.
     has_other_name: bool,
 }
 
 impl Likeness {
-    /// Booleans and defaults are left out, as many objects share them; so is the attribute `id`.
+    /// Compares the scalar arguments, except the attribute named `id`. Booleans and attributes with defaults are left
+    /// out, as many objects share them.
     pub(super) fn of(attributes: &[Attribute], id: &str, expected: &Value, found: &Value) -> Self {
         let mut likeness = Self::default();
         let arguments = attributes.iter().filter(|one| {
@@ -291,7 +297,7 @@ impl Likeness {
         likeness
     }
 
-    /// Whether the values are those of another object, and not only one that the server has replaced.
+    /// Whether the differences indicate another object, and not just a value that the server has replaced.
     pub(super) fn is_another(self) -> bool {
         self.has_other_name || self.unrelated > self.same + self.different - self.unrelated
     }

@@ -1,4 +1,5 @@
-//! Objects found among the elements of a list, by what they have.
+//! Finds an object by searching a list for the element with given values, such as `name = "Tea"`. Used for the `find`
+//! operation, and for reads of APIs that cannot return a single object.
 
 use super::RestResource;
 use super::read::Lookup;
@@ -13,19 +14,19 @@ use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// How many elements a message names.
-const NAMED: usize = 5;
+/// The most elements that an error message names.
+const MAX_NAMED: usize = 5;
 
-/// One thing that the element must have.
+/// One search criterion: the property at `pointer` must equal `value`.
 #[derive(Clone, Debug)]
-pub(super) struct Wanted<'a> {
+pub(super) struct Criterion<'a> {
     name: &'static str,
     pointer: String,
     attribute: Option<&'static Attribute>,
     value: &'a Value,
 }
 
-impl Wanted<'_> {
+impl Criterion<'_> {
     pub(super) fn is_in(&self, element: &Json) -> bool {
         let mut found = element.pointer(&self.pointer).map(Cow::Borrowed);
         if let Some(attribute) = self.attribute {
@@ -41,15 +42,15 @@ impl Wanted<'_> {
     }
 }
 
-/// What `list` must have of `known`.
+/// The search criteria of `list`, with their values from `known`.
 ///
 /// # Errors
-/// `known` does not have it.
-pub(super) fn wanted<'a>(
+/// `known` lacks one of the values.
+pub(super) fn criteria<'a>(
     attributes: &'static [Attribute],
     list: &'static Operation,
     known: &'a Value,
-) -> Result<Vec<Wanted<'a>>, Failure> {
+) -> Result<Vec<Criterion<'a>>, Failure> {
     let same = list.among.iter().map(|(property, name)| {
         let value = look_up(known, name).filter(|value| value.is_wholly_known());
         let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
@@ -61,7 +62,7 @@ pub(super) fn wanted<'a>(
                 ),
             )
         })?;
-        Ok(Wanted {
+        Ok(Criterion {
             name,
             pointer: pointer::of(property),
             attribute: declared(attributes, name),
@@ -72,7 +73,7 @@ pub(super) fn wanted<'a>(
 }
 
 impl RestResource {
-    /// The one element of `list` that has what `known` has; `None` when there is none.
+    /// The only element of `list` that matches `known`; `None` if none does.
     pub(super) async fn find(
         &self,
         exchange: &Exchange<'_>,
@@ -82,7 +83,7 @@ impl RestResource {
         Ok(self.search(exchange, list, known, None).await?.found())
     }
 
-    /// The same, ignoring the object `except`.
+    /// Like `find`, but ignores the object `except`.
     pub(super) async fn search(
         &self,
         exchange: &Exchange<'_>,
@@ -91,14 +92,14 @@ impl RestResource {
         except: Option<&Value>,
     ) -> Result<Lookup, Failure> {
         let attributes = self.declaration.attributes;
-        let wanted = wanted(attributes, list, known)?;
+        let criteria = criteria(attributes, list, known)?;
         let (mut found, mut count) = (Vec::new(), 0_usize);
         let mut elements = Elements::new(exchange, list, known, None)?;
         let mut repeated = false;
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                // What it is in is gone.
+                // The list's parent is gone.
                 Found::Gone(_) => return Ok(Lookup::NotFound),
                 Found::End if count != 1 && !repeated && elements.may_have_shifted() => {
                     elements = Elements::new(exchange, list, known, None)?;
@@ -119,17 +120,17 @@ impl RestResource {
             };
             // Several properties for one attribute are alternatives, such as an id and a name.
             let has = |name| {
-                wanted
+                criteria
                     .iter()
                     .any(|one| one.name == name && one.is_in(&element.json))
             };
-            if wanted.iter().all(|one| has(one.name)) && !except.is_some_and(is_it) {
+            if criteria.iter().all(|one| has(one.name)) && !except.is_some_and(is_it) {
                 count += 1;
                 let read = self.declaration.binding.read.as_ref();
                 if read.is_some_and(|read| std::ptr::eq(read, list)) {
                     elements.skip_probes();
                 }
-                if found.len() < NAMED {
+                if found.len() < MAX_NAMED {
                     found.push(element);
                 }
             }
@@ -137,7 +138,7 @@ impl RestResource {
         match found.as_slice() {
             [only] => {
                 let decoded = response::decode(attributes, &only.json, &only.at);
-                exchange.inspect(&only.json);
+                exchange.capture_object(&only.json);
                 Ok(Lookup::Found(decoded))
             }
             [] => match elements.unread() {
@@ -145,40 +146,40 @@ impl RestResource {
                 Some(unread) => Err(Failure::new(format!(
                     "{unread} None of the objects read has {}, so it is not known whether the \
                      object exists. Report this to the provider's maintainer.",
-                    described(exchange, &wanted)
+                    describe_criteria(exchange, &criteria)
                 ))),
             },
             several => {
                 let call = exchange.describe(&exchange.request(list, known, None)?);
-                Err(self.ambiguous(exchange, &call, (several, count), &wanted))
+                Err(self.ambiguity_failure(exchange, &call, (several, count), &criteria))
             }
         }
     }
 
-    fn ambiguous(
+    fn ambiguity_failure(
         &self,
         exchange: &Exchange<'_>,
         call: &str,
         (found, count): (&[Element], usize),
-        wanted: &[Wanted<'_>],
+        criteria: &[Criterion<'_>],
     ) -> Failure {
-        let mut named: Vec<_> = found
+        let mut describe_element: Vec<_> = found
             .iter()
-            .map(|element| self.named(exchange, element))
+            .map(|element| self.describe_element(exchange, element))
             .collect();
         if count > found.len() {
-            named.push(format!("{} more", count - found.len()));
+            describe_element.push(format!("{} more", count - found.len()));
         }
         Failure::new(format!(
             "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
              Rename or delete the duplicates in the API.",
-            described(exchange, wanted),
-            named.join("; ")
+            describe_criteria(exchange, criteria),
+            describe_element.join("; ")
         ))
     }
 
-    /// An element, by its id where it has one.
-    fn named(&self, exchange: &Exchange<'_>, element: &Element) -> String {
+    /// Describes an element for messages, by its ids if it has any.
+    fn describe_element(&self, exchange: &Exchange<'_>, element: &Element) -> String {
         let attributes = self.declaration.attributes;
         let decoded = response::decode(attributes, &element.json, &element.at);
         let ids: Vec<_> = self
@@ -196,8 +197,8 @@ impl RestResource {
     }
 }
 
-pub(super) fn described(exchange: &Exchange<'_>, wanted: &[Wanted<'_>]) -> String {
-    let texts = wanted
+pub(super) fn describe_criteria(exchange: &Exchange<'_>, criteria: &[Criterion<'_>]) -> String {
+    let texts = criteria
         .iter()
         .map(|one| format!("`{}` = {}", one.name, exchange.shown(one.value)));
     texts.collect::<Vec<_>>().join(" and ")

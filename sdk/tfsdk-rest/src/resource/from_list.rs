@@ -1,6 +1,7 @@
-//! `refresh: list`: an element of the shared list replaces the read of an object that has not changed.
+//! Implements `refresh: list`: the refreshes of one resource type share one list request, and an object whose element
+//! equals its state is not read on its own.
 //!
-//! The list never reports a change or an absence. Any other object gets its own read.
+//! The list is never trusted to show a change or an absence. In those cases the object is read as usual.
 
 use super::RestResource;
 use crate::convergence::compare_read;
@@ -29,7 +30,8 @@ impl RestResource {
         }
     }
 
-    /// The list, unless a read yields more than the object's JSON.
+    /// The list operation, if it can replace reads: not if they involve hooks, ETags or further reads, or follow an
+    /// import.
     fn list_for_reads(&self, exchange: &Exchange<'_>) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
         let is_plain = self.refreshes_from_list
@@ -50,7 +52,7 @@ impl RestResource {
         prior: &Value,
     ) -> Option<Decoded> {
         let arguments = self.without_filters(list, prior);
-        let (of_list, of_element) = self.addressing(list);
+        let (of_list, of_element) = self.key_attributes(list);
         let parent = (self.declaration.type_name, key(&of_list, &arguments)?);
         let shared = SharedList::join(exchange, parent, list, arguments);
         let key_of = |element: &Json| self.key_of(&of_element, element);
@@ -73,8 +75,8 @@ impl RestResource {
         Some(listed)
     }
 
-    /// The attributes that the list's request has, and those that an element must show to be the object.
-    fn addressing(&self, list: &Operation) -> (Vec<&'static str>, Vec<&'static str>) {
+    /// Returns the attributes that select the list, and those that identify the object among its elements.
+    fn key_attributes(&self, list: &Operation) -> (Vec<&'static str>, Vec<&'static str>) {
         let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
         let in_path = path::parameters(list.path)
             .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
@@ -113,7 +115,7 @@ impl RestResource {
 
     fn is_unchanged(&self, listed: &Decoded, prior: &Value) -> bool {
         let attributes = self.declaration.attributes;
-        let stored = self.own_part(prior, listed.value.clone());
+        let stored = self.managed_part(prior, listed.value.clone());
         let state = compare_read(attributes, &self.memory(), prior, &stored);
         listed.misfits.is_empty() && self.is_same_state(&state, prior)
     }

@@ -1,5 +1,5 @@
-//! Arguments that are only sent as headers or cookies. They may describe the request, like `From`, or select the object,
-//! like a tenant.
+//! Plans changes to arguments that are only sent as headers or cookies. Such an argument may merely describe the
+//! request, like `From`, or select another object, like a tenant; only the second needs a replacement.
 
 use super::RestResource;
 use crate::declaration::{Attribute, Operation, Plan, Resource, Sent};
@@ -10,7 +10,7 @@ use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
-fn takes(operation: &Operation, attribute: &Attribute) -> bool {
+fn has_header_for(operation: &Operation, attribute: &Attribute) -> bool {
     let mut headers = operation.headers.iter().chain(operation.cookies);
     headers.any(|(_, argument)| argument.source() == Some(attribute.name))
 }
@@ -27,13 +27,13 @@ pub(super) fn is_only_header(resource: &Resource, attribute: &Attribute) -> bool
             .binding
             .read
             .as_ref()
-            .is_some_and(|read| takes(read, attribute) && !in_query(read))
+            .is_some_and(|read| has_header_for(read, attribute) && !in_query(read))
         && !identity(resource).contains(&attribute.name)
 }
 
 impl RestResource {
     /// Withdraws a replacement for new header values if a read with them returns the same object.
-    pub(super) async fn spare_for_headers(
+    pub(super) async fn avoid_replacement_for_headers(
         &self,
         request: &ModifyPlanRequest<'_>,
         response: &mut ModifyPlanResponse,
@@ -68,7 +68,7 @@ impl RestResource {
                 }
                 Ok(())
             }
-            Err(failure) if failure.is_passing() => Err(failure.and(
+            Err(failure) if failure.is_transient() => Err(failure.and(
                 "The provider cannot check whether the new header value selects another object.",
             )),
             Ok(None) | Err(_) => Ok(()),
@@ -88,13 +88,13 @@ impl RestResource {
             binding
                 .create
                 .as_ref()
-                .is_some_and(|create| takes(create, one))
+                .is_some_and(|create| has_header_for(create, one))
                 && (one.sent, one.replaces) == (Sent::Never, false)
                 && !later
                     .iter()
                     .copied()
                     .flatten()
-                    .any(|operation| takes(operation, one))
+                    .any(|operation| has_header_for(operation, one))
                 && !prior.is_null()
                 && changed(one, plan, prior)
         });

@@ -1,4 +1,5 @@
-//! The attributes by which an object is addressed: those in the paths of its operations.
+//! Helpers for an object's *identity*: the attributes in the paths of its operations, such as `stand` and `id` in
+//! `/stands/{stand}/drinks/{id}`. Terraform's resource identity is in `identity_schema`.
 
 use super::RestResource;
 use crate::value::{look_up, put};
@@ -18,16 +19,16 @@ impl RestResource {
         item.map(|operation| operation.path)
     }
 
-    /// Attributes of the identity that `value` does not tell.
+    /// The identity attributes for which `value` has no usable value.
     pub(super) fn missing_identity(&self, value: &Value) -> Vec<&'static str> {
         let mut identity = self.identity();
         identity.retain(|name| {
-            look_up(value, name).is_none_or(|value| value.is_unknown() || tells_nothing(value))
+            look_up(value, name).is_none_or(|value| value.is_unknown() || is_unusable_id(value))
         });
         identity
     }
 
-    /// Gives `found` the values by which it was addressed. They hold, however the API spells them itself.
+    /// Copies the identity from `known` to `found`, overriding the API's spelling.
     pub(super) fn keep_identity(&self, found: &mut Value, known: &Value) {
         for name in self.identity() {
             if let Some(value) =
@@ -45,27 +46,27 @@ impl RestResource {
         })
     }
 
-    /// Attributes of the identity for which an answer has other values than they were planned to.
-    pub(super) fn other_identity(
+    /// The identity attributes whose returned value differs from the plan: name, planned value and returned value.
+    pub(super) fn differing_ids(
         &self,
         plan: &Value,
         answer: &Value,
     ) -> Vec<(&'static str, Value, Value)> {
         let differing = self.identity().into_iter().filter_map(|name| {
             let planned = look_up(plan, name).filter(|value| value.is_wholly_known())?;
-            let answered = look_up(answer, name).filter(|value| !tells_nothing(value))?;
-            let differs = !tells_nothing(planned) && planned != answered;
+            let answered = look_up(answer, name).filter(|value| !is_unusable_id(value))?;
+            let differs = !is_unusable_id(planned) && planned != answered;
             differs.then(|| (name, planned.clone(), answered.clone()))
         });
         differing.collect()
     }
 
-    /// What an answer has as ids although no path can hold it. It is taken out.
-    pub(super) fn take_useless(&self, answer: &mut Value) -> Vec<(&'static str, Value)> {
+    /// Clears the ids in `answer` that cannot be used in a path, and returns them.
+    pub(super) fn take_unusable_ids(&self, answer: &mut Value) -> Vec<(&'static str, Value)> {
         let mut taken = Vec::new();
         for name in self.identity() {
             let found = look_up(answer, name).filter(|found| !found.is_null());
-            if let Some(found) = found.filter(|found| tells_nothing(found)).cloned() {
+            if let Some(found) = found.filter(|found| is_unusable_id(found)).cloned() {
                 put(answer, name, Value::Null);
                 taken.push((name, found));
             }
@@ -74,9 +75,8 @@ impl RestResource {
     }
 }
 
-/// Whether nothing can be addressed by `value`: an empty step of a path leads to the collection, and
-/// those of dots lead away from it.
-fn tells_nothing(value: &Value) -> bool {
+/// Whether `value` cannot be a path segment: an empty one addresses the collection, and `.` or `..` another path.
+fn is_unusable_id(value: &Value) -> bool {
     value.is_null()
         || value
             .as_str()

@@ -1,10 +1,11 @@
-//! Import by a text such as `north/7`, as the resource's template says.
+//! Imports an object: parses an import ID such as `north/7` by the resource's template (`{stand}/{id}`) into the
+//! attributes that the following read needs.
 
 use super::RestResource;
 use crate::client::parameters;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Presence, Resource};
-use crate::exchange::{Exchange, fitting};
+use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::plain_text::one_line;
@@ -16,18 +17,18 @@ use tfsdk::Value;
 use tfsdk::resource::{ImportRequest, ImportResponse};
 
 impl RestResource {
-    /// Starts the state from the id. Where there is a single object any text stands for it, and
-    /// the object itself is the start, because nothing else would tell it from none.
+    /// Fills the state from the import ID or the resource identity. A singleton accepts any ID and is read at once,
+    /// because it has no id to put in the state.
     pub(super) async fn import_object(
         &self,
         request: ImportRequest<'_>,
         response: &mut ImportResponse,
     ) -> Result<(), Failure> {
         if let Some(identity) = request.identity {
-            super::named::begin(self.declaration, identity, &mut response.state);
+            super::identity_schema::copy_to_state(self.declaration, identity, &mut response.state);
             return self.provided(&mut response.state);
         }
-        let values = self.parsed(request.id)?;
+        let values = self.parse_import_id(request.id)?;
         if !values.is_empty() {
             for (name, value) in values {
                 let attributes = self.declaration.attributes;
@@ -43,7 +44,7 @@ impl RestResource {
                  `endpoint`, or create the object instead of importing it.",
             ));
         };
-        fitting(&exchange, &decoded)?;
+        check_types(&exchange, &decoded)?;
         let attributes = self.declaration.attributes;
         let found = compare(attributes, &response.state, &decoded.value, Against::State);
         response.state = found.value;
@@ -82,14 +83,14 @@ impl RestResource {
         }
     }
 
-    /// The parts of an id, which may lack those that the provider gives.
-    fn parsed(&self, id: &str) -> Result<Vec<(String, Value)>, Failure> {
+    /// Parses an import ID, which may omit the parts that the provider block supplies.
+    fn parse_import_id(&self, id: &str) -> Result<Vec<(String, Value)>, Failure> {
         let resource = self.declaration;
-        if let Some(values) = self.parsed_path(id) {
+        if let Some(values) = self.parse_as_path(id) {
             return Ok(values);
         }
         let whole = parse_any(resource, id);
-        let short = shortened(resource);
+        let short = short_template(resource);
         let parts = names_in(resource.binding.import_id).count();
         match whole {
             Err(_) if (1..parts).contains(&names_in(&short).count()) => {
@@ -100,7 +101,7 @@ impl RestResource {
     }
 
     /// The parts of an import ID that is the object's path or URL.
-    fn parsed_path(&self, id: &str) -> Option<Vec<(String, Value)>> {
+    fn parse_as_path(&self, id: &str) -> Option<Vec<(String, Value)>> {
         let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
         let evidence = self.evidence()?;
         let template = self
@@ -141,7 +142,7 @@ impl RestResource {
         let takes_either = ["_or_", "-or-", "Or"]
             .iter()
             .any(|word| id.parameter.contains(word));
-        if !takes_either && self.parsed_path(request.id).is_none() {
+        if !takes_either && self.parse_as_path(request.id).is_none() {
             return Ok(());
         }
         let exchange = self.exchange(self.client()?, request.context, Known::nothing());
@@ -163,7 +164,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// What neither an id nor an identity tells, from the provider.
+    /// Fills in the attributes that come from the provider block, where the import has not set them.
     fn provided(&self, state: &mut Value) -> Result<(), Failure> {
         let from = self.declaration.binding.from_provider;
         if from.is_empty() {
@@ -195,11 +196,11 @@ fn parse_any(resource: &Resource, id: &str) -> Result<Vec<(String, Value)>, Fail
     let fitting = templates
         .iter()
         .find_map(|template| parse_template(resource, template, id).ok());
-    fitting.ok_or_else(|| wrong_form(&templates.join(" or "), id))
+    fitting.ok_or_else(|| wrong_format(&templates.join(" or "), id))
 }
 
-/// The template of ids without what the provider gives.
-fn shortened(resource: &Resource) -> String {
+/// The import ID template without the parts that the provider block supplies.
+fn short_template(resource: &Resource) -> String {
     let binding = resource.binding;
     let mut short = String::new();
     let mut rest = binding.import_id;
@@ -216,7 +217,7 @@ fn shortened(resource: &Resource) -> String {
     short
 }
 
-/// The values of the attributes in the template, if there is one.
+/// Parses `id` by `template` into attribute names and values. An empty template gives none.
 pub(crate) fn parse_template(
     resource: &Resource,
     template: &str,
@@ -228,21 +229,21 @@ pub(crate) fn parse_template(
     while let Some((before, name, after)) = next_parameter(template_rest) {
         rest = rest
             .strip_prefix(before)
-            .ok_or_else(|| wrong_form(template, id))?;
+            .ok_or_else(|| wrong_format(template, id))?;
         let separator = after.find('{').map_or(after, |next| &after[..next]);
         let text = if separator.is_empty() && after.is_empty() {
             std::mem::take(&mut rest)
         } else {
-            // A separator that stands in for itself: the last attribute alone may contain it.
+            // Separators are not escaped, so only the last attribute may contain one.
             let (text, _) = rest
                 .split_once(separator)
                 .filter(|_| !separator.is_empty())
-                .ok_or_else(|| wrong_form(template, id))?;
+                .ok_or_else(|| wrong_format(template, id))?;
             rest = &rest[text.len()..];
             text
         };
         if text.is_empty() {
-            return Err(wrong_form(template, id));
+            return Err(wrong_format(template, id));
         }
         let value = typed(declared(resource.attributes, name), name, text).map_err(|failure| {
             Failure::new(format!(
@@ -254,7 +255,7 @@ pub(crate) fn parse_template(
         template_rest = after;
     }
     if !template.is_empty() && rest != template_rest {
-        return Err(wrong_form(template, id));
+        return Err(wrong_format(template, id));
     }
     Ok(values)
 }
@@ -263,7 +264,7 @@ fn placeholders(template: &str) -> String {
     template.replace('{', "<").replace('}', ">")
 }
 
-fn wrong_form(template: &str, id: &str) -> Failure {
+fn wrong_format(template: &str, id: &str) -> Failure {
     let form = placeholders(template);
     Failure::new(format!(
         "The import ID must have the format {form}, with a value for each part, but is \"{}\".",
@@ -282,7 +283,10 @@ mod tests {
     static SWAPPED: Binding = Binding::new().import_id("{id}/{stand}");
     static SINGLE: Binding = Binding::new();
 
-    fn parsed(binding: &'static Binding, id: &str) -> Result<Vec<(String, Value)>, String> {
+    fn parse_import_id(
+        binding: &'static Binding,
+        id: &str,
+    ) -> Result<Vec<(String, Value)>, String> {
         let resource = Resource::new("kiosk_drink", ATTRIBUTES, binding);
         parse_template(&resource, binding.import_id, id).map_err(|failure| failure.to_string())
     }
@@ -290,13 +294,13 @@ mod tests {
     #[test]
     fn parts_are_typed() {
         assert_eq!(
-            parsed(&NESTED, "north/7").unwrap(),
+            parse_import_id(&NESTED, "north/7").unwrap(),
             [
                 ("stand".to_owned(), Value::string("north")),
                 ("id".to_owned(), Value::from(7))
             ]
         );
-        let big = parsed(&NESTED, "n/18446744073709551616").unwrap();
+        let big = parse_import_id(&NESTED, "n/18446744073709551616").unwrap();
         assert_eq!(
             big[1].1,
             Value::Number(Number::parse("18446744073709551616").unwrap())
@@ -310,7 +314,7 @@ mod tests {
             let from = if from { HOLDER } else { &[] };
             let binding = Box::leak(Box::new(Binding::new().import_id(template)));
             binding.from_provider = from;
-            shortened(&Resource::new("kiosk_drink", ATTRIBUTES, binding))
+            short_template(&Resource::new("kiosk_drink", ATTRIBUTES, binding))
         };
         assert_eq!(short("{stand}/{id}", true), "{id}");
         assert_eq!(short("{id}/{stand}", true), "{id}");
@@ -322,7 +326,7 @@ mod tests {
     #[test]
     fn the_last_part_may_contain_the_separator() {
         assert_eq!(
-            parsed(&SWAPPED, "7/north/east").unwrap(),
+            parse_import_id(&SWAPPED, "7/north/east").unwrap(),
             [
                 ("id".to_owned(), Value::from(7)),
                 ("stand".to_owned(), Value::string("north/east"))
@@ -333,21 +337,21 @@ mod tests {
     #[test]
     fn mistakes_are_explained() {
         for id in ["", "north", "north/", "/7"] {
-            let failure = parsed(&NESTED, id).unwrap_err();
+            let failure = parse_import_id(&NESTED, id).unwrap_err();
             assert!(failure.contains("<stand>/<id>"), "{id}: {failure}");
         }
         assert!(
-            parsed(&NESTED, "north/x")
+            parse_import_id(&NESTED, "north/x")
                 .unwrap_err()
                 .contains("`id` must be a number")
         );
         assert!(
-            parsed(&NESTED, "a/b/7")
+            parse_import_id(&NESTED, "a/b/7")
                 .unwrap_err()
                 .contains("`id` must be a number")
         );
         assert!(
-            parsed(&NESTED, "n/1.5")
+            parse_import_id(&NESTED, "n/1.5")
                 .unwrap_err()
                 .contains("must be a number")
         );
@@ -355,6 +359,6 @@ mod tests {
 
     #[test]
     fn a_single_object_takes_any_text() {
-        assert_eq!(parsed(&SINGLE, "settings").unwrap(), []);
+        assert_eq!(parse_import_id(&SINGLE, "settings").unwrap(), []);
     }
 }

@@ -1,4 +1,5 @@
-//! The list of a resource as evidence: whether it has an object, and which of its objects have given values.
+//! Reads all pages of a resource's list (a *walk*) to check whether it contains an object, or to find the objects with
+//! given values. Refreshes, creates and deletes use this when a single read is inconclusive.
 
 use super::RestResource;
 use super::evidence::Likeness;
@@ -12,6 +13,7 @@ use crate::wire::response;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
+/// Whether the list contains an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listed {
     Yes,
@@ -68,7 +70,8 @@ impl RestResource {
             .chain(provided)
     }
 
-    /// Whether the list has the object that `known` identifies. It is no evidence beside a read that is that list.
+    /// Whether the list has the object that `known` identifies. `Unknown` if the resource's read is itself a search of
+    /// the list.
     pub(super) async fn listed(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
         self.walk_list(exchange, known, &mut None, |_| {}).await.0
     }
@@ -83,7 +86,8 @@ impl RestResource {
         Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
     }
 
-    /// Also returns how far the walk has come. `found` gets the object's element, and `see` each id.
+    /// Like `listed`, and also returns how much of the list was read. Stores the object's element in `found`, and calls
+    /// `see` with each id.
     pub(super) async fn walk_list(
         &self,
         exchange: &Exchange<'_>,
@@ -122,7 +126,7 @@ impl RestResource {
         }
     }
 
-    /// The listed objects whose likeness to the configured values of `expected` `fits`, with their whole identity.
+    /// The listed objects for which `fits` accepts the comparison with `expected`, with their parents' ids filled in.
     pub(super) async fn look_alikes(
         &self,
         exchange: &Exchange<'_>,
@@ -156,7 +160,7 @@ impl RestResource {
         found
     }
 
-    /// Visits objects while `goes_on`.
+    /// Calls `goes_on` with each listed object, until it returns false.
     async fn each_listed(
         &self,
         exchange: &Exchange<'_>,

@@ -1,4 +1,5 @@
-//! Two instances that end up with one object, and two objects that have had one id. Neither may lead to a delete.
+//! Prevents two wrong deletes: of an object that another resource instance has taken over (`create_before_destroy` with
+//! an adopting create), and of a new object to which the server has given a deleted object's id.
 
 use super::RestResource;
 use super::evidence::Likeness;
@@ -13,8 +14,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// The times of the creates whose objects this process has found. A refresh cannot store that, and a process that serves
-/// many runs, as in `gen test`, would wait for each deleted object as if its reads lagged.
+/// The creation times of the objects that this process has since read. A refresh cannot store that, and a process that
+/// serves many runs, as in `gen test`, would wait for each deleted object as if its reads lagged.
 fn found() -> MutexGuard<'static, BTreeSet<u64>> {
     static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
     FOUND.lock().unwrap_or_else(PoisonError::into_inner)
@@ -99,7 +100,7 @@ impl RestResource {
                 format!(
                     "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
                      resource was removed from the state. If it is the same object, import it before you apply.",
-                    self.told(exchange, prior)
+                    self.shown_ids(exchange, prior)
                 ),
             );
         }

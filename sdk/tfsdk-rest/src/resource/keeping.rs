@@ -1,4 +1,5 @@
-//! Keeps the members of an object that a replacing body would erase: reads them first, and sends them back.
+//! Preserves the properties that Terraform does not manage when a write replaces the whole object, as `PUT` does: reads
+//! them first and sends them back. Warns of those that were lost anyway.
 
 use super::RestResource;
 use crate::declaration::{Body, Kind, Operation};
@@ -11,7 +12,8 @@ use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Gives `exchange` the members to send back, if `write` could erase any. Returns the object if it was read.
+    /// Reads the object and stores the properties to send back in `exchange`, if `write` could erase any. Returns the
+    /// object if it was read.
     pub(super) async fn read_before_write(
         &self,
         exchange: &Exchange<'_>,
@@ -84,7 +86,7 @@ impl RestResource {
         }
     }
 
-    /// Names the members that the write could not send back, and that the object has lost.
+    /// Warns of the properties that the write could not send back, and that the object has lost.
     pub(super) async fn warn_of_erased(
         &self,
         exchange: &Exchange<'_>,
@@ -102,7 +104,7 @@ impl RestResource {
             let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
                 let after = now.iter().find(|one| one.pointer == before.pointer);
-                // What the server refuses in a request, it derives.
+                // The server computes a property that it rejects in requests.
                 let is_derived = rejected.contains(&before.pointer) && after.is_some();
                 !is_derived
                     && is_erased(
@@ -128,7 +130,8 @@ impl RestResource {
     }
 }
 
-/// Counters, times, tags and values that are derived from an argument change with every write.
+/// Whether a changed property was reset by the write. Counters, times, ETags and values derived from an argument change
+/// with every write, and do not count.
 fn is_erased(before: &Kept, after: &Json, is_derived: bool) -> bool {
     let is_unset = |json| is_zero(&decode_quietly(&Kind::Dynamic, json));
     match (&before.value, after) {

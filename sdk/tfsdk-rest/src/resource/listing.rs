@@ -1,4 +1,4 @@
-//! Listing the objects that exist, for `list` blocks and imports of many.
+//! Implements the list resource of a resource type, which `terraform query` uses for `list` blocks and bulk imports.
 
 use super::RestResource;
 use super::default_values::Split;
@@ -8,7 +8,7 @@ use crate::client::{Client, parameters};
 use crate::convergence::{Against, compare};
 use crate::declaration::{self, Attribute, Extensions, Operation};
 use crate::exchange::elements::{Element, Elements, Found};
-use crate::exchange::{Exchange, fitting};
+use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::schema::{self, Sets, timeouts};
@@ -25,7 +25,7 @@ use tfsdk::schema::{Presence, Schema};
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::id;
 
-/// Lists the objects of one kind.
+/// The list resource type of one managed resource type.
 #[derive(Clone, Copy, Debug)]
 pub struct RestListResourceType {
     declaration: &'static declaration::Resource,
@@ -34,7 +34,7 @@ pub struct RestListResourceType {
 }
 
 impl RestListResourceType {
-    /// What lists the objects that `declaration` describes, if something does.
+    /// `None` if the resource has no list operation or no identity.
     pub fn new(declaration: &'static declaration::Resource) -> Option<Self> {
         let list = declaration.binding.list.as_ref()?;
         let bound = declaration.binding.path_parameters;
@@ -44,7 +44,7 @@ impl RestListResourceType {
         if parents.any(|name| name.contains('.')) {
             return None;
         }
-        super::named::schema(declaration).map(|_| Self {
+        super::identity_schema::schema(declaration).map(|_| Self {
             declaration,
             list,
             extensions: Extensions::new(),
@@ -57,7 +57,7 @@ impl ListResourceType<Client> for RestListResourceType {
         self.declaration.type_name
     }
 
-    /// Parents of the objects, and what is asked of them.
+    /// The arguments of the `list` block: the path parameters and the query filters of the list operation.
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
         let parents = path::parameters(self.list.path).filter_map(|parameter| {
@@ -144,7 +144,7 @@ impl RestListResource {
         let known = Known::nothing().config(request.config);
         let exchange = resource.exchange(client, request.context, known);
         let mut elements = Elements::new(&exchange, self.list, request.config, None)?;
-        let mut unsound = None;
+        let mut first_failure = None;
         let mut wanted = request.limit;
         while wanted != Some(0) {
             let element = match elements.next().await? {
@@ -160,9 +160,9 @@ impl RestListResource {
             let item = match self.item(&exchange, &request, &element).await {
                 Ok(Some(item)) => item,
                 Ok(None) => continue,
-                // An error ends the list for Terraform, so it comes after the elements that are sound.
+                // An error ends the list for Terraform, so it is reported after the valid elements.
                 Err(failure) if !request.include_resource => {
-                    unsound.get_or_insert(failure);
+                    first_failure.get_or_insert(failure);
                     continue;
                 }
                 Err(failure) => return Err(failure),
@@ -177,7 +177,7 @@ impl RestListResource {
             diagnostics.warning("Incomplete list", unread);
             let _ = results.report(diagnostics).await;
         }
-        unsound.map_or(Ok(()), Err)
+        first_failure.map_or(Ok(()), Err)
     }
 
     /// Finds the id of an element that has it in a link or an undocumented property.
@@ -208,7 +208,7 @@ impl RestListResource {
         }
     }
 
-    /// An element as Terraform wants it; `None` when the object is gone meanwhile.
+    /// Converts an element to a result; `None` if the object is excluded or has been deleted meanwhile.
     async fn item(
         &self,
         exchange: &Exchange<'_>,
@@ -226,24 +226,24 @@ impl RestListResource {
         }
         let names = identity(declaration);
         let mut decoded = decode(attributes, &element.json, &element.at);
-        fitting(exchange, &decoded)?;
-        // Elements need not repeat by what they were asked.
+        check_types(exchange, &decoded)?;
+        // Elements may omit the parent ids that the request contained.
         fill(&mut decoded.value, &names, request.config);
         self.complete_id(exchange, element, &mut decoded.value)
             .await;
-        let mut state = stored(attributes, &names, &decoded.value);
+        let mut state = state_from(attributes, &names, &decoded.value);
         if request.include_resource && !decoded.lacks.is_empty() {
             let Some(mut whole) = self.resource.fetch(exchange, &state).await? else {
                 return Ok(None);
             };
-            fitting(exchange, &whole)?;
+            check_types(exchange, &whole)?;
             fill(&mut whole.value, &names, &state);
-            state = stored(attributes, &names, &whole.value);
+            state = state_from(attributes, &names, &whole.value);
         }
         if let Some(limits) = timeouts::given(declaration, &Value::Null) {
             timeouts::keep(&mut state, limits);
         }
-        let identity = super::named::of_state(declaration, &state);
+        let identity = super::identity_schema::of_state(declaration, &state);
         if identity.is_null() {
             return Err(Failure::new(format!(
                 "A listed object lacks part of its identity ({}). Report this to the provider's \
@@ -274,19 +274,19 @@ impl RestListResource {
     }
 }
 
-/// The attribute at the root of an object.
+/// The top-level attribute called `name`.
 fn named(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
     attributes.iter().find(|attribute| attribute.name == name)
 }
 
-/// What a read would store of `answer` where nothing but the identity was known.
-fn stored(attributes: &'static [Attribute], names: &[&'static str], answer: &Value) -> Value {
+/// The state that a read would store for `answer` if only the identity were known.
+fn state_from(attributes: &'static [Attribute], names: &[&'static str], answer: &Value) -> Value {
     let mut known = nothing(attributes);
     fill(&mut known, names, answer);
     compare(attributes, &known, answer, Against::State).value
 }
 
-/// All kinds of which the objects can be listed.
+/// The list resource types of all resources that can be listed.
 pub(crate) fn types(
     resources: &'static [&'static declaration::Resource],
     extensions: &Extensions,

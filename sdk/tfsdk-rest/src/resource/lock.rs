@@ -63,13 +63,13 @@ impl RestResource {
     }
 }
 
-/// The template with the values of its attributes. What is not known yet is nobody else's either.
+/// Fills in the lock key template, such as `stand/{stand}`. An unknown value is empty.
 fn key(template: &str, object: &Value) -> String {
     let mut key = String::new();
     let mut rest = template;
     while let Some((before, name, after)) = next_parameter(rest) {
         key.push_str(before);
-        // No value looks like a part of the template.
+        // Escaping keeps a value from looking like a part of the template.
         let value = look_up(object, name).and_then(argument).unwrap_or_default();
         key.push_str(&value.replace('%', "%25").replace('/', "%2F"));
         rest = after;

@@ -1,10 +1,11 @@
-//! Sets whose elements are added and removed by one request each.
+//! Updates sets whose elements are added and removed by one request each, such as a team's members with `PUT` and
+//! `DELETE /teams/{id}/members/{user}`.
 
 use super::RestResource;
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Exchange, Refusal, Reply, fitting};
+use crate::exchange::{Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::value::{changed, collection, elements, identifying, member, put};
 use crate::wire::request::{Content, Phase, parameter_attribute, path};
@@ -19,7 +20,7 @@ pub(super) enum Edit {
 }
 
 impl Edit {
-    /// What follows the attribute's name in a placeholder for the element.
+    /// The suffix of the placeholder for the element, as in `{members.added}`.
     fn placeholder(self) -> &'static str {
         match self {
             Self::Add => "added",
@@ -43,7 +44,7 @@ impl Edit {
     }
 }
 
-/// The elements that each set has on the server so far, as far as they belong in the state.
+/// For each set to change, the managed elements that the server has so far.
 #[derive(Debug)]
 pub(super) struct Applied(Vec<(&'static Attribute, Value)>);
 
@@ -52,7 +53,7 @@ impl Applied {
         !self.0.is_empty()
     }
 
-    /// After a failure, the state has the changes that succeeded and no others.
+    /// Writes the sets to `state`, so that after a failure it has only the changes that succeeded.
     pub(super) fn keep_in(self, state: &mut Value) {
         for (attribute, value) in self.0 {
             put(state, attribute.name, value);
@@ -159,13 +160,13 @@ impl RestResource {
             return Ok(false);
         }
         // The main request may have added elements, such as the creator.
-        let stored = self.find_made(exchange, known).await?.ok_or_else(|| {
+        let stored = self.fetch_new(exchange, known).await?.ok_or_else(|| {
             Failure::new(
                 "The API reports that the object does not exist, so its members were not \
                  changed. Plan and apply again to recreate it.",
             )
         })?;
-        fitting(exchange, &stored)?;
+        check_types(exchange, &stored)?;
         if content.phase == Phase::Update {
             let sets = applied.0.iter().map(|(attribute, _)| *attribute);
             self.mark_contested(exchange, sets, content.prior, stored.value.clone());
@@ -227,7 +228,7 @@ impl RestResource {
                 (Edit::Add, Reply::Refused(_, Refusal::Conflict)) if exchange.is_doubtful() => {
                     return Ok(());
                 }
-                (_, reply) => reply.carried_out()?,
+                (_, reply) => reply.accepted_write()?,
             };
             let underway = self.underway(step, exchange, &accepted, known);
             let waited = self.wait_for_operations(exchange, &underway).await;

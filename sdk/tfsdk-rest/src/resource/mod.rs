@@ -1,4 +1,20 @@
-//! A managed resource: the life of one kind of object behind the API.
+//! Implements Terraform's RPCs for a managed resource (plan, create, read, update, delete, import) from its static
+//! declaration. `layout` and `default_values` wrap [`RestResource`], so that the other modules see only declared
+//! attributes. The *memory* is the part of the private state that records how the server rewrites values (see
+//! `convergence`).
+//!
+//! | Guarantee | Where |
+//! | --- | --- |
+//! | A create takes over no other object, and verifies its id | `create`, `evidence` |
+//! | An object leaves the state only on evidence that it is gone | `absence`, `in_list` |
+//! | A deleted object that is still readable is waited for | `waiting::lingering` |
+//! | No delete hits the object of another instance | `instances` |
+//! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
+//! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
+//! | A shared list never reports a change or an absence | `from_list` |
+//! | The memory learns only about values that a write has sent | `update::carried` |
+//! | A state from another branch is upgraded or refused | `other_history` |
+//! | A value that was not stored is sent again once, or reported | `settle`, `update::repair` |
 
 mod absence;
 mod create;
@@ -13,6 +29,7 @@ mod find;
 mod from_list;
 mod headers;
 mod identity;
+mod identity_schema;
 mod import;
 mod in_list;
 mod instances;
@@ -22,7 +39,6 @@ pub(crate) mod listing;
 mod lock;
 mod members;
 mod moved;
-mod named;
 mod occupant;
 mod other_history;
 mod owned;
@@ -117,7 +133,7 @@ impl ResourceType<Client> for RestResourceType {
     }
 
     fn identity_schema(&self) -> Option<IdentitySchema> {
-        named::schema(self.declaration)
+        identity_schema::schema(self.declaration)
     }
 
     fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
@@ -160,16 +176,16 @@ impl RestResource {
         })
     }
 
-    /// Keeps the identity as it was where the state does not tell another.
-    fn identify(&self, state: &Value, identity: &mut Value) {
-        let told = named::of_state(self.declaration, state);
-        if !told.is_null() {
-            *identity = told;
+    /// Sets the resource identity from `state`, unless the state lacks its values.
+    fn update_identity(&self, state: &Value, identity: &mut Value) {
+        let current = identity_schema::of_state(self.declaration, state);
+        if !current.is_null() {
+            *identity = current;
         }
     }
 
-    /// Moves values that no configuration should have from the state into the memory: after an import, or in the first
-    /// read of the state of a `predecessor`.
+    /// Moves values that nobody would configure from the state into the memory, so that they cause no diff. Runs after
+    /// an import, and in the first read of a state that another provider wrote (`predecessor`).
     fn hide_inherited(&self, predecessor: Option<&Value>, state: &mut Value) {
         let (resource, mut record) = (self.declaration, self.private.get());
         if record.memory.is_imported() {
@@ -186,7 +202,7 @@ impl RestResource {
         }
     }
 
-    /// `Cannot create kiosk_drink`
+    /// The summary of a diagnostic, such as `Cannot create kiosk_drink`.
     fn cannot(&self, verb: &str) -> String {
         format!("Cannot {verb} {}", self.declaration.type_name)
     }
@@ -203,7 +219,7 @@ impl Resource for RestResource {
             false => Record::load(&response.private),
         };
         if response.plan.is_null()
-            && let Err(failure) = self.may_be_destroyed(request.prior)
+            && let Err(failure) = self.check_destroy_allowed(request.prior)
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
@@ -216,7 +232,7 @@ impl Resource for RestResource {
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
-        versions::count(self.declaration, &record.write_only, &request, response);
+        versions::plan_increments(self.declaration, &record.write_only, &request, response);
         let attributes = self.declaration.attributes;
         variants::drop_other_variants(attributes, request.config, &mut response.plan);
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
@@ -259,7 +275,7 @@ impl Resource for RestResource {
             if let Some(client) = self.client.as_deref().filter(|_| !state.is_null()) {
                 self.note_created(client, state);
             }
-            response.identity = named::of_state(self.declaration, state);
+            response.identity = identity_schema::of_state(self.declaration, state);
         }
     }
 
@@ -305,7 +321,7 @@ impl Resource for RestResource {
             timeouts::keep(state, limits);
         }
         if let Some(state) = response.state.as_ref() {
-            self.identify(state, &mut response.identity);
+            self.update_identity(state, &mut response.identity);
         }
     }
 
@@ -331,7 +347,7 @@ impl Resource for RestResource {
         if let Some(limits) = limits {
             timeouts::keep(&mut response.state, limits);
         }
-        self.identify(&response.state, &mut response.identity);
+        self.update_identity(&response.state, &mut response.identity);
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
@@ -400,6 +416,6 @@ impl Resource for RestResource {
         if let Some(limits) = timeouts::given(self.declaration, &Value::Null) {
             timeouts::keep(&mut response.state, limits);
         }
-        self.identify(&response.state, &mut response.identity);
+        self.update_identity(&response.state, &mut response.identity);
     }
 }

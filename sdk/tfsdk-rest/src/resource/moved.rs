@@ -1,4 +1,4 @@
-//! Updates after which the object has another id.
+//! Finds an object again after an update has changed its id, as renaming does when the id is a slug of the name.
 
 use super::RestResource;
 use super::evidence::Likeness;
@@ -77,17 +77,16 @@ impl RestResource {
         None
     }
 
-    /// Makes sure that the object which has just been changed is found where the plan says that it
-    /// stays, if the answer says that it is elsewhere. If it is not, the state gets its new id, because
-    /// reading by the other would take it for gone.
-    pub(super) async fn settle_moved(
+    /// Handles an update response whose ids differ from the plan. Unless the planned ids still find the object, stores
+    /// the new ids and fails, because the next refresh would take the object for deleted.
+    pub(super) async fn check_changed_ids(
         &self,
         exchange: &Exchange<'_>,
         plan: &Value,
         answer: &Value,
         state: &mut Value,
     ) -> Result<(), Failure> {
-        let other = self.other_identity(plan, answer);
+        let other = self.differing_ids(plan, answer);
         if other.is_empty() || self.declaration.binding.read.is_none() {
             return Ok(());
         }

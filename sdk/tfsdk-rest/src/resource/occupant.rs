@@ -1,4 +1,5 @@
-//! Whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
+//! Checks whether an id is in use, before a create and after a delete. A successful read is not enough: some APIs
+//! return a placeholder for any id.
 
 use super::RestResource;
 use crate::declaration::Validator;
@@ -73,6 +74,7 @@ impl RestResource {
         matches!(values[..], [Value::List(all) | Value::Set(all)] if all.is_empty())
     }
 
+    /// Whether the API also returns an object for a made-up id.
     pub(super) async fn finds_any_id(&self, exchange: &Exchange<'_>, known: &Value) -> bool {
         let Some(name) = self.identity().pop() else {
             return false;

@@ -1,5 +1,5 @@
-//! Lists, sets and maps of which only the configured elements are Terraform's: the others are not
-//! seen on reads, and sent back as they are on writes.
+//! Handles collections that Terraform shares with others (`owns_listed`, and maps with system keys). Only the
+//! configured elements are managed. The *foreign* ones are hidden on reads, and sent back unchanged on writes.
 
 use super::{RestResource, system_keys};
 use crate::declaration::{Attribute, Body, Kind, Operation};
@@ -10,15 +10,15 @@ use crate::wire::request::{Content, Phase, carries, kind, sent_unchanged};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// The plan and the prior state of an update with what is not Terraform's in both.
-pub(super) struct Completed {
+/// The plan and the prior state of an update, both with the foreign elements added.
+pub(super) struct WithForeign {
     pub plan: Value,
     pub prior: Value,
 }
 
 impl RestResource {
-    /// With their addresses, which may lead into objects.
-    fn owned(&self) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
+    /// The shared collections with their dotted addresses.
+    fn shared_collections(&self) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
         let (attributes, listed) = (
             self.declaration.attributes,
             self.declaration.binding.owns_listed,
@@ -28,7 +28,7 @@ impl RestResource {
         names.filter_map(move |name| Some((name, declared(attributes, name)?)))
     }
 
-    /// What `stored` has of Terraform's and of others, at the address `name`.
+    /// Splits the collection `stored` into its managed and its foreign elements.
     fn split(
         &self,
         (name, attribute): (&str, &Attribute),
@@ -36,14 +36,14 @@ impl RestResource {
         stored: &Value,
     ) -> (Value, Value) {
         match self.declaration.binding.owns_listed.contains(&name) {
-            true => parted(attribute, known, stored),
+            true => partition_elements(attribute, known, stored),
             false => system_keys::split(known, stored),
         }
     }
 
-    /// Takes out of an answer what is not Terraform's.
+    /// Removes the foreign elements from `answer`, an object that was read.
     pub(super) fn take_foreign(&self, expected: &Value, answer: &mut Value) {
-        for (name, attribute) in self.owned() {
+        for (name, attribute) in self.shared_collections() {
             let own = self
                 .split((name, attribute), &[at(expected, name)], at(answer, name))
                 .0;
@@ -51,18 +51,18 @@ impl RestResource {
         }
     }
 
-    /// What an update has to send back is read first; `None` where it sends nothing of the kind, or
-    /// the object is gone.
-    pub(super) async fn completed(
+    /// Reads the foreign elements that the update must send back; `None` if it sends no shared collection, or the
+    /// object is gone.
+    pub(super) async fn with_foreign(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
         arguments: &Value,
         content: Content<'_>,
-    ) -> Result<Option<Completed>, Failure> {
+    ) -> Result<Option<WithForeign>, Failure> {
         let partial = matches!(kind(update), Body::Changed | Body::JsonPatch);
         let attributes = self.declaration.attributes;
-        // What is around it travels as a whole.
+        // A nested collection is sent whenever its top-level attribute is.
         let is_sent = |outer: &Attribute| {
             carries(update, outer, Phase::Update)
                 && (!partial
@@ -75,7 +75,7 @@ impl RestResource {
         };
         let outermost = |name: &str| declared(attributes, name.split('.').next()?);
         let due: Vec<_> = self
-            .owned()
+            .shared_collections()
             .filter(|(name, _)| outermost(name).is_some_and(is_sent))
             .collect();
         if due.is_empty() {
@@ -90,7 +90,7 @@ impl RestResource {
         let Some(current) = found else {
             return Ok(None);
         };
-        let mut completed = Completed {
+        let mut completed = WithForeign {
             plan: content.plan.clone(),
             prior: content.prior.clone(),
         };
@@ -110,8 +110,8 @@ impl RestResource {
     }
 }
 
-/// What an answer has of Terraform's, as `known` has it, and what it has of others.
-fn parted(attribute: &Attribute, known: &[&Value], answered: &Value) -> (Value, Value) {
+/// Splits `answered` into the elements that one of `known` has, and the rest.
+fn partition_elements(attribute: &Attribute, known: &[&Value], answered: &Value) -> (Value, Value) {
     match (attribute.kind, answered) {
         (Kind::Map(_), Value::Map(members)) => {
             let is_own = |name: &String| {
@@ -122,19 +122,22 @@ fn parted(attribute: &Attribute, known: &[&Value], answered: &Value) -> (Value, 
                 .clone()
                 .into_iter()
                 .partition(|(name, _)| is_own(name));
-            (value_of(known, Value::Map(own)), Value::Map(foreign))
+            (
+                unless_unconfigured(known, Value::Map(own)),
+                Value::Map(foreign),
+            )
         }
         (Kind::List(element), Value::List(all)) | (Kind::Set(element), Value::Set(all)) => {
             let (own, foreign) = elements_of(attribute, element, known, all);
             let [own, foreign] = [own, foreign].map(|part| collection(&attribute.kind, part));
-            (value_of(known, own), foreign)
+            (unless_unconfigured(known, own), foreign)
         }
         (_, answered) => (answered.clone(), Value::Null),
     }
 }
 
-/// Where nothing is configured, nothing is Terraform's.
-fn value_of(known: &[&Value], own: Value) -> Value {
+/// Null if the collection is not configured, else `own`.
+fn unless_unconfigured(known: &[&Value], own: Value) -> Value {
     match known.iter().all(|value| value.is_null()) {
         true => Value::Null,
         false => own,
@@ -157,7 +160,7 @@ fn elements_of(
     all.partition(|value| own.contains(&sign(value)))
 }
 
-/// `own` and behind it `foreign`.
+/// Appends `foreign` to `own`.
 fn joined(own: Value, foreign: &Value) -> Value {
     match (own, foreign) {
         (Value::Null, Value::List(elements) | Value::Set(elements)) if elements.is_empty() => {

@@ -1,8 +1,9 @@
-//! The plan of a change to an existing object: corrections from its private state, and warnings.
+//! Adjusts the plan for an existing object with what earlier writes have recorded in its private state (the *memory*),
+//! and warns of replacements, resets and values that the API did not store.
 
 use super::{RestResource, replacement};
 use crate::convergence::observations::Case;
-use crate::convergence::{Memory, is_unchanged_import, plan, resets, substitutes};
+use crate::convergence::{Memory, is_unchanged_import, plan, substitutes, unconfigured_changes};
 use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
 use crate::value::plain_text::one_line;
@@ -20,7 +21,7 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let (attributes, memory) = (self.declaration.attributes, &record.memory);
         let objects = [request.config, request.prior];
-        replacement::spare_unchanged(self.declaration, record, request, response);
+        replacement::drop_needless(self.declaration, record, request, response);
         plan::reset_removed(attributes, memory, objects, &mut response.plan);
         for name in plan::removed_create_only(attributes, memory, objects) {
             put(&mut response.plan, name, Value::unknown());
@@ -35,7 +36,7 @@ impl RestResource {
         plan::predict_computed(self.declaration, objects, &mut response.plan);
         if !response.requires_replace.is_empty() {
             self.private.get().clone_from(record);
-            Box::pin(self.spare_for_headers(request, response)).await?;
+            Box::pin(self.avoid_replacement_for_headers(request, response)).await?;
         }
         if !response.requires_replace.is_empty() {
             self.warn_of_unused_updates(response);
@@ -64,6 +65,7 @@ impl RestResource {
         );
     }
 
+    /// Warns of each create-only argument for which the server stored another value (a *substitute*).
     fn warn_of_substitutes(
         &self,
         memory: &Memory,
@@ -116,7 +118,11 @@ impl RestResource {
         if !memory.is_imported() {
             return;
         }
-        let names = Vec::from_iter(resets(self.declaration.attributes, objects, &response.plan));
+        let names = Vec::from_iter(unconfigured_changes(
+            self.declaration.attributes,
+            objects,
+            &response.plan,
+        ));
         if !names.is_empty() {
             response.diagnostics.warning(
                 "The plan resets values of an imported object",

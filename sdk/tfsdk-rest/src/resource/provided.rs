@@ -1,5 +1,5 @@
-//! What a resource leaves to the provider block: planned with the provider's value, and replaced when
-//! that is another one.
+//! Plans the attributes that default to an argument of the provider block, such as `project`. A change of the
+//! provider's value replaces the object.
 
 use super::RestResource;
 use crate::failure::Failure;
@@ -8,7 +8,8 @@ use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
-    /// Plans the provider's values. Where the provider has none any more, an object stays where it is.
+    /// Plans the provider's value for each such attribute that is not configured. If the provider no longer has one,
+    /// the prior value stays.
     pub(super) fn plan_provided(
         &self,
         request: &ModifyPlanRequest<'_>,
@@ -34,7 +35,7 @@ impl RestResource {
                 (true, false) => continue,
                 (false, _) => {}
             }
-            // Nobody knows whether it has to move, so that is left to the next plan.
+            // It is not known yet whether the object must be replaced, so the next plan decides.
             if value.is_unknown() && !prior.is_null() {
                 continue;
             }

@@ -1,14 +1,15 @@
-//! Reading an object.
+//! Reads an object from the API: `refresh` implements the read RPC, and the `fetch` functions serve all other RPCs. An
+//! object may need *further reads* after the main one, for attributes that have an endpoint of their own.
 
 use super::RestResource;
 use super::absence::Existence;
 use crate::convergence::{compare_read, order, substitutes};
 use crate::declaration::Method;
-use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
+use crate::exchange::{Exchange, Reply, check_types, further_reads, warn_of_misfits};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{at, nothing, projection};
-use crate::wire::response::{self, Decoded, is_disguised};
+use crate::wire::response::{self, Decoded, is_error_body};
 use std::borrow::Cow;
 use std::sync::Arc;
 use tfsdk::Value;
@@ -51,7 +52,10 @@ impl RestResource {
         let loaded = self.private.get().clone();
         let known = Known::nothing().prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
-        let Some(resumed) = self.go_on(&exchange, request.prior, response).await? else {
+        let Some(resumed) = self
+            .resume_saved_wait(&exchange, request.prior, response)
+            .await?
+        else {
             response.state = None;
             return Ok(());
         };
@@ -80,10 +84,10 @@ impl RestResource {
             }
         };
         self.note_found(exchange.client, prior);
-        fitting(&exchange, &decoded)?;
-        other_forms(&exchange, &decoded, &mut response.diagnostics);
+        check_types(&exchange, &decoded)?;
+        warn_of_misfits(&exchange, &decoded, &mut response.diagnostics);
         self.keep_identity(&mut decoded.value, prior);
-        let stored = self.own_part(prior, decoded.value);
+        let stored = self.managed_part(prior, decoded.value);
         let attributes = self.declaration.attributes;
         let mut state = compare_read(attributes, &self.memory(), prior, &stored);
         if self
@@ -122,7 +126,7 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let (mut read, mut has_learned) = (Cow::Borrowed(read), false);
         for _ in 0..SHUFFLE_READS {
-            if !order::is_in_doubt(attributes, &self.memory(), [state, &read, stored]) {
+            if !order::differs_by_order(attributes, &self.memory(), [state, &read, stored]) {
                 break;
             }
             let etag = self.private.etag();
@@ -131,7 +135,7 @@ impl RestResource {
             let Ok(Some(again)) = again else {
                 break;
             };
-            let again = self.own_part(state, again.value);
+            let again = self.managed_part(state, again.value);
             has_learned |= order::learn_shuffled(
                 attributes,
                 Arc::make_mut(&mut self.private.get().memory),
@@ -142,7 +146,7 @@ impl RestResource {
         has_learned
     }
 
-    /// The object that `known` identifies; `None` when there is none.
+    /// Reads the object that `known` identifies; `None` if it is not found.
     pub(super) async fn fetch(
         &self,
         exchange: &Exchange<'_>,
@@ -171,7 +175,7 @@ impl RestResource {
         further_reads::of(self.declaration).next().is_some()
     }
 
-    /// The object without what further reads supply, which may fail until it is ready.
+    /// Like `fetch`, without the further reads, which may fail until the object is ready.
     pub(super) async fn fetch_main(
         &self,
         exchange: &Exchange<'_>,
@@ -243,7 +247,7 @@ impl RestResource {
             .iter()
             .all(|one| !one.returned || is_elsewhere(one.name))
         {
-            // That it is there is all that can be known.
+            // The response has no attribute to decode, so it only shows that the object exists.
             return Ok(Lookup::Found(Decoded {
                 value: nothing(attributes),
                 misfits: Vec::new(),
@@ -251,7 +255,7 @@ impl RestResource {
             }));
         }
         let object = exchange.object(read, &accepted);
-        // For an object that is one list, null may be the empty one.
+        // If the whole object is one list, null may mean an empty list.
         let is_list = || projection::is_object(attributes, &Json::Array(Vec::new()));
         if object.is_err()
             && !is_list()
@@ -260,9 +264,9 @@ impl RestResource {
             return not_found();
         }
         match object? {
-            // Read as an object without values, it would be planned to be replaced.
-            Some(decoded) if is_disguised(attributes, &decoded, &accepted.response.body) => {
-                Err(exchange.disguised(&accepted, "the object"))
+            // An error in a 2xx response would decode as an object without values, and be planned for replacement.
+            Some(decoded) if is_error_body(attributes, &decoded, &accepted.response.body) => {
+                Err(exchange.error_in_success(&accepted, "the object"))
             }
             Some(decoded) => Ok(Lookup::Found(decoded)),
             None => {

@@ -1,4 +1,5 @@
-//! Differences inside an object or a list that are no reason to replace the resource.
+//! Removes entries from a plan's `requires_replace` where the object does not really change: the difference is in
+//! computed members, in values that an import could not read, or in a value that the server has already.
 
 use crate::convergence::{
     Against, Memory, compare, has_same_letters, is_proven_equal, is_respelled, is_unread,
@@ -15,7 +16,7 @@ use tfsdk::{Step, Value};
 type Values<'a> = [&'a Value; 3];
 
 /// Withdraws replacements caused only by members that the API computes, or that an import could not read.
-pub(super) fn spare_unchanged(
+pub(super) fn drop_needless(
     resource: &Resource,
     record: &Record,
     request: &ModifyPlanRequest<'_>,
@@ -27,7 +28,7 @@ pub(super) fn spare_unchanged(
             resource.attributes,
             path.steps(),
             values,
-            Origin::of(record),
+            StateGaps::of(record),
         ) && !is_already_stored(
             resource,
             &record.memory,
@@ -39,14 +40,14 @@ pub(super) fn spare_unchanged(
 
 /// Which values the state may lack although the object has them.
 #[derive(Clone, Copy)]
-struct Origin {
-    /// Those that responses never have.
+struct StateGaps {
+    /// Attributes that no response contains.
     hides_unreturned: bool,
     /// Secrets that the document lists in responses.
     hides_secrets: bool,
 }
 
-impl Origin {
+impl StateGaps {
     fn of(record: &Record) -> Self {
         Self {
             hides_unreturned: !record.created,
@@ -110,8 +111,14 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
     }
 }
 
-/// Collections are compared as a whole, because their elements may have moved.
-fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, origin: Origin) -> bool {
+/// Whether the attribute at `path` really changes. Collections are compared as a whole, because their elements may have
+/// moved.
+fn changes_at(
+    attributes: &[Attribute],
+    path: &[Step],
+    values: Values<'_>,
+    gaps: StateGaps,
+) -> bool {
     let [Step::Attribute(name), rest @ ..] = path else {
         return true;
     };
@@ -119,10 +126,10 @@ fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, origi
         return true;
     };
     let own = member(values, name);
-    changes(attribute, own, origin)
+    changes(attribute, own, gaps)
         && match (&attribute.kind, own) {
             (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => {
-                changes_at(members, rest, own, origin)
+                changes_at(members, rest, own, gaps)
             }
             _ => true,
         }
@@ -130,23 +137,23 @@ fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, origi
 
 /// Whether the plan does more to `attribute` than supply values that no response has.
 pub(super) fn is_change(attribute: &Attribute, record: &Record, objects: Values<'_>) -> bool {
-    let origin = Origin {
+    let gaps = StateGaps {
         hides_unreturned: true,
-        ..Origin::of(record)
+        ..StateGaps::of(record)
     };
-    changes(attribute, member(objects, attribute.name), origin)
+    changes(attribute, member(objects, attribute.name), gaps)
 }
 
 fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {
     values.map(|value| value.attribute(name).unwrap_or(&Value::Null))
 }
 
-fn changes(attribute: &Attribute, values: Values<'_>, origin: Origin) -> bool {
+fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     let [config, prior, plan] = values;
     let is_computed = config.is_null() && plan.is_unknown();
-    let was_unread = origin.hides_unreturned && prior.is_null() && is_unreadable(attribute)
-        || origin.hides_secrets && is_unread(attribute, prior, plan);
-    !is_computed && !was_unread && differs(&attribute.kind, values, origin)
+    let was_unread = gaps.hides_unreturned && prior.is_null() && is_unreadable(attribute)
+        || gaps.hides_secrets && is_unread(attribute, prior, plan);
+    !is_computed && !was_unread && differs(&attribute.kind, values, gaps)
 }
 
 fn is_unreadable(attribute: &Attribute) -> bool {
@@ -154,22 +161,22 @@ fn is_unreadable(attribute: &Attribute) -> bool {
         || matches!(attribute.kind, Kind::Object(members) if !members.is_empty() && members.iter().all(is_unreadable))
 }
 
-fn differs(kind: &Kind, values: Values<'_>, origin: Origin) -> bool {
+fn differs(kind: &Kind, values: Values<'_>, gaps: StateGaps) -> bool {
     match (kind, values) {
         (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => members
             .iter()
-            .any(|one| changes(one, member(values, one.name), origin)),
+            .any(|one| changes(one, member(values, one.name), gaps)),
         (Kind::List(element), [Value::List(config), Value::List(prior), Value::List(plan)])
             if config.len() == plan.len() && prior.len() == plan.len() =>
         {
             let mut all = config.iter().zip(prior).zip(plan);
-            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], origin))
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], gaps))
         }
         (Kind::Map(element), [Value::Map(config), Value::Map(prior), Value::Map(plan)])
             if config.keys().eq(plan.keys()) && prior.keys().eq(plan.keys()) =>
         {
             let mut all = config.values().zip(prior.values()).zip(plan.values());
-            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], origin))
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], gaps))
         }
         (_, [_, prior, plan]) => prior != plan,
     }

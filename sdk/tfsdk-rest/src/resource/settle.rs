@@ -1,4 +1,6 @@
-//! The last step of a create, an update and a read: from the object on the server to the state.
+//! Turns the object on the server into the state, as the last step of a create, an update or a read. After a write, it
+//! compares the object with the plan, sends one more update (a *repair*) if values are missing, and warns of the
+//! remaining differences. How the server rewrote values is saved in the *memory*, a part of the private state.
 
 use super::RestResource;
 use crate::convergence::findings::{Finding, Mismatch};
@@ -17,7 +19,7 @@ use tfsdk::{Diagnostics, Value};
 #[derive(Clone, Copy)]
 pub(super) struct Written<'a> {
     pub exchange: &'a Exchange<'a>,
-    /// As Terraform planned it.
+    /// The configuration, plan and prior state of the RPC.
     pub content: Content<'a>,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
@@ -26,16 +28,16 @@ pub(super) struct Written<'a> {
 
 /// The object after a write.
 pub(super) struct Observed {
-    /// As the server has it.
+    /// The object as the server returns it.
     pub stored: Value,
     pub compared: Compared,
 }
 
-/// An attribute, and the value that the server has both before and after a repair that sent another.
+/// An attribute and the value that the server kept, although a repair sent another.
 pub(super) type Enforced = (&'static str, Value);
 
 impl RestResource {
-    /// The memory of the last write that has settled.
+    /// The memory that the last completed write has saved.
     pub(super) fn memory(&self) -> Arc<Memory> {
         self.private.get().memory.clone()
     }
@@ -60,12 +62,13 @@ impl RestResource {
             self.declaration.attributes,
             &self.memory(),
             prior,
-            &self.own_part(prior, stored),
+            &self.managed_part(prior, stored),
         )
     }
 
-    /// A response with the secrets that were returned once, and without the elements that are not Terraform's.
-    pub(super) fn own_part(&self, prior: &Value, mut stored: Value) -> Value {
+    /// Prepares `stored` for comparison: restores the secrets that were returned only once, and removes the elements
+    /// that Terraform does not manage.
+    pub(super) fn managed_part(&self, prior: &Value, mut stored: Value) -> Value {
         keep_secrets(self.declaration.attributes, prior, &mut stored);
         self.take_foreign(prior, &mut stored);
         stored
@@ -154,13 +157,14 @@ impl RestResource {
                 .await
     }
 
+    /// Records the create-only arguments for which the server stored another value.
     fn record_substitutes(&self, written: Written<'_>, observed: &mut Observed) {
         if observed.compared.differences.is_empty() {
             return;
         }
         let (state, earlier) = (&observed.compared.value, self.memory());
         let earlier = Some(&*earlier).filter(|_| written.content.phase == Phase::Update);
-        let objects = [state, &self.recalled(state, observed), &observed.stored];
+        let objects = [state, &self.as_refreshed(state, observed), &observed.stored];
         substitutes::record(
             self.declaration.attributes,
             earlier,
@@ -169,7 +173,8 @@ impl RestResource {
         );
     }
 
-    /// Leaves values of unknown origin that cannot be removed to the server, with one warning.
+    /// Accepts the unconfigured values of unknown origin that the write could not remove as set by the server, and
+    /// warns once.
     fn accept_survivors(
         &self,
         written: Written<'_>,
@@ -182,7 +187,7 @@ impl RestResource {
             false => "from an earlier update or an import",
         };
         let [shown, accepted] =
-            [&strict, &lenient].map(|one| self.recalled(written.content.plan, one));
+            [&strict, &lenient].map(|one| self.as_refreshed(written.content.plan, one));
         let [before, after] = [&strict, &lenient].map(|one| &one.compared.similar);
         let has_own_warning =
             |name| (after.iter()).any(|one| one.is_in(name) && !before.contains(one));
@@ -205,6 +210,7 @@ impl RestResource {
         lenient
     }
 
+    /// Compares `stored` with the plan.
     fn observe(&self, written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
         let attributes = self.declaration.attributes;
         let Content {
@@ -231,25 +237,31 @@ impl RestResource {
         Observed { stored, compared }
     }
 
-    /// The object as a read would store it, without the normalisations.
-    pub(super) fn recalled(&self, plan: &Value, observed: &Observed) -> Value {
+    /// The state that a refresh would produce from `observed`, with the server's known rewrites undone.
+    pub(super) fn as_refreshed(&self, plan: &Value, observed: &Observed) -> Value {
         let (attributes, learned) = (self.declaration.attributes, &observed.compared.learned);
         compare_read(attributes, learned, plan, &observed.stored)
     }
 
-    /// Removed arguments that were left to the server and still have their value. The plan had them as unknown.
+    /// The removed arguments that still have their old value, although the plan (unknown) expected the server to reset
+    /// them.
     fn not_reset(&self, written: Written<'_>, observed: &Observed) -> Vec<Difference> {
         let content = written.content;
         let plan = self.with_removals(content);
         if plan == *content.plan {
             return Vec::new();
         }
-        let recalled = self.recalled(content.plan, observed);
-        let mut kept =
-            compare(self.declaration.attributes, &plan, &recalled, Against::Plan).differences;
+        let as_refreshed = self.as_refreshed(content.plan, observed);
+        let mut kept = compare(
+            self.declaration.attributes,
+            &plan,
+            &as_refreshed,
+            Against::Plan,
+        )
+        .differences;
         let theirs = written.exchange.writes().theirs.clone();
         kept.retain(|one| {
-            let stored = recalled.get(&one.path);
+            let stored = as_refreshed.get(&one.path);
             let is_kept = |before: &Value| {
                 let before = before.get(&one.path);
                 stored == before
@@ -264,6 +276,7 @@ impl RestResource {
         kept
     }
 
+    /// Emits the warning for one difference between the plan and the stored object.
     fn warn(
         &self,
         written: Written<'_>,
@@ -320,7 +333,7 @@ impl RestResource {
                 " The request did not include the value, so the API or someone else has set it.",
             ),
         };
-        let contrast = contrast(&planned, &returned);
+        let describe_contrast = describe_contrast(&planned, &returned);
         let action = match (config, is_removed) {
             _ if is_similar => {
                 "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
@@ -337,7 +350,7 @@ impl RestResource {
             (None, false) => "Run `terraform apply -refresh-only` to record the API's value.",
         };
         let detail = format!(
-            "`{}` {contrast}.{cause} {action}{}",
+            "`{}` {describe_contrast}.{cause} {action}{}",
             exchange.shown_text(&path.to_string()),
             paragraph(self.declaration.type_name, observation.as_ref())
         );
@@ -362,7 +375,7 @@ fn is_completed((stored, prior): (&Value, &Value)) -> bool {
 }
 
 /// Completes a sentence about an attribute. Responses often omit what is decoded as null.
-fn contrast(planned: &str, returned: &str) -> String {
+fn describe_contrast(planned: &str, returned: &str) -> String {
     match (planned, returned) {
         (_, "null") => format!("was planned as {planned}, but the API returns no value for it"),
         _ => format!("was planned as {planned}, but the API returns {returned}"),

@@ -1,4 +1,5 @@
-//! Registers a write among those of related objects, and explains a conflict with them that was not retried to its end.
+//! Registers each write so that overlapping writes to related objects (*siblings*, such as two rules of one firewall)
+//! are detected, and names the overlap as the likely cause of a conflict that retries did not resolve.
 
 use super::RestResource;
 use crate::exchange::siblings::Writing;
@@ -6,10 +7,11 @@ use crate::failure::{Failure, Observation};
 use std::sync::{Arc, PoisonError};
 
 impl RestResource {
-    /// `None` if the resource has a lock already.
+    /// Discards the cached lists, and registers this RPC's write; `None` if the resource declares a lock, which
+    /// prevents overlaps.
     pub(super) fn begin_write(&self) -> Option<Arc<Writing>> {
         let (binding, client) = (self.declaration.binding, self.client().ok()?);
-        client.unchanged.discard();
+        client.until_change.discard();
         let create = binding
             .create
             .as_ref()

@@ -1,4 +1,5 @@
-//! The similar values that a write would warn of, for tools that send requests of their own.
+//! Lists the values that a write would warn of as *similar*: stored in another spelling that may or may not mean the
+//! same. For tools that send requests themselves, such as the live test.
 
 use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
@@ -35,15 +36,15 @@ impl Codec {
         let values = <[Value; 2]>::from(difference.values.clone().unwrap_or_default());
         Some(Similarity {
             attribute: address(self.0, &difference.path),
-            mapping: accepting(attribute, difference).to_owned(),
+            mapping: accepting_entry(attribute, difference).to_owned(),
             values: values.map(|one| untyped::json(&one).unwrap_or_default().to_string()),
         })
     }
 }
 
-/// The narrowest entry that accepts a similar value. It is no advice: only a tool that has tried several values can
-/// tell whether it hides a real difference.
-fn accepting(attribute: &Attribute, difference: &Difference) -> &'static str {
+/// The narrowest mapping entry that would accept the similar value. Providers do not suggest it: only a tool that has
+/// tried several values can tell whether it hides a real difference.
+fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static str {
     const SIMILAR: &str = "{equal: similar}";
     const FORMATS: [(Equality, &str); 5] = [
         (Equality::CaseInsensitive, "{equal: case_insensitive}"),
@@ -58,7 +59,7 @@ fn accepting(attribute: &Attribute, difference: &Difference) -> &'static str {
     let kind = &attribute.kind;
     let accepts = |equality, stored| equal(kind, equality, sent, stored, View::Returned);
     let is_plain = matches!(kind, Kind::String) && attribute.sameness() == Equality::Exact;
-    let is_document = is_plain && sent.as_str().and_then(json_text::within).is_some()
+    let is_document = is_plain && sent.as_str().and_then(json_text::parse_document).is_some()
         || matches!(kind, Kind::Json | Kind::Dynamic);
     let stated = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
     // `order` would replace another equality.

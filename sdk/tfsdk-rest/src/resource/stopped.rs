@@ -13,7 +13,8 @@ use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Learns the server's spellings from what was `seen` of a new object: the next plan would take them for changes.
+    /// Records how the server rewrote the values in `seen`, the last response for a new object. Otherwise the next plan
+    /// would show them as changes.
     pub(super) fn learn_unconfirmed(
         &self,
         content: Content<'_>,
@@ -32,7 +33,7 @@ impl RestResource {
             content.config,
             content.plan,
             content.prior,
-            &self.own_part(state, stored),
+            &self.managed_part(state, stored),
         ];
         let compared = compare_write(
             attributes,
@@ -50,6 +51,7 @@ impl RestResource {
         self.private.get().memory = memory.into();
     }
 
+    /// Warns that the object was `done` ("created" or "updated") but not read back.
     pub(super) fn warn_of_unconfirmed(&self, done: &str, diagnostics: &mut Diagnostics) {
         Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
         diagnostics.warning(
@@ -62,7 +64,7 @@ impl RestResource {
         );
     }
 
-    /// Fails, so that the object is tainted, where calls were to follow its create.
+    /// Fails, so that the object is tainted, if requests were still to follow the create.
     pub(super) fn stopped_create(
         &self,
         config: &Value,
@@ -70,15 +72,16 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
         let mut due = self
-            .after(When::Create)
-            .any(|then| self.carried(then).next().is_none());
+            .follow_ups(When::Create)
+            .any(|then| self.sent_by(then).next().is_none());
         for attribute in self
             .declaration
             .attributes
             .iter()
             .filter(|one| one.is_shown())
         {
-            let late = attribute.sent == Sent::OnUpdate || self.follows(When::Create, attribute);
+            let late = attribute.sent == Sent::OnUpdate
+                || self.is_sent_by_follow_up(When::Create, attribute);
             if late && !configured(attribute, config).is_null() {
                 due = true;
                 if !self.identity().contains(&attribute.name) {
@@ -96,16 +99,17 @@ impl RestResource {
         ))
     }
 
-    /// Fails where calls were to follow an update, and leaves what they set as it was.
+    /// Fails if requests were still to follow the update, and resets the attributes that they set to their prior
+    /// values.
     pub(super) fn stopped_update(
         &self,
         content: Content<'_>,
         state: &mut Value,
     ) -> Result<(), Failure> {
         let mut due = Vec::new();
-        for then in self.after(When::Update) {
-            let names = self.changing(then, content);
-            if !names.is_empty() || self.carried(then).next().is_none() {
+        for then in self.follow_ups(When::Update) {
+            let names = self.changes_sent_by(then, content);
+            if !names.is_empty() || self.sent_by(then).next().is_none() {
                 due.push(then.operation.path);
             }
             for name in names {

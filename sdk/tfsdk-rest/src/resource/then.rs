@@ -1,7 +1,8 @@
-//! Calls that go with the making, changing or deleting of an object: fields with an endpoint of their
-//! own, steps that complete it.
+//! Sends the follow-up requests that the mapping declares under `then`: after a create or an update, and before or
+//! after a delete. They set attributes that have an endpoint of their own, or complete a step, as `POST
+//! /pets/{id}/activate` does.
 
-use super::update::settled;
+use super::update::plan_or_prior;
 use super::{RestResource, members};
 use crate::declaration::{Attribute, Step, Then, When};
 use crate::exchange::poll::WaitFailure;
@@ -11,7 +12,7 @@ use crate::value::{changed, configured, member, put};
 use crate::wire::request::{Content, Phase, carries, is_silent};
 use tfsdk::Value;
 
-/// Whether the main call was made.
+/// Whether the main update request was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Main {
     Called,
@@ -19,7 +20,8 @@ pub(super) enum Main {
 }
 
 impl RestResource {
-    pub(super) fn after(&self, when: When) -> impl Iterator<Item = &'static Then> {
+    /// The follow-up requests for `when`, except further reads and requests for single members of a set.
+    pub(super) fn follow_ups(&self, when: When) -> impl Iterator<Item = &'static Then> {
         let resource = self.declaration;
         let all = resource.binding.then.iter();
         let due = all.filter(move |then| match then.when {
@@ -32,20 +34,21 @@ impl RestResource {
         })
     }
 
-    pub(super) fn carried(&self, then: &'static Then) -> impl Iterator<Item = &'static Attribute> {
+    /// The attributes in the body of `then`.
+    pub(super) fn sent_by(&self, then: &'static Then) -> impl Iterator<Item = &'static Attribute> {
         let all = self.declaration.attributes.iter();
         all.filter(|attribute| carries(&then.operation, attribute, Phase::Update))
     }
 
-    /// Whether another call than the main one tells the API of the attribute.
-    pub(super) fn follows(&self, when: When, attribute: &Attribute) -> bool {
-        let mut calls = self.after(when);
+    /// Whether a follow-up or member request sends `attribute`.
+    pub(super) fn is_sent_by_follow_up(&self, when: When, attribute: &Attribute) -> bool {
+        let mut calls = self.follow_ups(when);
         calls.any(|then| carries(&then.operation, attribute, Phase::Update))
             || self.has_members(attribute)
     }
 
-    /// Waits for the operations that a call has begun, as for those of the main call of `step`.
-    async fn finished(
+    /// Waits for the asynchronous operations that a follow-up request has started.
+    async fn await_follow_up(
         &self,
         step: Step,
         exchange: &Exchange<'_>,
@@ -59,7 +62,7 @@ impl RestResource {
         waited.map(|_| ()).map_err(WaitFailure::failure)
     }
 
-    /// What follows a create. Whether anything did.
+    /// Sends the requests that follow a create. Returns whether any was sent.
     pub(super) async fn then_after_create(
         &self,
         exchange: &Exchange<'_>,
@@ -67,12 +70,12 @@ impl RestResource {
         created: &Value,
     ) -> Result<bool, Failure> {
         let mut followed = false;
-        for then in self.after(When::Create) {
-            let mut carried = self.carried(then).peekable();
-            let always = carried.peek().is_none();
+        for then in self.follow_ups(When::Create) {
+            let mut sent_by = self.sent_by(then).peekable();
+            let always = sent_by.peek().is_none();
             let mut prior = created.clone();
             let mut given = Vec::new();
-            for attribute in carried {
+            for attribute in sent_by {
                 put(&mut prior, attribute.name, Value::Null);
                 if !configured(attribute, content.config).is_null() {
                     given.push(attribute.name);
@@ -89,12 +92,17 @@ impl RestResource {
             let reply = exchange
                 .call(&then.operation, created, Some(content))
                 .await?;
-            let done = self.finished(Step::Create, exchange, reply, created).await;
+            let done = self
+                .await_follow_up(Step::Create, exchange, reply, created)
+                .await;
             done.map_err(|failure| {
                 failure.and(&match given.as_slice() {
                     [] => "The object was created, but this follow-up request did not complete."
                         .to_owned(),
-                    names => format!("The object was created, but {} not set yet.", are(names)),
+                    names => format!(
+                        "The object was created, but {} not set yet.",
+                        names_with_verb(names)
+                    ),
                 })
             })?;
             followed = true;
@@ -102,8 +110,8 @@ impl RestResource {
         Ok(followed)
     }
 
-    /// What follows an update. The state says the truth after each call: what is still to be told is as
-    /// it was. Whether anything followed.
+    /// Sends the requests that follow an update, and returns whether any was sent. After each, `state` has the planned
+    /// values that were sent so far, and the prior values of the rest.
     pub(super) async fn then_after_update(
         &self,
         exchange: &Exchange<'_>,
@@ -113,16 +121,16 @@ impl RestResource {
         state: &mut Value,
     ) -> Result<bool, Failure> {
         let due: Vec<_> = self
-            .after(When::Update)
-            .map(|then| (then, self.changing(then, content)))
-            .filter(|(then, changing)| {
-                let always = self.carried(then).next().is_none();
-                !changing.is_empty() || always && main == Main::Called
+            .follow_ups(When::Update)
+            .map(|then| (then, self.changes_sent_by(then, content)))
+            .filter(|(then, changes_sent_by)| {
+                let always = self.sent_by(then).next().is_none();
+                !changes_sent_by.is_empty() || always && main == Main::Called
             })
             .collect();
-        // The main call may have given the object another id.
+        // The main request may have changed the object's id.
         let accepted = state.clone();
-        let truth = |done: usize| {
+        let state_after = |done: usize| {
             let mut state = settled(self.declaration.attributes, content.plan, &accepted);
             for (_, names) in &due[done..] {
                 for name in names {
@@ -133,7 +141,7 @@ impl RestResource {
             state
         };
         if main == Main::Called && !due.is_empty() {
-            *state = truth(0);
+            *state = state_after(0);
         }
         for (done, (then, names)) in due.iter().enumerate() {
             let reply = self
@@ -144,17 +152,17 @@ impl RestResource {
                 names => failure.and(&format!(
                     "Any earlier requests of this update succeeded, but {} not updated until a \
                  later apply succeeds.",
-                    are(names)
+                    names_with_verb(names)
                 )),
             };
             let accepted = reply.accepted().map_err(undone)?;
             let underway = self.underway(Step::Update, exchange, &accepted, arguments);
             match self.wait_for_operations(exchange, &underway).await {
-                Ok(_) => *state = truth(done + 1),
+                Ok(_) => *state = state_after(done + 1),
                 Err(WaitFailure::Failed(failure, _)) => return Err(undone(failure)),
-                // The API goes on with it: an object that it renames would be lost under its old name.
+                // The operation continues in the API. If it renames the object, the old name would lose it.
                 Err(error) => {
-                    *state = truth(done + 1);
+                    *state = state_after(done + 1);
                     self.private.get().underway = Some(underway.clone());
                     let failure = error.failure();
                     return Err(failure.and(
@@ -167,19 +175,21 @@ impl RestResource {
         Ok(!due.is_empty())
     }
 
-    /// What goes before a deletion. What is not there need not be done.
+    /// Sends the requests that precede a delete. A 404 counts as success.
     pub(super) async fn before_delete(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         content: Content<'_>,
     ) -> Result<(), Failure> {
-        for then in self.after(When::BeforeDelete) {
+        for then in self.follow_ups(When::BeforeDelete) {
             let call = exchange.call(&then.operation, known, Some(content));
             match call.await? {
                 Reply::Gone(_) => {}
                 reply => {
-                    let done = self.finished(Step::Delete, exchange, reply, known).await;
+                    let done = self
+                        .await_follow_up(Step::Delete, exchange, reply, known)
+                        .await;
                     done.map_err(|failure| {
                         failure.and(
                             "This request must succeed before the deletion, so the \
@@ -192,7 +202,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// What follows a deletion. All of it is tried: no later run knows of it.
+    /// Sends the requests that follow a delete. All are tried even if one fails, because no later run retries them.
     pub(super) async fn after_delete(
         &self,
         exchange: &Exchange<'_>,
@@ -200,11 +210,14 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<(), Failure> {
         let mut failed = None;
-        for then in self.after(When::Delete) {
+        for then in self.follow_ups(When::Delete) {
             let call = exchange.call(&then.operation, known, Some(content)).await;
             let done = match call {
                 Ok(Reply::Gone(_)) => Ok(()),
-                Ok(reply) => self.finished(Step::Delete, exchange, reply, known).await,
+                Ok(reply) => {
+                    self.await_follow_up(Step::Delete, exchange, reply, known)
+                        .await
+                }
                 Err(failure) => Err(failure),
             };
             failed = failed.or(done.err());
@@ -218,9 +231,13 @@ impl RestResource {
         })
     }
 
-    /// The attributes whose change a call tells the API of.
-    pub(super) fn changing(&self, then: &'static Then, content: Content<'_>) -> Vec<&'static str> {
-        let changing = self.carried(then).filter(|attribute| {
+    /// The changed attributes that `then` sends.
+    pub(super) fn changes_sent_by(
+        &self,
+        then: &'static Then,
+        content: Content<'_>,
+    ) -> Vec<&'static str> {
+        let changes_sent_by = self.sent_by(then).filter(|attribute| {
             let plan = content.plan.attribute(attribute.name);
             let plan = plan.unwrap_or(&Value::Null);
             let prior = content.prior.attribute(attribute.name);
@@ -229,12 +246,12 @@ impl RestResource {
                 || changed(attribute, plan, prior.unwrap_or(&Value::Null))
                     && !is_silent(attribute, member(content.plan, attribute.name))
         });
-        changing.map(|attribute| attribute.name).collect()
+        changes_sent_by.map(|attribute| attribute.name).collect()
     }
 }
 
-/// `` `price` is``, `` `price` and `size` are``
-fn are(names: &[&str]) -> String {
+/// Joins `names` and adds "is" or "are".
+fn names_with_verb(names: &[&str]) -> String {
     let named: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     let verb = if names.len() == 1 { "is" } else { "are" };
     format!("{} {verb}", named.join(" and "))

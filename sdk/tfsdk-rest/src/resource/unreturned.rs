@@ -1,10 +1,11 @@
-//! Attributes that answers never have. Null in the state means "not set" of an object that Terraform has
-//! created, and "nobody knows" of one that it has imported.
+//! Decides whether a create must be recorded in the private state, for the sake of attributes that no response
+//! contains. Null in such an attribute means "not set" if Terraform created the object, but "unknown" if it was
+//! imported.
 
 use crate::declaration::Resource;
 use tfsdk::Value;
 
-/// Whether the private state must record that what the configuration of a new object leaves out is not set.
+/// Whether the resource has such an attribute that is nested, or that `config` leaves unset.
 pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
     let is_nested = resource
         .attributes

@@ -1,4 +1,5 @@
-//! Applies the declared migrations to states of older versions and former types. Pure, no IO.
+//! Applies the declared migration steps to a stored state, for the RPCs that upgrade a state or move it from another
+//! resource type. No IO.
 
 use crate::declaration::{Migration, Resource};
 use tfsdk::resource::{MoveStateRequest, MoveStateResponse};
@@ -8,7 +9,7 @@ use tfsdk::{Diagnostics, Number};
 /// Why a value cannot be migrated. It never contains the value, which may be a secret.
 pub(super) type Outcome = Result<(), &'static str>;
 
-/// The text of `state`, brought from version `from` to version `to`.
+/// Migrates `state` from schema version `from` to `to`, and returns it as JSON.
 pub(super) fn between(
     resource: &Resource,
     mut state: Json,
@@ -34,8 +35,8 @@ pub(super) fn between(
     Ok(state.to_string())
 }
 
-/// Takes over the state of a former type or of another provider's, whose schema versions this type continues.
-/// A predecessor's types may have another prefix.
+/// Accepts the state of a former type name or of the provider that this one replaces (the *predecessor*), whose schema
+/// versions this type continues. A predecessor's types may have another prefix.
 pub(crate) fn move_state(
     resource: &Resource,
     has_predecessor: bool,
@@ -59,7 +60,7 @@ pub(crate) fn move_state(
         Ok(json) => response.json = Some(json),
         Err(diagnostics) => return response.diagnostics.extend(diagnostics),
     }
-    // Another framework's private data may not be readable, and means nothing here.
+    // Another framework's private state may be unreadable, and is then dropped.
     response.private = request.private().unwrap_or_default();
 }
 

@@ -1,5 +1,5 @@
-//! Numbers that count the changes of write-only values. No state has such a value, so private data keep
-//! a salted digest of it: another digest is another value.
+//! Plans the version attribute of each write-only argument, such as `password_wo_version`, so that a new value causes
+//! an update. The state cannot hold the value, so the private state keeps a salted digest to compare with.
 
 use crate::declaration::{Body, Resource};
 use crate::value::{at, declared, digest, put, untyped};
@@ -9,9 +9,8 @@ use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Number, Value};
 
-/// Plans the next number where a value is another one than the API was told last. A number that is
-/// configured is the practitioner's own affair.
-pub(super) fn count(
+/// Increments each version whose write-only value differs from the one last sent. A configured version is left alone.
+pub(super) fn plan_increments(
     declaration: &Resource,
     digests: &BTreeMap<String, String>,
     request: &ModifyPlanRequest<'_>,
@@ -26,13 +25,13 @@ pub(super) fn count(
         }
         let value = at(request.config, secret);
         let prior = at(request.prior, version);
-        let only_made = declared(declaration.attributes, version).is_some_and(|a| a.replaces);
+        let is_create_only = declared(declaration.attributes, version).is_some_and(|a| a.replaces);
         // Terraform plans the new object of a replacement with the private data of the old one, and again
         // without them before it applies.
         let digest = digests.get(*secret).filter(|_| !request.prior.is_null());
-        let is_new = !request.prior.is_null() && only_made && digest.is_none();
+        let is_new = !request.prior.is_null() && is_create_only && digest.is_none();
         let planned = match text(value) {
-            // What an import could not know replaces nothing.
+            // After an import there is no digest, which is no reason to replace the object.
             _ if is_new => prior.clone(),
             _ if !value.is_wholly_known() => Value::unknown(),
             None => prior.clone(),
@@ -40,7 +39,7 @@ pub(super) fn count(
                 prior.clone()
             }
             Some(_) => {
-                if only_made && !request.prior.is_null() {
+                if is_create_only && !request.prior.is_null() {
                     response.requires_replace.push(path(version));
                 }
                 next(prior)
@@ -74,7 +73,7 @@ pub(super) fn remember(
     *digests = sent.into_map();
 }
 
-/// The configuration without the values that a partial update need not repeat: their numbers stay.
+/// The configuration without the write-only values whose version is unchanged, if the update is partial.
 pub(super) fn without_unchanged(
     declaration: &Resource,
     config: &Value,
@@ -105,7 +104,7 @@ fn next(prior: &Value) -> Value {
     Value::from(prior.saturating_add(1))
 }
 
-/// One spelling of a value; none of null, and of what is not known.
+/// The JSON text to digest; `None` for a null or unknown value.
 fn text(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,

@@ -1,6 +1,7 @@
-//! Declared checks as the framework's validators.
+//! Implements the declared validators (length, range, pattern, enum and so on) for the framework, which runs them when
+//! it validates a configuration.
 
-use super::beside;
+use super::conditional;
 use crate::declaration::{Attribute, Equality, Kind, Scalar, Validator};
 use crate::value::format;
 use crate::value::plain_text::one_line;
@@ -12,15 +13,15 @@ use tfsdk::schema::validators::{AlsoRequires, AtLeastOneOf, ConflictsWith, Exact
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Diagnostics, Number, Value, schema};
 
-/// Longer texts are not held against patterns: many patterns take time that grows with the square of a
-/// text's length, and the API checks them anyway.
+/// Longer strings are not matched against patterns: many patterns take quadratic time, and the API checks them anyway.
 const LONGEST_MATCHED: u64 = 10_000;
-/// Where the length is bounded by no more than this, slower patterns are declared too.
+/// Strings up to this length are always matched. The generator declares slow patterns only where the length is limited
+/// to this.
 const ALWAYS_MATCHED: u64 = 1_000;
 
-/// The checks of `attribute`, and those that its kind implies.
+/// The validators of `attribute`, and those that its type implies.
 pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
-    // What is far longer than it may be is refused without a look at its pattern.
+    // A string far over its maximum length is rejected without matching its pattern.
     let limits = attribute
         .validators
         .iter()
@@ -30,12 +31,12 @@ pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
         });
     let longest = limits.fold(LONGEST_MATCHED, u64::min);
     let declared = attribute.validators.iter().map(|validator| {
-        if let Some(rule) = beside::of(validator).or_else(|| together(validator)) {
+        if let Some(rule) = beside::of(validator).or_else(|| relation_to_siblings(validator)) {
             return rule;
         }
         let check = Check {
             validator,
-            hidden: attribute.sensitive || attribute.write_only,
+            is_sensitive: attribute.sensitive || attribute.write_only,
             is_about_key: false,
             equality: attribute.sameness(),
             longest,
@@ -51,7 +52,7 @@ pub(crate) fn is_valid(attribute: &Attribute, value: &Value) -> bool {
     let mut diagnostics = Diagnostics::new();
     for (declared, check) in attribute.validators.iter().zip(of(attribute)) {
         if beside::of(declared)
-            .or_else(|| together(declared))
+            .or_else(|| relation_to_siblings(declared))
             .is_none()
         {
             check.validate(&AttributePath::root(), value, &mut diagnostics);
@@ -60,8 +61,8 @@ pub(crate) fn is_valid(attribute: &Attribute, value: &Value) -> bool {
     !diagnostics.has_errors()
 }
 
-/// Rules about attributes that stand beside each other.
-fn together(validator: &'static Validator) -> Option<Arc<dyn schema::Validator>> {
+/// The validators that relate an attribute to its siblings.
+fn relation_to_siblings(validator: &'static Validator) -> Option<Arc<dyn schema::Validator>> {
     let names = |names: &'static [&'static str]| names.iter().copied();
     Some(match validator {
         Validator::Requires(others) => Arc::new(AlsoRequires::new(names(others))),
@@ -72,7 +73,7 @@ fn together(validator: &'static Validator) -> Option<Arc<dyn schema::Validator>>
     })
 }
 
-/// What Terraform's own types cannot say.
+/// The validator for a constraint that Terraform's types cannot express.
 fn of_kind(kind: &Kind) -> Option<Arc<dyn schema::Validator>> {
     match kind {
         Kind::Json => Some(Arc::new(IsJson)),
@@ -83,7 +84,7 @@ fn of_kind(kind: &Kind) -> Option<Arc<dyn schema::Validator>> {
     }
 }
 
-/// That a number has no fraction.
+/// Requires a number without a fraction.
 #[derive(Debug)]
 struct IsWhole;
 
@@ -93,7 +94,7 @@ impl schema::Validator for IsWhole {
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
-        each_single(path, value, &mut |path, value| {
+        each_element(path, value, &mut |path, value| {
             if value.as_number().is_some_and(|number| !number.is_integer()) {
                 diagnostics.attribute_error(
                     path.clone(),
@@ -105,7 +106,7 @@ impl schema::Validator for IsWhole {
     }
 }
 
-/// That a text is one of the types that the API takes.
+/// Requires a string that holds one of the scalar types that the API accepts.
 #[derive(Debug)]
 struct IsScalar(Scalar);
 
@@ -118,7 +119,7 @@ impl schema::Validator for IsScalar {
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
-        each_single(path, value, &mut |path, value| {
+        each_element(path, value, &mut |path, value| {
             if let Some(Err(what)) = value.as_str().map(|text| scalar(self.0, text)) {
                 let detail = format!("The value of `{path}` {what}.");
                 diagnostics.attribute_error(path.clone(), "Value is not allowed", detail);
@@ -127,7 +128,7 @@ impl schema::Validator for IsScalar {
     }
 }
 
-/// That a text is JSON.
+/// Requires a string of valid JSON.
 #[derive(Debug)]
 struct IsJson;
 
@@ -137,7 +138,7 @@ impl schema::Validator for IsJson {
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
-        each_single(path, value, &mut |path, value| {
+        each_element(path, value, &mut |path, value| {
             let Some(Err(error)) = value.as_str().map(Json::parse) else {
                 return;
             };
@@ -152,14 +153,14 @@ impl schema::Validator for IsJson {
     }
 }
 
-/// One declared check.
+/// One declared validator.
 #[derive(Debug)]
 struct Check {
     validator: &'static Validator,
-    hidden: bool,
+    is_sensitive: bool,
     is_about_key: bool,
     equality: Equality,
-    /// How many characters a text may have that is held against a pattern.
+    /// The longest string that is matched against a pattern, in characters.
     longest: u64,
     pattern: OnceLock<Option<Regex>>,
 }
@@ -182,7 +183,7 @@ impl schema::Validator for Check {
             Validator::Unique => "a list without duplicates".to_owned(),
             Validator::GreaterThan(bound) => format!("greater than {bound}"),
             Validator::LessThan(bound) => format!("less than {bound}"),
-            Validator::Form(form) => format::wanted(*form).to_owned(),
+            Validator::Form(form) => format::describe(*form).to_owned(),
             Validator::Keys(check) => {
                 format!("a map whose keys are {}", self.of_keys(check).describe())
             }
@@ -205,7 +206,7 @@ impl schema::Validator for Check {
                     check.judge(&path.key(key.clone()), &Value::string(key), diagnostics);
                 }
             }
-            _ => each_single(path, value, &mut |path, value| {
+            _ => each_element(path, value, &mut |path, value| {
                 self.judge(path, value, diagnostics);
             }),
         }
@@ -213,11 +214,11 @@ impl schema::Validator for Check {
 }
 
 impl Check {
-    /// The same for the keys of a map, which are always shown.
+    /// A check for the keys of a map, which are never sensitive.
     fn of_keys(&self, validator: &'static Validator) -> Self {
         Self {
             validator,
-            hidden: false,
+            is_sensitive: false,
             is_about_key: true,
             equality: Equality::Exact,
             longest: self.longest,
@@ -230,7 +231,7 @@ impl Check {
             return;
         }
         let is_single = value.as_elements().is_none() && value.as_map().is_none();
-        let found = if self.hidden || !is_single {
+        let found = if self.is_sensitive || !is_single {
             "its value is not".to_owned()
         } else {
             format!("{} is not", one_line(&value.describe(), 100))
@@ -249,7 +250,7 @@ impl Check {
         diagnostics.attribute_error(path.clone(), "Value is not allowed", detail);
     }
 
-    /// Whether the value passes; values of another type than the check is about do.
+    /// Whether the value passes. Values of a type that the validator does not apply to always do.
     fn allows(&self, value: &Value) -> bool {
         let text = value.as_str();
         let length = || text.map(|text| text.chars().count() as u64);
@@ -309,7 +310,7 @@ impl Check {
         }
     }
 
-    /// Patterns that this engine cannot read check nothing: the API will.
+    /// `None` for a pattern that this regex engine cannot parse, which is left to the API.
     fn regex(&self, pattern: &str) -> Option<&Regex> {
         self.pattern
             .get_or_init(|| {
@@ -335,23 +336,27 @@ fn elements(count: u64) -> String {
     format!("{count} element{}", if count == 1 { "" } else { "s" })
 }
 
-/// Checks of single values hold for each element of a collection.
-fn each_single(path: &AttributePath, value: &Value, judge: &mut dyn FnMut(&AttributePath, &Value)) {
+/// Calls `judge` with each scalar or object in `value`, descending into collections.
+fn each_element(
+    path: &AttributePath,
+    value: &Value,
+    judge: &mut dyn FnMut(&AttributePath, &Value),
+) {
     match value {
         Value::Null | Value::Unknown(_) => {}
         Value::List(elements) => {
             for (element, index) in elements.iter().zip(0..) {
-                each_single(&path.index(index), element, judge);
+                each_element(&path.index(index), element, judge);
             }
         }
         Value::Set(elements) => {
             for element in elements {
-                each_single(&path.element(element.clone()), element, judge);
+                each_element(&path.element(element.clone()), element, judge);
             }
         }
         Value::Map(members) => {
             for (key, member) in members {
-                each_single(&path.key(key.clone()), member, judge);
+                each_element(&path.key(key.clone()), member, judge);
             }
         }
         value => judge(path, value),

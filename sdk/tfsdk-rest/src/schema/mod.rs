@@ -1,9 +1,10 @@
-//! Declarations as schemas of the framework, built when Terraform asks for them.
+//! Converts static declarations to the framework's schemas, with their validators, plan rules and equality. Runs when
+//! Terraform asks for a schema.
 
-mod beside;
 mod check;
+mod conditional;
+mod equality;
 pub(crate) mod replacement;
-mod same;
 pub(crate) mod timeouts;
 
 pub(crate) use check::is_valid;
@@ -24,7 +25,7 @@ type Attributes = BTreeMap<Cow<'static, str>, schema::Attribute>;
 /// The schema of a managed resource.
 pub(crate) fn of_resource(resource: &Resource) -> Schema {
     let mut attributes = attributes(resource.attributes, Sets::AsDeclared);
-    // An object without them is refused when it is made, for nothing could be done with it.
+    // A create that returns no id fails, because the object could not be managed.
     for name in identity(resource) {
         if let Some(attribute) = attributes.get_mut(name)
             && attribute.is_computed()
@@ -52,9 +53,9 @@ pub(crate) fn block(attributes: Attributes, doc: &'static str, deprecated: &'sta
 /// Who sets the attributes of an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sets {
-    /// Each says so itself.
+    /// Each attribute's declaration says so.
     AsDeclared,
-    /// The API sets all of them, as in what a data source finds.
+    /// The API sets all of them, as in the results of a data source.
     Computed,
 }
 
@@ -71,7 +72,7 @@ pub(crate) fn attributes(declared: &'static [Attribute], sets: Sets) -> Attribut
     attributes
 }
 
-/// The first form that can be given sees to it that one is, and no more.
+/// Requires exactly one of the variants of a `oneOf`, by a validator on the first configurable one.
 fn exactly_one_form(declared: &'static [Attribute], attributes: &mut Attributes) {
     let mut forms = declared
         .iter()
@@ -90,7 +91,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
         Sets::AsDeclared => presence(declared),
         Sets::Computed => schema::Presence::Computed,
     };
-    // What the API alone sets has no members that a practitioner could set.
+    // All members of a computed attribute are computed.
     let members = match presence {
         schema::Presence::Computed
             if sets == Sets::AsDeclared && is_planned_by_members(declared) =>
@@ -104,7 +105,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
     attribute.sensitive = declared.sensitive;
     attribute.description = Cow::Borrowed(declared.doc);
     attribute.deprecation = Cow::Borrowed(declared.deprecated);
-    attribute.equality = same::of(declared, &attribute.kind);
+    attribute.equality = equality::of(declared, &attribute.kind);
     if sets == Sets::AsDeclared {
         attribute.write_only = declared.write_only;
         attribute.plan_rules = plan_rules(declared, presence);
@@ -120,8 +121,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
     attribute
 }
 
-/// A default is the provider's answer where the configuration has none, so Terraform must be told
-/// that the provider may answer.
+/// An attribute with a default must be computed, or Terraform would reject a planned value that is not configured.
 fn presence(declared: &Attribute) -> schema::Presence {
     match declared.presence {
         Presence::Required => schema::Presence::Required,
@@ -135,7 +135,7 @@ fn presence(declared: &Attribute) -> schema::Presence {
     }
 }
 
-/// The attribute by which the objects of a list or set are told apart, if it can be configured.
+/// The member that identifies the objects of a list or set, if it can be configured.
 fn key(declared: &Attribute) -> Option<&'static str> {
     let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = declared.kind
     else {
@@ -162,7 +162,7 @@ fn plan_rules(declared: &Attribute, presence: schema::Presence) -> Vec<PlanRule>
     }
     if declared.replaces {
         match presence {
-            // A value that only the API changes is no reason to make a new object.
+            // A change to a computed value never replaces the object.
             schema::Presence::Computed => {}
             schema::Presence::OptionalComputed => {
                 rules.push(PlanRule::RequiresReplaceIfConfigured);
@@ -200,7 +200,7 @@ fn kind(declared: &'static Kind, members: Sets) -> AttributeKind {
     }
 }
 
-/// The type without rules for what is inside.
+/// The Terraform type of `kind`, without nested attributes.
 pub(crate) fn plain_type(kind: &Kind) -> Type {
     match kind {
         Kind::String | Kind::Json | Kind::Scalar(_) => Type::String,

@@ -1,4 +1,5 @@
-//! Attributes of which some changes replace the object and others update it.
+//! Implements conditional replacement: only some changes of an attribute replace the object, such as a disk that
+//! shrinks.
 
 use super::Attributes;
 use crate::declaration::{Attribute, Change, Kind};
@@ -7,7 +8,7 @@ use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::schema::AttributeKind;
 
-/// Gives the attribute at `address` the condition.
+/// Makes the attribute at `address` require replacement when it undergoes `change`.
 pub(super) fn add(
     attributes: &mut Attributes,
     declared: &'static [Attribute],
@@ -22,8 +23,8 @@ pub(super) fn add(
     if rest.is_empty() {
         *attribute = attribute
             .clone()
-            .requires_replace_if(words(change), move |planned| {
-                may_be(change, declared, planned.prior, planned.planned)
+            .requires_replace_if(describe(change), move |planned| {
+                may_be_change(change, declared, planned.prior, planned.planned)
             });
     } else if let AttributeKind::Nested(_, inner) = &mut attribute.kind
         && let Kind::Object(members)
@@ -34,7 +35,7 @@ pub(super) fn add(
     }
 }
 
-fn words(change: Change) -> &'static str {
+fn describe(change: Change) -> &'static str {
     match change {
         Change::Shrinks => "it shrinks",
         Change::Grows => "it grows",
@@ -44,9 +45,9 @@ fn words(change: Change) -> &'static str {
     }
 }
 
-/// Whether the plan is such a change, or may turn out to be one: Terraform refuses an update that
-/// becomes a replacement once its values are known.
-pub(crate) fn may_be(
+/// Whether going from `prior` to `planned` is `change`, or may be once unknown values are known. Terraform refuses an
+/// update that later becomes a replacement.
+pub(crate) fn may_be_change(
     change: Change,
     attribute: &Attribute,
     prior: &Value,
@@ -115,7 +116,7 @@ mod tests {
             (sizes, many(&[]), Value::unknown(), &[Grows, Unset]),
         ] {
             let mut found = vec![Shrinks, Grows, Set, Unset, UP];
-            found.retain(|change| may_be(*change, &attribute, &prior, &planned));
+            found.retain(|change| may_be_change(*change, &attribute, &prior, &planned));
             assert_eq!(found, expected, "{prior:?} to {planned:?}");
         }
     }

@@ -7,10 +7,10 @@ use tfsdk::Value;
 use tfsdk::schema::Attribute;
 use tfsdk::timeouts::{self, Operation};
 
-/// How long it takes at most where nothing else is declared.
+/// The default time limit.
 pub(crate) const LIMIT: Duration = Duration::from_secs(20 * 60);
 
-/// The attribute by its name, if there are limits and the API has nothing else of that name.
+/// The `timeouts` attribute with its name, if the resource declares limits and has no attribute of that name.
 pub(crate) fn attribute(resource: &Resource) -> Option<(Cow<'static, str>, Attribute)> {
     let taken = resource
         .attributes
@@ -31,7 +31,7 @@ pub(crate) fn attribute(resource: &Resource) -> Option<(Cow<'static, str>, Attri
     Some((Cow::Borrowed(timeouts::NAME), attribute))
 }
 
-/// How long `operation` may take where a user says nothing.
+/// The time limit of `operation` if the user configures none.
 pub(crate) fn of(binding: &Binding, operation: Operation) -> Option<Duration> {
     let step = match operation {
         Operation::Create => Step::Create,
@@ -45,7 +45,7 @@ pub(crate) fn of(binding: &Binding, operation: Operation) -> Option<Duration> {
     stated.or_else(|| (!binding.waits.is_empty()).then_some(LIMIT))
 }
 
-/// The limits that a plan or state holds; `None` where there can be none.
+/// The value of `timeouts` in a plan or state; `None` if the resource has no such attribute.
 pub(crate) fn given(resource: &Resource, object: &Value) -> Option<Value> {
     attribute(resource)?;
     Some(
@@ -56,7 +56,7 @@ pub(crate) fn given(resource: &Resource, object: &Value) -> Option<Value> {
     )
 }
 
-/// No response of the API has them.
+/// Puts `timeouts` back into a state that was built from a response.
 pub(crate) fn keep(state: &mut Value, limits: Value) {
     if let Some(members) = state.as_object_mut() {
         members.entry(timeouts::NAME.to_owned()).or_insert(limits);

@@ -59,13 +59,13 @@ pub(crate) fn collection(kind: &Kind, elements: Vec<Value>) -> Value {
     }
 }
 
-/// An object of which nothing is known.
+/// An object whose attributes are all null.
 pub(crate) fn nothing(attributes: &'static [Attribute]) -> Value {
     let shown = attributes.iter().filter(|attribute| attribute.is_shown());
     Value::object(shown.map(|attribute| (attribute.name, Value::Null)))
 }
 
-/// Puts `value` at `name`, which may lead into objects; those that do not exist are made.
+/// Sets the value at `name`, a dotted address, and creates the missing objects on the way.
 pub(crate) fn put_into(
     attributes: &'static [Attribute],
     object: &mut Value,

@@ -1,12 +1,11 @@
-//! Whether a plan changes an attribute.
+//! Decides whether a plan changes an attribute, by the attribute's declared equality.
 
 use super::{View, equal, of_elements};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::member;
 use tfsdk::Value;
 
-/// Whether the user has changed `attribute`. Values that the API is still to decide
-/// (unknown ones) are no change.
+/// Whether the plan changes the argument `attribute`. Unknown values, which the API is still to decide, are no change.
 pub(crate) fn changed(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     attribute.presence != Presence::Computed
         && !attribute.write_only

@@ -1,4 +1,5 @@
-//! Decodes JSON into values. It converts scalars where nothing is lost, and reports whatever else does not fit.
+//! Decodes the JSON of a response into Terraform values. Converts between scalar types where nothing is lost, and
+//! reports any other type mismatch as a [`Misfit`].
 
 use super::secrets::{Secrets, Shown};
 use super::{pointer, projection, variant, wire_form};
@@ -12,14 +13,14 @@ pub(crate) struct Misfit {
     pub path: AttributePath,
     /// Where in the body, as a JSON pointer.
     pub pointer: String,
-    /// What was wanted and what was found.
+    /// The expected and the actual type, as the end of a sentence.
     pub what: String,
-    /// What was found, if it is a scalar. It may be a secret.
+    /// The actual value, if it is a scalar. It may be a secret.
     pub scalar: Option<Json>,
     pub weight: Weight,
 }
 
-/// How bad a misfit is.
+/// The severity of a misfit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Weight {
     /// The response cannot be understood.
@@ -61,7 +62,7 @@ pub(crate) fn value(
         (Kind::Json, Json::Null) => Value::Null,
         (Kind::Json, json) => Value::string(json.to_string()),
         (_, Json::Null) => Value::Null,
-        (Kind::Dynamic, json) => Value::dynamic(free(json)),
+        (Kind::Dynamic, json) => Value::dynamic(untyped_value(json)),
         (Kind::List(element), Json::Array(elements)) => {
             Value::list(values(element, elements, path, at, misfits))
         }
@@ -110,8 +111,8 @@ pub(crate) fn decode_exactly(kind: &Kind, json: &Json) -> Option<Value> {
     misfits.is_empty().then_some(value)
 }
 
-/// A value of a union. An unknown variant becomes null and is reported: the
-/// API may have got another variant since the provider was made.
+/// Decodes a union (`oneOf`). An unknown variant becomes null and is reported: the API may have added one since the
+/// provider was generated.
 fn variant(
     attributes: &[Attribute],
     json: &Json,
@@ -129,7 +130,7 @@ fn variant(
     }
 }
 
-/// Whether an attribute stands for the variant that `json` has. If not, that is reported.
+/// Whether `json` matches a declared variant. If not, that is reported.
 pub(crate) fn knows_variant(
     attributes: &[Attribute],
     json: &Json,
@@ -154,18 +155,18 @@ pub(crate) fn knows_variant(
     known
 }
 
-/// Any JSON as a value of the type that it shows.
-fn free(json: &Json) -> Value {
+/// Decodes JSON without a declared type.
+fn untyped_value(json: &Json) -> Value {
     match json {
         Json::Null => Value::Null,
         Json::Bool(value) => Value::Bool(*value),
         Json::Number(number) => Value::Number(number.clone()),
         Json::String(text) => Value::string(text.as_str()),
-        Json::Array(elements) => Value::list(elements.iter().map(free)),
+        Json::Array(elements) => Value::list(elements.iter().map(untyped_value)),
         Json::Object(members) => Value::object(
             members
                 .iter()
-                .map(|(name, member)| (name.clone(), free(member))),
+                .map(|(name, member)| (name.clone(), untyped_value(member))),
         ),
     }
 }
@@ -190,12 +191,12 @@ pub(crate) fn object(
                 value(&attribute.kind, member, &path, at, misfits)
             }
             Some(member) if attribute.inline && !attribute.is_form() => {
-                // The document says little of such members, so what does not fit is left out.
+                // The document says little about additional properties, so their misfits are dropped silently.
                 let others = variant::rest(attributes, member);
                 value(&attribute.kind, &others, path, at, &mut Vec::new())
             }
             Some(member) if !attribute.returned || attribute.may_be_withheld() => {
-                // What responses have there is something else, unless it fits.
+                // Responses are not expected to have this attribute, so a property of another type is something else.
                 let path = path.attribute(attribute.name);
                 value(&attribute.kind, member, &path, at, &mut Vec::new())
             }
@@ -247,12 +248,12 @@ fn values(
         .collect()
 }
 
-/// A single value from text, as in a header or a path; text that does not fit is null.
+/// Parses a scalar from a header or a path; null if it does not fit `kind`.
 pub(crate) fn from_text(kind: &Kind, text: &str) -> Value {
     scalar(kind, &Json::String(text.to_owned())).unwrap_or_default()
 }
 
-/// A single value. Many APIs write numbers and booleans as text, or the other way round.
+/// Decodes a scalar. Many APIs send numbers and booleans as strings, or the reverse.
 fn scalar(kind: &Kind, json: &Json) -> Option<Value> {
     let number = |number: &Number| match kind {
         Kind::Integer if !number.is_integer() => None,
@@ -296,7 +297,7 @@ fn wanted(kind: &Kind) -> &'static str {
     }
 }
 
-/// What was found, without its text: that may be a secret.
+/// Describes the type of `json`. The text of a string is left out, since it may be a secret.
 fn found(json: &Json) -> String {
     match json {
         Json::Null => "null".to_owned(),

@@ -18,16 +18,15 @@ pub(crate) fn literal_value(kind: &Kind, literal: &Literal) -> Option<Value> {
     match (kind, literal) {
         // Text for a JSON attribute is JSON already.
         (Kind::Json, Literal::Text(text)) => return Some(Value::string(*text)),
-        // Null, too: it is sent, and says something else than nothing.
+        // This includes a JSON null, which is sent and differs from an omitted value.
         (Kind::Json, Literal::Json(_)) => return Some(Value::string(json.to_string())),
         _ => {}
     }
     decode_exactly(kind, &json)
 }
 
-/// What the user has decided about `attribute`: the configuration, or the default.
-///
-/// What the configuration leaves to the API is null here, whatever the plan keeps of it.
+/// The configured value of `attribute`, or else the provider's default. A value that is left to the API is null here,
+/// whatever the plan has.
 pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a, Value> {
     let value = config.attribute(attribute.name).unwrap_or(&Value::Null);
     match attribute.provider_default() {
@@ -38,7 +37,7 @@ pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a
     }
 }
 
-/// The arguments with their defaults where nothing is given.
+/// `config` with the defaults of the unset arguments.
 pub(crate) fn with_defaults(arguments: &'static [Attribute], config: &Value) -> Value {
     let mut given = config.clone();
     for argument in arguments {

@@ -7,8 +7,7 @@ use ring::rand::{SecureRandom, SystemRandom};
 use std::num::NonZeroU32;
 
 const HALF: usize = 16;
-/// A state is read by more people than may know the secret, and secrets can be short: guessing has
-/// to be slow.
+/// More people can read a state than may know the secret, and secrets can be short, so guessing has to be slow.
 const ROUNDS: NonZeroU32 = NonZeroU32::new(20_000).unwrap();
 
 /// A new salt and the digest with it, in base 64.

@@ -29,8 +29,7 @@ pub(crate) fn element(value: Json, place: &str) -> Json {
     element
 }
 
-/// Adds null for each member that was there `before` and is no more: a merge patch leaves alone what
-/// it does not name.
+/// Adds null to `now` for each member that only `before` has: a merge patch keeps the members that it omits.
 pub(crate) fn mark_removed(now: &mut Json, before: &Json) {
     if let (Json::Object(now), Json::Object(before)) = (now, before) {
         for (name, member) in before {

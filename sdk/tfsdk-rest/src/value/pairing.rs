@@ -11,7 +11,8 @@ use tfsdk::value::correlate;
 /// A value that more elements share distinguishes none, and would make pairing quadratic.
 const MOST_SHARING: usize = 32;
 
-/// Finds the partner of each expected element among the stored ones, in passes. A pass with `is_last` also guesses.
+/// Finds the partner of each expected element among the stored ones, in passes. With `is_last`, a pass also pairs what
+/// is left by position.
 pub(crate) struct Pairing<'a> {
     /// For each expected element, a position among the stored ones.
     pub partners: Vec<Option<usize>>,

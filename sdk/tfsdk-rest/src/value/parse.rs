@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use tfsdk::value::json::Json;
 use tfsdk::{Number, Value};
 
-/// What `text` is as a value of `attribute`. Messages call it `name`.
+/// Parses `text` as a value of `attribute`. Errors call it `name`.
 pub(crate) fn typed(
     attribute: Option<&Attribute>,
     name: &str,

@@ -14,7 +14,7 @@ pub(crate) fn one_line(text: &str, limit: usize) -> String {
                 line.push('…');
                 return line;
             }
-            if is_treacherous(character) {
+            if needs_escaping(character) {
                 line.extend(character.escape_unicode());
             } else {
                 line.push(character);
@@ -26,7 +26,7 @@ pub(crate) fn one_line(text: &str, limit: usize) -> String {
 }
 
 /// Control characters, and the marks that turn the direction of writing or are not seen at all.
-fn is_treacherous(character: char) -> bool {
+fn needs_escaping(character: char) -> bool {
     character.is_control()
         || matches!(character,
             '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}'

@@ -3,7 +3,7 @@
 use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;
 
-/// The pointer that `wire` stands for: itself, or the property of that name; empty for the whole.
+/// The pointer for `wire`, a property name or already a pointer; empty for the whole object.
 pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
@@ -30,7 +30,7 @@ pub(crate) fn unescape(token: &str) -> String {
     token.replace("~1", "/").replace("~0", "~")
 }
 
-/// The pointer to `attribute` from the object that has it; to that object for one of its forms.
+/// The pointer to `attribute` in the response object that has it; empty for an inlined attribute, such as a variant.
 pub(crate) fn of_attribute(attribute: &Attribute) -> String {
     if attribute.inline {
         return String::new();

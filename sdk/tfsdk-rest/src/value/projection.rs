@@ -96,7 +96,7 @@ fn unexpanded<'a>(attribute: &Attribute, read: &str, object: &'a Json) -> Option
     }
 }
 
-/// `value` as requests have it at [`pointer::in_request`].
+/// Converts `value` to the shape that requests have at [`pointer::in_request`].
 pub(crate) fn written(attribute: &Attribute, value: Json) -> Json {
     let (Wire::Same(wire) | Wire::Different(&[_, wire])) = attribute.wire;
     match split(super::wire_form::split(wire).0).1 {

@@ -1,4 +1,5 @@
-//! How a string that a server has stored relates to the one that was sent: proven equal, similar, or neither.
+//! Grades a string that the server has stored against the one that was sent: equal (`Tea` and `tea `), similar (`main`
+//! and `refs/heads/main`), or different.
 
 use super::format::{self, implied, slug, unit::lowercase_outside_units};
 use super::secrets::mask;

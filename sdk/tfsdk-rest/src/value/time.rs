@@ -11,26 +11,26 @@ pub(crate) fn seconds(text: &str) -> Option<Duration> {
     Duration::try_from_secs_f64(seconds).ok()
 }
 
-/// A point in time in one of the forms that APIs use.
+/// Parses a Unix time in seconds or milliseconds, an RFC 3339 timestamp or an HTTP date.
 pub(crate) fn moment(text: &str) -> Option<SystemTime> {
     let text = text.trim();
     if let Some(since) = seconds(text) {
-        // As many seconds would be in the year 5138: these are milliseconds.
+        // As seconds, this would be past the year 5138, so it is milliseconds.
         let since = match since.as_secs() {
             100_000_000_000.. => since / 1000,
             _ => since,
         };
         return SystemTime::UNIX_EPOCH.checked_add(since);
     }
-    if let Some(seconds) = written(text) {
-        let since = seconds.checked_sub(written("1970-01-01T00:00:00Z")?)?;
+    if let Some(seconds) = rfc3339_seconds(text) {
+        let since = seconds.checked_sub(rfc3339_seconds("1970-01-01T00:00:00Z")?)?;
         let since = Duration::from_secs(u64::try_from(since).ok()?);
         return SystemTime::UNIX_EPOCH.checked_add(since);
     }
     httpdate::parse_http_date(text).ok()
 }
 
-/// Also a time without seconds or a zone, which is taken for UTC.
+/// Like [`moment`], and also accepts a time without seconds or a zone, which is taken for UTC.
 pub(crate) fn loose_moment(text: &str) -> Option<SystemTime> {
     let dated = text.trim().replacen(' ', "T", 1);
     let mut completed = ["", "Z", ":00Z"].iter().map(|end| [&dated, *end].concat());
@@ -39,7 +39,7 @@ pub(crate) fn loose_moment(text: &str) -> Option<SystemTime> {
 
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// When an object says that it was created.
+/// The creation time that an object reports.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CreationTime {
     pub time: SystemTime,
@@ -83,7 +83,8 @@ pub(crate) fn may_name_creation(text: &str) -> bool {
     text.contains("reat")
 }
 
-/// From a member of the object or of its metadata. Servers use a time around zero for none.
+/// Finds the creation time among the members of the object or of its metadata. Ignores times around zero, which mean
+/// "none".
 pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
     const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
     let objects = [object, member(object, "metadata"), member(object, "meta")];
@@ -104,7 +105,7 @@ pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
 }
 
 /// The seconds of an RFC 3339 text, since the year 0.
-fn written(text: &str) -> Option<i64> {
+fn rfc3339_seconds(text: &str) -> Option<i64> {
     let canonical = TextKind::Timestamp.canonical(text)?;
     let (minutes, seconds) = canonical.split_once(':')?;
     let (seconds, _) = seconds.split_once('.')?;

@@ -1,20 +1,21 @@
-//! Finds the members of a response that no attribute stands for.
+//! Classifies a property of a response by whether a declared attribute covers it. An update must send back the
+//! undocumented ones.
 
 use super::pointer;
 use crate::declaration::{Attribute, Kind, Wire};
 
-/// What the declaration makes of a member, in ascending order of detail.
+/// How the declaration covers a property, in ascending order of detail.
 #[derive(Clone, Copy)]
 pub(crate) enum Claim {
     Undocumented,
-    /// An attribute is derived from it, or takes all members without one.
+    /// An attribute is converted from it, or collects all additional properties.
     Converted,
     /// Attributes are inside it, at the same places in requests and responses.
     Around,
     Attribute(&'static Attribute),
 }
 
-/// The claim on the member at `path` of an object.
+/// How `attributes` cover the property at `path` of an object.
 pub(crate) fn claim(
     attributes: impl IntoIterator<Item = &'static Attribute>,
     path: &[&str],

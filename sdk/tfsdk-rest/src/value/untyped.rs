@@ -4,11 +4,11 @@ use crate::declaration::Scalar;
 use tfsdk::value::json::Json;
 use tfsdk::{Number, Value};
 
-/// The JSON of a text that may stand for several types. Where text is allowed as well, only what a
-/// number looks like when it is written out is one: `007` and `1.50` stay text.
+/// The JSON for a string attribute that may hold several scalar types. If strings are allowed, only a number's
+/// canonical spelling is a number: `007` and `1.50` stay strings.
 ///
 /// # Errors
-/// Text where there may be none. It completes the sentence "the value …".
+/// The text fits no allowed type. The message completes the sentence "the value …".
 pub(crate) fn scalar(of: Scalar, text: &str) -> Result<Json, String> {
     let number = || Number::parse(text).ok();
     match of {
@@ -36,7 +36,7 @@ pub(crate) fn scalar(of: Scalar, text: &str) -> Result<Json, String> {
 /// The JSON of a value of any type.
 ///
 /// # Errors
-/// What is not known yet. It completes the sentence "the value …".
+/// A part of the value is unknown. The message completes the sentence "the value …".
 pub(crate) fn json(value: &Value) -> Result<Json, String> {
     match value.undynamic() {
         Value::Null => Ok(Json::Null),

@@ -8,8 +8,8 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
 
-/// The attributes for the variants that `json` may have: those whose constants it has; where variants have
-/// none, those of which it has all that is required.
+/// The names of the variants that `json` may be: those whose discriminator constants it has, or, for variants without
+/// any, whose required members it has.
 pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static str> {
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
     let fitting = variants.filter_map(|variant| {
@@ -29,8 +29,8 @@ fn is_key(variant: &Attribute) -> bool {
     variant.whole && variant.is_argument() && matches!(variant.kind, Kind::String | Kind::Integer)
 }
 
-/// The value of a scalar variant, if the object `json` at the pointer `at` is its expansion: it has a member that
-/// is named like itself, or is a reference by `id`.
+/// The value of a scalar variant, if the server has expanded it to the object `json` at the pointer `at`: one with a
+/// member named like the property, or with an `id`.
 pub(crate) fn contracted(
     variant: &Attribute,
     all: &[Attribute],
@@ -70,7 +70,7 @@ fn with_expected_key(
     Some(contracted)
 }
 
-/// Whether all of `json` can be a value of `kind`, which is not text that stands for another type.
+/// Whether `json` is a value of `kind` without conversion between scalar types.
 fn takes(kind: &Kind, json: &Json) -> bool {
     let typed = match (kind, json) {
         (Kind::String, Json::String(_))
@@ -105,7 +105,7 @@ pub(crate) fn has_value(constant: &Attribute, json: &Json) -> bool {
     found.is_some() && found == wanted
 }
 
-/// The members of `json` that no attribute stands for.
+/// The members of `json` that no attribute covers.
 pub(crate) fn rest(attributes: &[Attribute], json: &Json) -> Json {
     let Json::Object(members) = json else {
         return Json::Null;
@@ -117,7 +117,7 @@ pub(crate) fn rest(attributes: &[Attribute], json: &Json) -> Json {
         .collect()
 }
 
-/// The members of an object that `attribute` stands for.
+/// The names of the properties that `attribute` covers.
 fn names(attribute: &Attribute) -> Vec<String> {
     match attribute.kind {
         _ if attribute.whole => Vec::new(),
@@ -130,7 +130,7 @@ fn names(attribute: &Attribute) -> Vec<String> {
     }
 }
 
-/// `response` with one variant at most: that which `expected` has, or else a key, or the one that says most.
+/// `response` with at most one variant: the one that `expected` has, or else a scalar key, or the one with most values.
 pub(crate) fn chosen<'a>(
     attributes: &[Attribute],
     expected: &Value,
@@ -150,14 +150,19 @@ pub(crate) fn chosen<'a>(
     if possible.len() < 2 {
         return Cow::Borrowed(response);
     }
-    let said = |variant: &Attribute| match response.attribute(variant.name) {
+    let value_count = |variant: &Attribute| match response.attribute(variant.name) {
         Some(Value::Object(members)) => members.values().filter(|value| !value.is_null()).count(),
         _ if is_key(variant) => usize::MAX,
         _ => 0,
     };
     let wanted = possible.iter().find(|variant| given(expected, variant));
-    // Of those that say as much, the first.
-    let best = wanted.or_else(|| possible.iter().rev().max_by_key(|variant| said(variant)));
+    // In a tie, the first.
+    let best = wanted.or_else(|| {
+        possible
+            .iter()
+            .rev()
+            .max_by_key(|variant| value_count(variant))
+    });
     let mut response = response.clone();
     if let (Some(best), Some(members)) = (best, response.as_object_mut()) {
         for variant in possible.iter().filter(|variant| variant.name != best.name) {

@@ -1,4 +1,5 @@
-//! Scalars that the API spells otherwise than Terraform: the last step of a pointer such as `/enabled/{as number}`.
+//! Converts scalars that the API spells differently from Terraform, such as `1` for `true`. The conversion (*wire
+//! form*) is declared as the last step of a pointer: `/enabled/{as number}`.
 
 use super::pointer;
 use crate::declaration::{Attribute, Kind, Validator, Wire};
@@ -40,8 +41,8 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     (!encoded.is_null()).then_some(encoded)
 }
 
-/// What a response has for `attribute`, as Terraform spells it. Decoding converts between strings, numbers and
-/// booleans anyway.
+/// Converts the value of `attribute` in a response to Terraform's spelling. Decoding converts between strings, numbers
+/// and booleans anyway.
 pub(crate) fn decode<'a>(
     attribute: &Attribute,
     found: Option<Cow<'a, Json>>,
@@ -72,7 +73,7 @@ pub(crate) fn decode<'a>(
     }
 }
 
-/// Whether a value stands for its absence from responses.
+/// Whether the wire form maps an absent property to a value.
 pub(crate) fn has_omitted_value(attribute: &Attribute) -> bool {
     decode(attribute, None).is_some_and(|value| !value.is_null())
 }

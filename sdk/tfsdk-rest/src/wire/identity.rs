@@ -1,4 +1,4 @@
-//! The attributes that address an object.
+//! Determines the attributes that address an object, such as `stand` and `id` for `/stands/{stand}/drinks/{id}`.
 
 use super::request::{parameter_attribute, path};
 use crate::declaration::Resource;

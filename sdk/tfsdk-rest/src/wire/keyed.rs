@@ -1,7 +1,8 @@
-//! Members whose name is a value, as in `{NAME: object}`: the steps `{attribute}` and, in `unwraps`, `*`.
+//! Handles bodies in which a property's name is a value, as in `{"tea": {...}}` for an object named `tea`. Pointers
+//! have the step `{attribute}` for such a property, or in `unwraps` also `*`.
 //!
-//! Bodies have such a member under the step itself while the provider works on them, so that every pointer stays a
-//! plain one. It gets its real name just before a request is sent, and loses it as soon as a response arrives.
+//! While the provider works on a body, the property is named like the step itself, so that every pointer stays a plain
+//! one. It gets its real name just before a request is sent, and the step's name as soon as a response arrives.
 
 use crate::declaration::{Attribute, Operation, Told, Wire};
 use crate::failure::Failure;
@@ -134,7 +135,7 @@ fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
     alias(json.pointer_mut(&at)?, rest)
 }
 
-/// The places in a request that have such steps.
+/// The pointers into a request that have such steps.
 pub(super) fn of_requests(attributes: &[Attribute]) -> impl Iterator<Item = String> {
     let keyed = attributes.iter().filter(|one| {
         let (Wire::Same(place) | Wire::Different(&[_, place])) = one.wire;
@@ -158,7 +159,7 @@ pub(super) fn name_members(
             );
         }
     }
-    // Inner ones first, while the way to them has its steps.
+    // Rename inner members first, while the pointers to them are still valid.
     members.sort_by_key(|(outer, _)| std::cmp::Reverse(outer.len()));
     for (outer, address) in members {
         if let Some(Json::Object(all)) = body.pointer_mut(&outer)

@@ -22,7 +22,7 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
     let Ok(mut json) = Json::parse_bytes(bytes) else {
         return format!("({} bytes that are not JSON)", bytes.len());
     };
-    // Single values have no names to mask them by.
+    // A raw body has no property names to mask it by.
     if secrets
         .attributes()
         .iter()
@@ -46,7 +46,7 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
 pub(super) fn mask_by_name(json: &mut Json, secrets: &Secrets) {
     let mut names = BTreeSet::new();
     for attributes in secrets.attributes() {
-        hidden(attributes, &mut names);
+        collect_secret_names(attributes, &mut names);
     }
     mask(json, &names);
 }
@@ -80,8 +80,8 @@ fn pair(name: &str, value: &str, secrets: &Secrets) -> String {
     format!("{name}={value}")
 }
 
-/// The API's names of all sensitive attributes and likely secrets, at any depth.
-fn hidden(attributes: &[Attribute], names: &mut BTreeSet<String>) {
+/// Collects the API's names of all sensitive attributes and likely secrets, at any depth.
+fn collect_secret_names(attributes: &[Attribute], names: &mut BTreeSet<String>) {
     for attribute in attributes {
         let is_likely = !matches!(attribute.kind, Kind::Boolean | Kind::Integer | Kind::Number)
             && secret::is_masked_attribute(attribute.name, attribute.doc);
@@ -94,7 +94,7 @@ fn hidden(attributes: &[Attribute], names: &mut BTreeSet<String>) {
                 names.insert(pointer::unescape(last));
             }
         }
-        hidden(attribute.kind.members(), names);
+        collect_secret_names(attribute.kind.members(), names);
     }
 }
 
@@ -174,8 +174,8 @@ mod tests {
 
     #[test]
     fn headers_and_queries_keep_their_names() {
-        let mut hidden = HeaderValue::from_static("a");
-        hidden.set_sensitive(true);
+        let mut collect_secret_names = HeaderValue::from_static("a");
+        collect_secret_names.set_sensitive(true);
         let map = [
             (
                 HeaderName::from_static("x-auth-token"),
@@ -185,7 +185,7 @@ mod tests {
                 HeaderName::from_static("x-plain"),
                 "hunter22".parse().unwrap(),
             ),
-            (HeaderName::from_static("x-note"), hidden),
+            (HeaderName::from_static("x-note"), collect_secret_names),
             (HeaderName::from_static("accept"), "text".parse().unwrap()),
         ];
         let pairs = map.iter().map(|(name, value)| (name, value));

@@ -1,5 +1,5 @@
-//! A token that a program prints. The program is started without a shell, and only where the provider block
-//! or the environment names one.
+//! Runs a program that prints an access token. It is started without a shell, and only if the provider block or the
+//! environment names one.
 
 use super::file::LIMIT;
 use crate::value::secrets::Secrets;
@@ -8,27 +8,27 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use tokio::sync::oneshot;
 
-/// How often it is looked whether the program has ended.
-const LOOK: Duration = Duration::from_millis(10);
+/// How often to check whether the program has exited.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// Ends the program when nobody waits for it any more.
+/// Kills the program on drop.
 struct Running(Child);
 
 impl Drop for Running {
     fn drop(&mut self) {
         let ended = matches!(self.0.try_wait(), Ok(Some(_)));
         if !ended {
-            // It may end by itself in this moment.
+            // It may have just exited by itself.
             let _ = self.0.kill();
             let _ = self.0.wait();
         }
     }
 }
 
-/// What the program prints.
+/// Runs the program `words` and returns the token that it prints.
 ///
 /// # Errors
-/// Why that is no token, without anything of what it printed as one.
+/// Why there is no token. The message never contains the standard output.
 pub(super) async fn run(
     words: &[String],
     limit: Duration,
@@ -45,7 +45,7 @@ pub(super) async fn run(
         .spawn()
         .map_err(|error| format!("{program:?} cannot be started: {error}"))?;
     let printed = child.stdout.take().map(read);
-    let complained = child.stderr.take().map(read);
+    let stderr = child.stderr.take().map(read);
     let mut running = Running(child);
     let started = Instant::now();
     let status = loop {
@@ -57,12 +57,12 @@ pub(super) async fn run(
                     "{program:?} did not exit within {seconds} seconds and was stopped"
                 ));
             }
-            Ok(None) => tokio::time::sleep(LOOK).await,
+            Ok(None) => tokio::time::sleep(POLL_INTERVAL).await,
             Err(error) => return Err(format!("waiting for {program:?} failed: {error}")),
         }
     };
     if !status.success() {
-        let said = text(complained).await;
+        let said = text(stderr).await;
         let said = secrets.shown(&String::from_utf8_lossy(&said), 300);
         return Err(match said.as_str() {
             "" => format!("{program:?} failed ({status})"),
@@ -82,12 +82,12 @@ pub(super) async fn run(
     }
 }
 
-/// Reads in a thread of its own: what the program leaves running may hold the pipe open.
+/// Reads in its own thread: a process that the program leaves running may hold the pipe open.
 fn read(mut pipe: impl Read + Send + 'static) -> oneshot::Receiver<Vec<u8>> {
     let (sender, receiver) = oneshot::channel();
     std::thread::spawn(move || {
         let mut bytes = Vec::new();
-        // A pipe that breaks ends what was printed.
+        // A broken pipe ends the output.
         let _ = pipe.by_ref().take(LIMIT + 1).read_to_end(&mut bytes);
         let _ = sender.send(bytes);
         let _ = std::io::copy(&mut pipe, &mut std::io::sink());

@@ -17,18 +17,18 @@ use tfsdk::log::Level;
 use tokio::sync::OnceCell;
 
 const MAX_RETRIES: u32 = 2;
-/// More than any response with a token has.
-const MOST_BYTES: usize = 1 << 20;
+/// The size limit of a token response.
+const MAX_BYTES: usize = 1 << 20;
 
 /// A token request, and the audience of its client assertion.
 type Addressed<'a> = (&'a TokenRequest, &'a str);
 
-/// A response of the place that gives tokens, or why there is none.
+/// The result of one attempt to reach the token endpoint.
 enum Outcome {
     Received(Box<Response>),
     /// Trying again may help.
-    Passing(String),
-    Lasting(String),
+    Transient(String),
+    Permanent(String),
 }
 
 impl TokenSource {
@@ -64,7 +64,7 @@ impl TokenSource {
         self.key.is_some() && error.is_some_and(|code| code != "invalid_scope")
     }
 
-    /// Asking for a token twice does no harm.
+    /// Sends the token request with retries, which do no harm here.
     async fn post(
         &self,
         address: &Url,
@@ -81,7 +81,7 @@ impl TokenSource {
             .at(Level::Debug)
             .field("http_status", response.status)
             .emit("requested an access token");
-        self.understood(&place, &response)
+        self.parse_response(&place, &response)
     }
 
     /// Fetches the metadata of an issuer. The request has no client credentials and follows no redirect.
@@ -102,12 +102,12 @@ impl TokenSource {
             _ => Err(format!("returned {status}")),
         };
         found.map_err(|what| Denied {
-            passing: matches!(status, 408 | 429 | 500..),
+            transient: matches!(status, 408 | 429 | 500..),
             ..denied(format!("{request} {what}."))
         })
     }
 
-    /// `POST https://login.example/token`: never the query.
+    /// Describes a request for messages, without its query: `POST https://login.example/token`.
     fn place(&self, method: &str, address: &Url) -> String {
         let origin = address.origin().ascii_serialization();
         let place = format!("{method} {origin}{}", address.path());
@@ -132,7 +132,10 @@ impl TokenSource {
             Ok(prepared) => prepared,
             Err(failure) => {
                 let cause = failure.to_string();
-                return Outcome::Lasting(format!("was not sent: {}", cause.trim_end_matches('.')));
+                return Outcome::Permanent(format!(
+                    "was not sent: {}",
+                    cause.trim_end_matches('.')
+                ));
             }
         };
         let failed = |error: &reqwest::Error| {
@@ -144,17 +147,17 @@ impl TokenSource {
         };
         let mut incoming = match http.execute(request).await {
             Ok(incoming) => incoming,
-            Err(error) => return Outcome::Passing(failed(&error)),
+            Err(error) => return Outcome::Transient(failed(&error)),
         };
         let mut response = Response::new(incoming.status().as_u16(), incoming.headers());
         loop {
             match incoming.chunk().await {
-                Ok(Some(chunk)) if response.body.len() + chunk.len() > MOST_BYTES => {
-                    return Outcome::Lasting("returned more than 1 MiB".to_owned());
+                Ok(Some(chunk)) if response.body.len() + chunk.len() > MAX_BYTES => {
+                    return Outcome::Permanent("returned more than 1 MiB".to_owned());
                 }
                 Ok(Some(chunk)) => response.body.extend_from_slice(&chunk),
                 Ok(None) => return Outcome::Received(Box::new(response)),
-                Err(error) => return Outcome::Passing(failed(&error)),
+                Err(error) => return Outcome::Transient(failed(&error)),
             }
         }
     }
@@ -201,7 +204,8 @@ impl TokenSource {
         Ok(format!("{body}&{kind}&client_assertion={jwt}"))
     }
 
-    fn understood(&self, place: &str, response: &Response) -> Result<TokenResponse, Denied> {
+    /// Extracts the token from a response, or the reason for the rejection.
+    fn parse_response(&self, place: &str, response: &Response) -> Result<TokenResponse, Denied> {
         let (status, body) = (response.status, &response.body);
         if response.is_success() {
             return grant::token(self.grant(), &response.headers, body).map_err(|what| {
@@ -217,13 +221,13 @@ impl TokenSource {
         }
         let said = grant::refusal(&response.content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
-        // A server in trouble says nothing of the credentials, and a refresh token is kept.
-        let passing = matches!(status, 408 | 429) || status >= 500;
-        let error = grant::error(body).filter(|_| !passing);
+        // A server error says nothing about the credentials, so the refresh token is kept.
+        let transient = matches!(status, 408 | 429) || status >= 500;
+        let error = grant::error(body).filter(|_| !transient);
         let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
         Err(Denied {
             text: format!("The token request {place} returned {status}{said}"),
-            passing,
+            transient,
             error: error.or_else(|| refused.then(|| "refused".to_owned())),
         })
     }
@@ -249,15 +253,15 @@ async fn with_retries<Attempt: Future<Output = Outcome>>(
                 });
                 asked.map_or(Some(pause), |asked| (asked < limit).then_some(asked))
             }
-            Outcome::Passing(_) => Some(pause),
-            Outcome::Received(_) | Outcome::Lasting(_) => None,
+            Outcome::Transient(_) => Some(pause),
+            Outcome::Received(_) | Outcome::Permanent(_) => None,
         };
         match (wait.filter(|_| repetitions < MAX_RETRIES), outcome) {
             (Some(wait), _) => tokio::time::sleep(wait).await,
             (None, Outcome::Received(response)) => return Ok(*response),
-            (None, Outcome::Passing(what) | Outcome::Lasting(what)) => {
+            (None, Outcome::Transient(what) | Outcome::Permanent(what)) => {
                 return Err(Denied {
-                    passing: wait.is_some(),
+                    transient: wait.is_some(),
                     ..denied(format!("{request} {what}."))
                 });
             }
@@ -271,7 +275,7 @@ fn denied(text: String) -> Denied {
     Denied {
         text,
         error: None,
-        passing: false,
+        transient: false,
     }
 }
 
@@ -281,7 +285,8 @@ fn own_endpoint<'a>(address: &Url, settings: &'a Settings) -> Option<&'a Endpoin
     endpoint.filter(|own| own.join("/").origin() == address.origin())
 }
 
-/// The headers of each request, which a gateway in front of the API wants of this one too. No other host gets them.
+/// The provider's fixed headers, which a gateway in front of the API also needs on a token request. No other host gets
+/// them.
 fn usual_headers(address: &Url, settings: &Settings) -> HeaderMap {
     if own_endpoint(address, settings).is_none() {
         return HeaderMap::new();

@@ -2,13 +2,13 @@
 
 use std::io::Read;
 
-/// More than any token has.
+/// The size limit of a token.
 pub(super) const LIMIT: u64 = 64 << 10;
 
 /// The token in the file at `path`.
 ///
 /// # Errors
-/// Why there is none, without anything of what the file holds.
+/// Why there is none. The message never contains the file's content.
 pub(super) fn read(path: &str) -> Result<String, String> {
     let wrong = |error: std::io::Error| format!("the file {path:?} cannot be read: {error}");
     // Opening a pipe waits for a writer.

@@ -7,7 +7,7 @@ use crate::value::secrets::SHORTEST_KEY;
 use base64::Engine;
 use http::header::{AUTHORIZATION, COOKIE, HeaderName, HeaderValue};
 
-/// What requests carry of the `values` of a scheme that needs no token first.
+/// Builds the credentials of a scheme that needs no token request, from the `values` of its arguments.
 pub(super) fn apply(scheme: &Authentication, values: &[String]) -> Result<Credentials, Failure> {
     let first = values.first().map_or("", String::as_str).trim();
     match *scheme {
@@ -35,7 +35,7 @@ fn bearer(attribute: &'static str, text: &str) -> Result<Credentials, Failure> {
     )
 }
 
-/// A key or token where it is sent. `attribute` is to blame when it cannot.
+/// Puts a key or token into a header, query parameter or cookie. Errors are reported at `attribute`.
 pub(super) fn placed(
     attribute: &'static str,
     placement: Placement,
@@ -58,7 +58,7 @@ pub(super) fn placed(
         }
         Placement::Cookie(name) => {
             if text.contains([';', ',', ' ', '"', '\\']) {
-                return Err(unfit(attribute));
+                return Err(invalid_characters(attribute));
             }
             let cookie = secret(attribute, &format!("{name}={text}"))?;
             credentials.headers.push((COOKIE, cookie));
@@ -105,12 +105,13 @@ fn header_name(name: &str) -> Result<HeaderName, Failure> {
 }
 
 fn secret(attribute: &'static str, text: &str) -> Result<HeaderValue, Failure> {
-    let mut value = HeaderValue::from_bytes(text.as_bytes()).map_err(|_| unfit(attribute))?;
+    let mut value =
+        HeaderValue::from_bytes(text.as_bytes()).map_err(|_| invalid_characters(attribute))?;
     value.set_sensitive(true);
     Ok(value)
 }
 
-fn unfit(attribute: &'static str) -> Failure {
+fn invalid_characters(attribute: &'static str) -> Failure {
     Failure::of_attribute(
         attribute,
         format!(

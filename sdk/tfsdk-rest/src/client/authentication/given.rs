@@ -9,7 +9,7 @@ use tfsdk::value::json::Json;
 /// A value and where it comes from.
 #[derive(Clone)]
 pub(crate) struct Given {
-    /// One, unless it is a program with its arguments.
+    /// A single string, or a program with its arguments.
     pub words: Vec<String>,
     /// `` `token` in the provider block ``
     pub origin: String,
@@ -29,10 +29,10 @@ pub(crate) enum Place {
     Environment,
 }
 
-/// What is given for `parameter`; `None` when nothing is.
+/// The value of `parameter`; `None` if it is not set.
 ///
 /// # Errors
-/// It is not known yet, or makes no sense.
+/// The value is unknown or malformed.
 pub(crate) fn find(
     parameter: &Parameter,
     config: &Value,
@@ -84,7 +84,7 @@ pub(crate) fn find(
     }))
 }
 
-/// Words between spaces, or a JSON list of texts.
+/// Splits a command at whitespace, or parses it as a JSON array of strings.
 fn split(text: &str) -> Option<Vec<String>> {
     let text = text.trim();
     let words: Vec<String> = match text.starts_with('[') {

@@ -5,9 +5,9 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 
-/// How long `token` is good from `now` on. `None` for what is no such token or names no end, and where
-/// one of the two clocks is wrong: the API's refusal renews it then.
-pub(super) fn lasts(token: &str, now: SystemTime) -> Option<Duration> {
+/// The remaining lifetime of `token`. `None` if it is no JWT, has no `exp`, or seems expired because a clock is wrong;
+/// it is then renewed when the API rejects it.
+pub(super) fn lifetime(token: &str, now: SystemTime) -> Option<Duration> {
     let mut parts = token.split('.');
     let (_, claims, _) = (parts.next()?, parts.next()?, parts.next()?);
     if parts.next().is_some() {
@@ -37,9 +37,9 @@ mod tests {
     #[test]
     fn an_end_is_read() {
         let now = UNIX_EPOCH + seconds(1_000);
-        let lasts = |claims: &str| super::lasts(&token(claims), now);
-        assert_eq!(lasts(r#"{"exp":1600,"iat":900}"#), Some(seconds(600)));
-        assert_eq!(lasts(r#"{"exp":1600.9}"#), Some(seconds(600)));
+        let lifetime = |claims: &str| super::lifetime(&token(claims), now);
+        assert_eq!(lifetime(r#"{"exp":1600,"iat":900}"#), Some(seconds(600)));
+        assert_eq!(lifetime(r#"{"exp":1600.9}"#), Some(seconds(600)));
         for none in [
             r#"{"exp":1000}"#,
             r#"{"exp":10}"#,
@@ -50,10 +50,10 @@ mod tests {
             "[]",
             "no JSON",
         ] {
-            assert_eq!(lasts(none), None, "{none}");
+            assert_eq!(lifetime(none), None, "{none}");
         }
         for other in ["", "opaque", "a.b", "a.b.c.d.e", "..", "e30.%%.x"] {
-            assert_eq!(super::lasts(other, now), None, "{other}");
+            assert_eq!(super::lifetime(other, now), None, "{other}");
         }
     }
 
@@ -61,9 +61,9 @@ mod tests {
         #[test]
         fn no_token_does_harm(text in ".{0,60}", claims in ".{0,60}", end in any::<f64>()) {
             let now = SystemTime::now();
-            let _ = lasts(&text, now);
-            let _ = lasts(&token(&claims), now);
-            let _ = lasts(&token(&format!(r#"{{"exp":{end}}}"#)), now);
+            let _ = lifetime(&text, now);
+            let _ = lifetime(&token(&claims), now);
+            let _ = lifetime(&token(&format!(r#"{{"exp":{end}}}"#)), now);
         }
     }
 }

@@ -26,7 +26,7 @@ use crate::value::secrets::Secrets;
 use http::header::{HeaderName, HeaderValue};
 use std::fmt;
 
-/// What every request carries, and which texts are therefore secret.
+/// The headers and query parameters that authenticate a request, and the secrets in them.
 #[derive(Clone, Default)]
 pub(crate) struct Credentials {
     pub headers: Vec<(HeaderName, HeaderValue)>,
@@ -37,7 +37,7 @@ pub(crate) struct Credentials {
 }
 
 impl Credentials {
-    /// These and others.
+    /// Adds the credentials of another scheme.
     pub(crate) fn extend(&mut self, other: &Credentials) {
         self.headers.extend(other.headers.iter().cloned());
         self.query.extend(other.query.iter().cloned());

@@ -2,7 +2,7 @@
 
 use crate::declaration::{Authentication, Extensions, Flow, Grant, Source};
 
-/// One value that signing in takes.
+/// One provider argument of a security scheme.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Parameter {
     pub source: Source,
@@ -19,7 +19,7 @@ pub(crate) enum Secrecy {
     Open,
 }
 
-/// Whether the way can be used without it.
+/// Whether the scheme can be used without the argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Need {
     Needed,
@@ -49,7 +49,7 @@ const fn open(source: Source, what: &'static str) -> Parameter {
     parameter
 }
 
-/// All values of a scheme: those that it needs first, in the order in which they are declared.
+/// The arguments of a scheme: the required ones first, in the order of their declaration.
 pub(crate) fn parameters(scheme: &Authentication, extensions: &Extensions) -> Vec<Parameter> {
     match *scheme {
         Authentication::ApiKey {

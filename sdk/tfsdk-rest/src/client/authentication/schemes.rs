@@ -11,11 +11,11 @@ use crate::value::secrets::Secrets;
 use std::sync::Arc;
 use tfsdk::Value;
 
-/// All ways to authenticate, and what is given for each.
+/// The provider's security schemes with their configured credentials.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Authenticator {
     schemes: Vec<Scheme>,
-    /// For calls that say nothing else: alternatives of schemes by name.
+    /// The default security requirement: alternatives, each a list of scheme names.
     signing: Vec<Vec<&'static str>>,
     pub hook: Hook,
 }
@@ -24,36 +24,36 @@ pub(crate) struct Authenticator {
 struct Scheme {
     declared: &'static Authentication,
     parameters: Vec<Parameter>,
-    standing: Standing,
-    /// Where the values come from, as far as there are some.
+    status: Status,
+    /// Where each configured value comes from, for messages.
     origins: Vec<String>,
     place: Place,
-    /// What is needed and not given.
+    /// The required arguments that are not set.
     missing: Vec<Parameter>,
 }
 
 #[derive(Clone, Debug)]
-enum Standing {
+enum Status {
     Fixed(Credentials),
     Fetched(Arc<TokenSource>),
     Missing,
-    /// Not known yet, or no value that can be sent.
+    /// A value is unknown, or cannot be sent.
     Failed(Failure),
 }
 
-/// What one request authenticates with.
+/// The credentials chosen for one request.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Choice {
     pub fixed: Credentials,
     pub tokens: Vec<Arc<TokenSource>>,
     /// Where the values come from.
     pub origins: Vec<String>,
-    /// What the request wants in fact, when that is not set; else empty.
+    /// The arguments that the operation's own security requirement needs, if they are not set; else empty.
     pub lacking: String,
 }
 
 impl Choice {
-    /// The parameters of queries that authenticate.
+    /// The names of the query parameters that contain credentials.
     pub(crate) fn parameters(&self) -> Vec<String> {
         let fixed = self.fixed.query.iter().map(|(name, _)| name.clone());
         let tokens = self.tokens.iter();
@@ -66,7 +66,7 @@ impl Choice {
 }
 
 impl Authenticator {
-    /// What the provider block and the environment say.
+    /// Reads the credentials from the provider block and the environment.
     pub(crate) fn new(
         declaration: &'static Provider,
         extensions: &Extensions,
@@ -93,32 +93,32 @@ impl Authenticator {
         }
     }
 
-    /// Everything that no message may show.
+    /// The values to mask in messages.
     pub(crate) fn secrets(&self) -> Secrets {
         let mut secrets = self.hook.secrets.clone();
         for scheme in &self.schemes {
-            match &scheme.standing {
-                Standing::Fixed(credentials) => secrets.extend(&credentials.secrets),
-                Standing::Fetched(source) => secrets.extend(source.secrets()),
-                Standing::Missing | Standing::Failed(_) => {}
+            match &scheme.status {
+                Status::Fixed(credentials) => secrets.extend(&credentials.secrets),
+                Status::Fetched(source) => secrets.extend(source.secrets()),
+                Status::Missing | Status::Failed(_) => {}
             }
         }
         secrets
     }
 
-    /// What a request authenticates with that wants `own`; what most requests want when that is empty.
+    /// Chooses the credentials for the security requirement `own`, or else for the default one.
     ///
     /// # Errors
-    /// A half of what is needed, a value that is not known yet, or one that cannot be sent.
+    /// The credentials are incomplete or unknown, or cannot be sent.
     pub(crate) fn choose(&self, own: Signing) -> Result<Choice, Failure> {
         let own: Vec<Vec<&'static str>> = own.iter().map(|names| names.to_vec()).collect();
         if let Some(choice) = self.best(&own)? {
             return Ok(choice);
         }
-        let lacking = self.ways_of(&own);
+        let lacking = self.describe_alternatives(&own);
         match self.best(&self.signing)? {
             Some(choice) => Ok(Choice { lacking, ..choice }),
-            None => match self.half() {
+            None => match self.incomplete_failure() {
                 Some(failure) => Err(failure),
                 None => Ok(Choice {
                     lacking,
@@ -128,7 +128,7 @@ impl Authenticator {
         }
     }
 
-    /// The same for a request to another host, which never gets the usual credentials in the place of its own.
+    /// Like `choose`, for a request to another host, which never gets the default credentials in place of its own.
     pub(crate) fn choose_elsewhere(&self, own: Signing) -> Result<Choice, Failure> {
         let choice = self.choose(own)?;
         Ok(match choice.lacking.is_empty() {
@@ -140,7 +140,7 @@ impl Authenticator {
         })
     }
 
-    /// What is wrong for most requests, as far as that is known before any.
+    /// The error in the default credentials, if one is known before any request.
     pub(crate) fn fault(&self) -> Option<Failure> {
         match self.choose(&[]) {
             Err(failure) => Some(failure),
@@ -148,12 +148,12 @@ impl Authenticator {
         }
     }
 
-    /// That the only credentials which are set would never be sent. Beside a usable one, they do no harm.
+    /// The error for credentials that no request would send, unless usable ones are set too.
     pub(crate) fn unsent(&self, declaration: &Provider) -> Option<Failure> {
         let given = self
             .schemes
             .iter()
-            .filter(|one| !matches!(one.standing, Standing::Missing));
+            .filter(|one| !matches!(one.status, Status::Missing));
         let first = given.clone().next()?.parameters.first()?.source.0;
         let mut names = given.map(|one| one.declared.name());
         (!names.any(|name| unsent::is_ever_sent(declaration, name))).then(|| {
@@ -163,10 +163,10 @@ impl Authenticator {
                     .iter()
                     .all(|name| unsent::is_ever_sent(declaration, name))
             });
-            let advice = match self.ways_of(&usable).as_str() {
+            let advice = match self.describe_alternatives(&usable).as_str() {
                 "" => "Remove it; if the API needs it, report this to the provider's maintainer"
                     .to_owned(),
-                ways => format!("Set {ways} instead"),
+                options => format!("Set {options} instead"),
             };
             let message = format!(
                 "`{first}` is set, but no request of this provider sends it, so the API would get \
@@ -176,9 +176,9 @@ impl Authenticator {
         })
     }
 
-    /// What can be set to authenticate with; empty when the API wants nothing.
-    pub(crate) fn ways(&self) -> String {
-        self.ways_of(&self.signing)
+    /// Describes the arguments that can be set to authenticate; empty if the API needs none.
+    pub(crate) fn describe_options(&self) -> String {
+        self.describe_alternatives(&self.signing)
     }
 
     fn members(&self, names: &[&str]) -> Vec<&Scheme> {
@@ -189,8 +189,7 @@ impl Authenticator {
         known.collect()
     }
 
-    /// The first alternative that is all there; one of the provider block before those of the
-    /// environment.
+    /// The first alternative whose arguments are all set. The provider block takes precedence over the environment.
     fn best(&self, signing: &[Vec<&'static str>]) -> Result<Option<Choice>, Failure> {
         let mut best: Option<(Place, Vec<&Scheme>)> = None;
         for names in signing {
@@ -198,7 +197,7 @@ impl Authenticator {
             let whole = members.len() == names.len()
                 && !members
                     .iter()
-                    .any(|scheme| matches!(scheme.standing, Standing::Missing));
+                    .any(|scheme| matches!(scheme.status, Status::Missing));
             let Some(place) = members.iter().map(|scheme| scheme.place).min() else {
                 continue;
             };
@@ -211,19 +210,19 @@ impl Authenticator {
         };
         let mut choice = Choice::default();
         for scheme in members {
-            match &scheme.standing {
-                Standing::Fixed(credentials) => choice.fixed.extend(credentials),
-                Standing::Fetched(source) => choice.tokens.push(source.clone()),
-                Standing::Failed(failure) => return Err(failure.clone()),
-                Standing::Missing => {}
+            match &scheme.status {
+                Status::Fixed(credentials) => choice.fixed.extend(credentials),
+                Status::Fetched(source) => choice.tokens.push(source.clone()),
+                Status::Failed(failure) => return Err(failure.clone()),
+                Status::Missing => {}
             }
             choice.origins.extend(scheme.origins.iter().cloned());
         }
         Ok(Some(choice))
     }
 
-    /// That only a part of what an alternative needs is set.
-    fn half(&self) -> Option<Failure> {
+    /// The error for an alternative whose arguments are only partly set.
+    fn incomplete_failure(&self) -> Option<Failure> {
         let halves: Vec<Vec<Parameter>> = self
             .signing
             .iter()
@@ -235,23 +234,23 @@ impl Authenticator {
             })
             .collect();
         let blamed = halves.first()?.first()?.source.0;
-        let ways = halves.iter().map(|missing| {
+        let options = halves.iter().map(|missing| {
             let named = missing.iter().map(|parameter| {
                 let (attribute, variable) = parameter.source;
                 format!("`{attribute}` as well, or the environment variable {variable}")
             });
             named.collect::<Vec<_>>().join(", and ")
         });
-        let ways = ways.collect::<Vec<_>>().join("; or set ");
+        let options = options.collect::<Vec<_>>().join("; or set ");
         Some(Failure::of_attribute(
             blamed,
-            format!("The credentials are incomplete. Set {ways}."),
+            format!("The credentials are incomplete. Set {options}."),
         ))
     }
 
     /// `` `token` in the provider block (or the environment variable ACME_TOKEN) ``
-    fn ways_of(&self, signing: &[Vec<&'static str>]) -> String {
-        let ways = signing.iter().filter_map(|names| {
+    fn describe_alternatives(&self, signing: &[Vec<&'static str>]) -> String {
+        let options = signing.iter().filter_map(|names| {
             let members = self.members(names).into_iter();
             let needed = members.flat_map(|scheme| &scheme.parameters);
             let (attributes, variables): (Vec<_>, Vec<_>) = needed
@@ -267,7 +266,7 @@ impl Authenticator {
                 )
             })
         });
-        ways.collect::<Vec<_>>().join(", or ")
+        options.collect::<Vec<_>>().join(", or ")
     }
 }
 
@@ -280,7 +279,7 @@ impl Scheme {
         let mut scheme = Self {
             declared,
             parameters: parameters(declared, extensions),
-            standing: Standing::Missing,
+            status: Status::Missing,
             origins: Vec::new(),
             place: Place::Environment,
             missing: Vec::new(),
@@ -298,26 +297,26 @@ impl Scheme {
                     values.push(given);
                 }
                 Err(failure) => {
-                    scheme.standing = Standing::Failed(failure);
+                    scheme.status = Status::Failed(failure);
                     scheme.place = Place::Block;
                     return scheme;
                 }
             }
         }
         if scheme.missing.is_empty() {
-            scheme.standing = standing(declared, extensions, values, &scheme.origins, servers);
+            scheme.status = status(declared, extensions, values, &scheme.origins, servers);
         }
         scheme
     }
 }
 
-fn standing(
+fn status(
     declared: &'static Authentication,
     extensions: &Extensions,
     values: Vec<Option<Given>>,
     origins: &[String],
     servers: Servers<'_>,
-) -> Standing {
+) -> Status {
     let values: Vec<Vec<String>> = values
         .into_iter()
         .map(|given| given.map_or_else(Vec::new, |given| given.words))
@@ -328,15 +327,15 @@ fn standing(
         if extensions.key_id_of(declared.name()).is_some() {
             source.use_private_key();
         }
-        return Standing::Fetched(Arc::new(source));
+        return Status::Fetched(Arc::new(source));
     }
     let values: Vec<String> = values.into_iter().flatten().collect();
     #[cfg(feature = "digest")]
     if let (true, [username, password]) = (extensions.digest.contains(&declared.name()), &*values) {
-        return Standing::Fixed(super::digest::credentials(username, password));
+        return Status::Fixed(super::digest::credentials(username, password));
     }
     match fixed::apply(declared, &values) {
-        Ok(credentials) => Standing::Fixed(credentials),
-        Err(failure) => Standing::Failed(failure),
+        Ok(credentials) => Status::Fixed(credentials),
+        Err(failure) => Status::Failed(failure),
     }
 }

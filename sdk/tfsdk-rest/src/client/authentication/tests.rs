@@ -147,7 +147,7 @@ fn values_cannot_smuggle_headers() {
 
 #[test]
 fn every_way_is_named() {
-    let ways = |schemes| signing_in(schemes, &config(&[]), &nothing).ways();
+    let ways = |schemes| signing_in(schemes, &config(&[]), &nothing).describe_options();
     assert_eq!(
         ways(SCHEMES),
         "`token` in the provider block (or the environment variable ACME_TOKEN), or \

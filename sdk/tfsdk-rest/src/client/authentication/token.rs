@@ -3,7 +3,7 @@
 
 use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
-use super::grant::{self, Known, TokenResponse};
+use super::grant::{self, Inputs, TokenResponse};
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
@@ -16,10 +16,10 @@ use std::time::{Duration, Instant, SystemTime};
 use tfsdk::Context;
 use tokio::sync::{Mutex, OnceCell};
 
-/// Where tokens of one kind come from.
+/// Obtains and caches the tokens of one security scheme.
 pub(crate) struct TokenSource {
     grant: &'static Grant,
-    /// In the order of the scheme's parameters; empty for what is not given.
+    /// The arguments' values, in the order of the scheme's parameters; empty if not set.
     values: Vec<Vec<String>>,
     origins: String,
     address: Result<TokenAddress, Failure>,
@@ -38,15 +38,15 @@ pub(crate) struct TokenSource {
 
 #[derive(Default)]
 struct State {
-    token: Option<Kept>,
-    /// How many tokens were got.
+    token: Option<CachedToken>,
+    /// How many tokens were obtained.
     count: u64,
-    /// What OAuth gave to renew the token with.
+    /// The OAuth refresh token.
     refresh: Option<String>,
     failed: Option<(Instant, Failure)>,
 }
 
-struct Kept {
+struct CachedToken {
     number: u64,
     text: String,
     renewed_at: Option<Instant>,
@@ -56,12 +56,12 @@ struct Kept {
 pub(crate) struct Token {
     pub credentials: Credentials,
     number: u64,
-    /// When it is renewed, if that was still to come when it was taken.
+    /// When it is due for renewal, unless it was due already when it was taken.
     renewed_at: Option<Instant>,
 }
 
 impl Token {
-    pub(crate) fn has_aged(&self) -> bool {
+    pub(crate) fn is_due_for_renewal(&self) -> bool {
         self.renewed_at.is_some_and(|end| Instant::now() >= end)
     }
 }
@@ -72,13 +72,13 @@ impl fmt::Debug for TokenSource {
     }
 }
 
-/// Why no token came.
+/// A failed token request.
 pub(super) struct Denied {
     pub text: String,
-    /// What the response names as the reason, as RFC 6749 spells it.
+    /// The `error` code of the response (RFC 6749).
     pub error: Option<String>,
-    /// Whether asking later may help.
-    pub passing: bool,
+    /// Whether a retry may succeed.
+    pub transient: bool,
 }
 
 impl TokenSource {
@@ -90,7 +90,7 @@ impl TokenSource {
     ) -> Self {
         let mut secrets = Secrets::default();
         let value = |index: usize| values.get(index).and_then(|words| words.first());
-        // The names of clients and users, programs and files are none.
+        // Client ids, usernames, programs and paths are not secret.
         let secret: &[usize] = match grant.flow {
             Flow::ClientCredentials | Flow::Login => &[1],
             Flow::Password => &[1, 3],
@@ -129,7 +129,7 @@ impl TokenSource {
     /// Makes the client's secret a private key, which signs assertions and is never sent.
     pub(super) fn use_private_key(&mut self) {
         let source = self.grant.client.map(|(_, key)| key).or(self.grant.second);
-        let (client, text) = self.known(None).client.unwrap_or_default();
+        let (client, text) = self.inputs(None).client.unwrap_or_default();
         let key_id = self.values.last().and_then(|words| words.first());
         let mut secrets = self.secrets.clone();
         let key = (source.unwrap_or(self.grant.first).0, text);
@@ -141,12 +141,12 @@ impl TokenSource {
         self.secrets = secrets;
     }
 
-    /// What no message may show, with every token that came and will come.
+    /// The values to mask, including all past and future tokens.
     pub(crate) fn secrets(&self) -> &Secrets {
         &self.secrets
     }
 
-    /// That nobody can be asked.
+    /// The error in the token URL, if the flow needs one.
     pub(super) fn fault(&self) -> Option<Failure> {
         let asks = !matches!(self.grant.flow, Flow::Command | Flow::File);
         self.address.as_ref().err().filter(|_| asks).cloned()
@@ -156,10 +156,7 @@ impl TokenSource {
         self.grant
     }
 
-    /// A token that is still good, as far as is known.
-    ///
-    /// # Errors
-    /// None can be got.
+    /// The cached token, or a new one if that has expired or was rejected.
     pub(crate) async fn token(
         &self,
         settings: &Settings,
@@ -167,7 +164,7 @@ impl TokenSource {
     ) -> Result<Token, Failure> {
         let asked = Instant::now();
         let mut state = self.state.lock().await;
-        // Whoever has waited for a failure need not repeat it.
+        // Requests that waited for a failed renewal share its failure.
         if let Some((when, failure)) = &state.failed
             && *when >= asked
         {
@@ -176,7 +173,7 @@ impl TokenSource {
         let kept = state.token.take().filter(|kept| self.is_good(kept));
         let kept = match kept {
             Some(kept) => kept,
-            None => match self.renewed(&mut state, settings, context).await {
+            None => match self.renew(&mut state, settings, context).await {
                 Ok(kept) => kept,
                 Err(failure) => {
                     state.failed = Some((Instant::now(), failure.clone()));
@@ -203,28 +200,28 @@ impl TokenSource {
         })
     }
 
-    /// The API has not taken `token`: the next one will be another.
+    /// Marks `token` as rejected by the API, so that the next request gets a new one.
     pub(crate) fn refuse(&self, token: &Token) {
         self.refused.fetch_max(token.number, Ordering::Relaxed);
     }
 
-    fn is_good(&self, kept: &Kept) -> bool {
+    fn is_good(&self, kept: &CachedToken) -> bool {
         let refused = self.refused.load(Ordering::Relaxed) >= kept.number;
         let ends = kept.renewed_at.is_some_and(|end| Instant::now() >= end);
         !refused && !ends
     }
 
-    async fn renewed(
+    async fn renew(
         &self,
         state: &mut State,
         settings: &Settings,
         context: &Context,
-    ) -> Result<Kept, Failure> {
+    ) -> Result<CachedToken, Failure> {
         let TokenResponse {
             token,
-            lasts,
+            lifetime,
             refresh,
-        } = self.got(state, settings, context).await?;
+        } = self.obtain(state, settings, context).await?;
         self.learned.add(&token);
         for secret in refresh.iter() {
             self.learned.add(secret);
@@ -235,17 +232,17 @@ impl TokenSource {
         if refresh.is_some() {
             state.refresh = refresh;
         }
-        let lasts = lasts.or_else(|| jwt::lasts(&token, SystemTime::now()));
+        let lifetime = lifetime.or_else(|| jwt::lifetime(&token, SystemTime::now()));
         state.count += 1;
-        Ok(Kept {
+        Ok(CachedToken {
             number: state.count,
             text: token,
-            renewed_at: lasts
-                .and_then(|lasts| Instant::now().checked_add(grant::renewed_after(lasts))),
+            renewed_at: lifetime
+                .and_then(|lifetime| Instant::now().checked_add(grant::renewed_after(lifetime))),
         })
     }
 
-    async fn got(
+    async fn obtain(
         &self,
         state: &mut State,
         settings: &Settings,
@@ -255,7 +252,7 @@ impl TokenSource {
         let fixed = |token: Result<String, String>| match token {
             Ok(token) => Ok(TokenResponse {
                 token,
-                lasts: None,
+                lifetime: None,
                 refresh: None,
             }),
             Err(why) => Err(self
@@ -278,9 +275,9 @@ impl TokenSource {
             client_in_body: self.grant.client_in_body || endpoint.client_in_body,
             ..*self.grant
         };
-        // A token to renew with may have ended; what it came from has not.
+        // A refresh token may have expired while the configured credentials are still valid.
         if let Some(refresh) = state.refresh.clone() {
-            let token_request = grant::request(grant, self.known(Some(&refresh)));
+            let token_request = grant::request(grant, self.inputs(Some(&refresh)));
             match self
                 .request_token(&endpoint, &token_request, settings, context)
                 .await
@@ -290,11 +287,11 @@ impl TokenSource {
                     return Ok(answered);
                 }
                 Err(denied) if denied.error.is_none() => return Err(self.denied(&denied)),
-                // Perhaps the configured one still counts.
+                // Fall back to the configured credentials.
                 Err(_) => state.refresh = None,
             }
         }
-        let token_request = grant::request(grant, self.known(None));
+        let token_request = grant::request(grant, self.inputs(None));
         let answered = self
             .request_token(&endpoint, &token_request, settings, context)
             .await;
@@ -328,7 +325,7 @@ impl TokenSource {
         })
     }
 
-    fn known<'a>(&'a self, refresh: Option<&'a str>) -> Known<'a> {
+    fn inputs<'a>(&'a self, refresh: Option<&'a str>) -> Inputs<'a> {
         let value = |index: usize| {
             let value = self.values.get(index).and_then(|words| words.first());
             value.map_or("", String::as_str)
@@ -343,7 +340,7 @@ impl TokenSource {
             Some(_) => "",
             None => value(id + 1),
         };
-        Known {
+        Inputs {
             first: value(0),
             second: value(1),
             client: Some((value(id), secret)).filter(|(id, _)| own || !id.is_empty()),
@@ -358,12 +355,12 @@ impl TokenSource {
     fn denied(&self, denied: &Denied) -> Failure {
         let failure = self.failure(&denied.text);
         match denied.error.as_deref() {
-            None if denied.passing => failure
+            None if denied.transient => failure
                 .or_advise(
                     "Check that the token URL is correct and its server is available, then run \
                  Terraform again.",
                 )
-                .passing(),
+                .transient(),
             None => failure
                 .or_advise("Check the token URL or `endpoint` in the provider configuration."),
             Some("invalid_scope") => failure.and(&format!(

@@ -1,4 +1,5 @@
-//! Credentials that no request of the provider accepts.
+//! Checks whether any request of the provider uses a security scheme, so that credentials which would never be sent can
+//! be reported.
 
 use crate::declaration::{Operation, Provider};
 

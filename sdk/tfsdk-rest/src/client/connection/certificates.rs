@@ -11,7 +11,7 @@ use std::fmt;
 use std::io::Read;
 use std::sync::Arc;
 
-/// More than any file of certificates has.
+/// The size limit of a certificate file.
 const LIMIT: u64 = 4 << 20;
 
 const UNSUPPORTED_KEY: &str = "the client key must be RSA (2048 to 4096 bits), P-256, P-384 or Ed25519; \
@@ -20,7 +20,7 @@ const UNSUPPORTED_KEY: &str = "the client key must be RSA (2048 to 4096 bits), P
 /// Certificates as they are configured.
 #[derive(Clone, Default)]
 pub(crate) struct Certificates {
-    /// Beside those of the machine.
+    /// Trusted in addition to the system's.
     pub authorities: Vec<CertificateDer<'static>>,
     pub client: Option<(Vec<CertificateDer<'static>>, Arc<PrivateKeyDer<'static>>)>,
     pub unchecked: bool,
@@ -33,8 +33,8 @@ impl fmt::Debug for Certificates {
 }
 
 impl Certificates {
-    /// Encryption that uses them.
-    pub(crate) fn encryption(&self) -> Result<ClientConfig, Error> {
+    /// The TLS configuration with these certificates.
+    pub(crate) fn tls_config(&self) -> Result<ClientConfig, Error> {
         let verifier = match self.unchecked {
             true => Verifier::Insecure,
             false => Verifier::trusting(&self.authorities)?,
@@ -63,7 +63,7 @@ pub(super) fn pem(attribute: &'static str, text: &str) -> Result<String, Failure
         return Ok(text.to_owned());
     }
     let path = text.trim();
-    // What is no path may be a secret.
+    // The text is not shown: if it is no path, it may be a secret.
     let wrong = |what: &str| {
         Failure::of_attribute(
             attribute,

@@ -20,21 +20,21 @@ use std::sync::Arc;
 use tfsdk::schema::{Attribute, AttributeKind, Presence};
 use tfsdk::{Type, Value};
 
-/// Connections as they are configured.
+/// The configured TLS settings and extra headers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Connections {
     pub certificates: Certificates,
     pub headers: HeaderMap,
-    /// What no message may show.
+    /// The values to mask in messages.
     pub secrets: Secrets,
-    /// Why the API's certificate is not checked, for a warning.
+    /// The argument that has turned certificate verification off, for a warning.
     pub unchecked: Option<&'static str>,
 }
 
-/// Reads what is declared.
+/// Reads the declared connection arguments.
 ///
 /// # Errors
-/// A value that is not known yet, or makes no sense.
+/// A value is unknown or invalid.
 pub(crate) fn connections(
     declared: &Connection,
     config: &Value,
@@ -60,8 +60,8 @@ pub(crate) fn connections(
                     private_key(key.0, &secret, &mut connections.secrets)?,
                 ))
             }
-            (Some(_), None) => return Err(half(certificate, key)),
-            (None, Some(_)) => return Err(half(key, certificate)),
+            (Some(_), None) => return Err(missing_counterpart(certificate, key)),
+            (None, Some(_)) => return Err(missing_counterpart(key, certificate)),
         };
     }
     if let Some(source) = declared.insecure
@@ -87,7 +87,7 @@ pub(crate) fn private_key(
     certificates::key(attribute, &pem)
 }
 
-fn half(given: Source, missing: Source) -> Failure {
+fn missing_counterpart(given: Source, missing: Source) -> Failure {
     Failure::of_attribute(
         missing.0,
         format!(

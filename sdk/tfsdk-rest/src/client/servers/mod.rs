@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
-/// What the provider block and the environment say of addresses.
+/// The inputs from which server URLs are resolved.
 #[derive(Clone, Copy)]
 pub(crate) struct Servers<'a> {
     pub declaration: &'static Provider,
@@ -28,7 +28,7 @@ impl Servers<'_> {
     /// The provider's `endpoint`.
     ///
     /// # Errors
-    /// Nothing says where the API is, or what says it makes no sense.
+    /// The URL is missing, unknown or invalid.
     pub(crate) fn endpoint(&self) -> Result<Endpoint, Failure> {
         let declared = self.declaration.endpoint;
         let path = Some(declared.default).filter(|default| default.starts_with('/'));
@@ -72,7 +72,7 @@ impl Servers<'_> {
         if text.starts_with('/') {
             return Ok(self.endpoint()?.at(&text));
         }
-        if let Some(argument) = self.overruling(server.default)? {
+        if let Some(argument) = self.overriding_argument(server.default)? {
             return Err(Failure::of_attribute(
                 name,
                 format!(
@@ -86,7 +86,7 @@ impl Servers<'_> {
         Endpoint::parse(name, &text, "The provider's default URL")
     }
 
-    /// What is wrong with the configuration, as far as it is known.
+    /// The errors in the known URL arguments.
     pub(crate) fn faults(&self) -> Vec<Failure> {
         let names = self
             .declaration
@@ -102,12 +102,12 @@ impl Servers<'_> {
         let variables = self.declaration.variables.iter().filter_map(|variable| {
             let text = self.config.attribute(variable.attribute)?.as_str()?;
             let origin = format!("The provider's `{}`", variable.attribute);
-            fitting(variable, text, &origin).err()
+            check_variable(variable, text, &origin).err()
         });
         endpoints.chain(variables).collect()
     }
 
-    /// What the configuration or the environment says.
+    /// The value of an argument from the provider block, or else from the environment.
     fn given(&self, attribute: &'static str, variable: &str) -> Result<Given, Failure> {
         let value = self.config.attribute(attribute).unwrap_or(&Value::Null);
         if value.is_unknown() {
@@ -143,10 +143,10 @@ impl Servers<'_> {
                 )));
             };
             let text = self.variable(variable)?;
-            // In the name of the host a slash would end it.
+            // A slash would end the host name.
             let is_host = filled.contains("://") && filled.matches('/').count() < 3;
             if is_host && text.contains('/') {
-                return Err(unfit(variable, "must not contain a slash"));
+                return Err(invalid_variable(variable, "must not contain a slash"));
             }
             filled.push_str(&text);
             rest = after;
@@ -163,7 +163,7 @@ impl Servers<'_> {
             ..
         } = *variable;
         match (self.given(attribute, environment)?, default) {
-            (Some((text, origin)), _) => fitting(variable, &text, &origin).map(|()| text),
+            (Some((text, origin)), _) => check_variable(variable, &text, &origin).map(|()| text),
             (None, Some(default)) => Ok(default.to_owned()),
             (None, None) => Err(Failure::of_attribute(
                 attribute,
@@ -177,7 +177,7 @@ impl Servers<'_> {
     }
 }
 
-fn unfit(variable: &Variable, what: &str) -> Failure {
+fn invalid_variable(variable: &Variable, what: &str) -> Failure {
     Failure::of_attribute(
         variable.attribute,
         format!(
@@ -188,8 +188,8 @@ fn unfit(variable: &Variable, what: &str) -> Failure {
     )
 }
 
-/// Whether a value is possible, and cannot lead to another host than it says.
-fn fitting(variable: &Variable, text: &str, origin: &str) -> Result<(), Failure> {
+/// Checks that the value of a variable is allowed, and cannot redirect the URL to another host.
+fn check_variable(variable: &Variable, text: &str, origin: &str) -> Result<(), Failure> {
     let attribute = variable.attribute;
     if !variable.values.is_empty() && !variable.values.contains(&text) {
         let values: Vec<_> = variable.values.iter().map(|v| format!("\"{v}\"")).collect();
@@ -200,7 +200,7 @@ fn fitting(variable: &Variable, text: &str, origin: &str) -> Result<(), Failure>
     }
     let ends = |c: char| matches!(c, '?' | '#' | '@' | '\\' | '{' | '}') || c.is_whitespace();
     if text.contains(|c: char| ends(c) || c.is_control()) {
-        return Err(unfit(
+        return Err(invalid_variable(
             variable,
             "contains a character that is not allowed there",
         ));

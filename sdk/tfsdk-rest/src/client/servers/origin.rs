@@ -1,4 +1,5 @@
-//! Whether the configuration has moved the API away from the document's host, so that no default host may be used.
+//! Detects that the provider's configuration points to another host than the document's, as for a self-hosted API. The
+//! default URLs of token endpoints and other servers must not be used then, because they would receive the credentials.
 
 use super::Servers;
 use crate::client::endpoint::Endpoint;
@@ -34,7 +35,7 @@ impl Part {
     }
 }
 
-/// A variable in one URL.
+/// One occurrence of a server variable in a URL template.
 struct Use {
     variable: &'static Variable,
     part: Part,
@@ -44,7 +45,7 @@ struct Use {
 }
 
 impl Use {
-    /// The document lists only its own servers.
+    /// Whether the variable is in `part` and accepts any value. An enum lists only the vendor's own servers.
     fn is_free(&self, part: Part) -> bool {
         self.part == part && self.variable.values.is_empty()
     }
@@ -71,26 +72,29 @@ impl Servers<'_> {
         Ok(all)
     }
 
-    /// The variable that leads `template` to a server that the document does not name.
-    fn moved(&self, template: &str) -> Result<Option<Use>, Failure> {
+    /// The variable that points `template` to a server that the document does not name.
+    fn moving_variable(&self, template: &str) -> Result<Option<Use>, Failure> {
         let moves =
             |one: &Use| one.is_changed && (one.is_free(Part::Host) || one.is_free(Part::Port));
         Ok(self.uses(template)?.into_iter().find(moves))
     }
 
-    /// The argument by which the API is elsewhere, unless `default`, the URL of another server, follows it. Who runs
-    /// the API elsewhere does not want credentials to go to the public one.
-    pub(super) fn overruling(&self, default: &str) -> Result<Option<&'static str>, Failure> {
+    /// The provider argument that points the API to another host, unless `default`, the URL of another server, moves
+    /// with it. A user who runs the API elsewhere does not want credentials sent to the public host.
+    pub(super) fn overriding_argument(
+        &self,
+        default: &str,
+    ) -> Result<Option<&'static str>, Failure> {
         let declared = self.declaration.endpoint;
         if self.given("endpoint", declared.environment)?.is_some() {
             return Ok(Some("endpoint"));
         }
-        let Some(moved) = self.moved(declared.default)? else {
+        let Some(moving_variable) = self.moving_variable(declared.default)? else {
             return Ok(None);
         };
-        let follows = |one: Use| one.part == Part::Host || one.part == moved.part;
-        let follows = self.moved(default)?.is_some_and(follows);
-        Ok(Some(moved.variable.attribute).filter(|_| !follows))
+        let follows = |one: Use| one.part == Part::Host || one.part == moving_variable.part;
+        let follows = self.moving_variable(default)?.is_some_and(follows);
+        Ok(Some(moving_variable.variable.attribute).filter(|_| !follows))
     }
 
     /// Another scheme or port is meant for a server of the user's, so the default of a variable host does not apply,

@@ -13,10 +13,10 @@ pub(crate) enum TokenAddress {
 }
 
 impl Servers<'_> {
-    /// Where `grant` asks for tokens. `discovery` is the argument for the discovery URL, with its default.
+    /// The URL at which `grant` requests tokens. `discovery` is the argument for the discovery URL, with its default.
     ///
     /// # Errors
-    /// It is not known, makes no sense, or would hand secrets to another host than was meant.
+    /// The URL is missing or invalid, or would send secrets to another host than the configured one.
     pub(crate) fn token_address(
         &self,
         grant: &Grant,
@@ -62,7 +62,7 @@ impl Servers<'_> {
         if text.starts_with('/') {
             return self.at_host(&text);
         }
-        if let Some(argument) = self.overruling(default)? {
+        if let Some(argument) = self.overriding_argument(default)? {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(

@@ -1,5 +1,5 @@
-//! Which values a write has carried. Any other value may have been changed by someone else since the plan, so the
-//! write proves nothing about it.
+//! Decides whether a write has sent (*carried*) a given value. The comparison learns only from those values: someone
+//! else may have changed any other since the plan.
 
 use super::Comparison;
 use super::node::{Node, Step};
@@ -7,9 +7,10 @@ use crate::convergence::plan::stale_members;
 use crate::declaration::Kind;
 use std::collections::BTreeSet;
 
+/// The values that a write has sent.
 #[derive(Clone, Debug)]
 pub(crate) enum Carried {
-    /// A create: nobody else has had the object yet.
+    /// A create: nobody else can have changed the object yet.
     Everything,
     Update {
         /// The top-level attributes in its requests.
@@ -56,7 +57,7 @@ impl Comparison<'_> {
         else {
             return false;
         };
-        // What the plan leaves to the server may then be theirs.
+        // An unconfigured value may then have been set by someone else.
         if node.config.is_null() && contested.contains(node.outermost().name) {
             return true;
         }

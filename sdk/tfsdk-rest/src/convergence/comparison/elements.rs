@@ -1,8 +1,9 @@
-//! Walks lists and sets: pairs each expected element with a stored one, and compares the pairs.
+//! Compares lists and sets: pairs each expected element (from the plan or state) with one that the server has stored,
+//! and compares the pairs. The *memory* records, by element position, how the server rewrote objects in earlier writes.
 
 use super::node::{Node, Role, UNKNOWN};
 use super::rules::{Verdict, configures_objects, has_keyed_parts};
-use super::walk::known;
+use super::walk::resolve_unknowns;
 use super::{Against, Comparison};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind};
@@ -11,16 +12,16 @@ use crate::value::{collection, elements};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// The configuration and the prior state of each expected element, for the memory of a list of objects.
-struct Origins<'a> {
+/// The configured and the prior counterpart of each expected element, which locate its facts in the memory.
+struct Counterparts<'a> {
     configs: Vec<Value>,
     priors: &'a [Value],
-    /// The positions in `priors`.
+    /// For each expected element, its position in `priors`.
     before: Vec<Option<usize>>,
 }
 
-impl Origins<'_> {
-    /// Applies the memory to the element of `list` at `index`.
+impl Counterparts<'_> {
+    /// Gives `element`, which is at `index` of `list`, its memory keys, configuration and prior state.
     fn track<'a>(&'a self, list: &Node<'_>, index: usize, element: &mut Node<'a>) {
         let before = self.before[index];
         element.keys = list.keys.as_ref().map(|keys| keys.element(index, before));
@@ -32,6 +33,7 @@ impl Origins<'_> {
 }
 
 impl Comparison<'_> {
+    /// Compares a list or set, and returns its value for the state.
     pub(super) fn elements(&mut self, node: &Node<'_>) -> Value {
         let (expected, stored) = (elements(node.expected), elements(node.stored));
         if node.expected.is_unknown() {
@@ -39,14 +41,14 @@ impl Comparison<'_> {
             let all = all.map(|(index, one)| self.value(&node.element(index, &UNKNOWN, one)));
             return collection(node.kind, all.collect());
         }
-        let origins = self.origins(node);
-        let (pairing, exact) = self.pairing(node, origins.as_ref());
+        let counterparts = self.counterparts(node);
+        let (pairing, exact) = self.pairing(node, counterparts.as_ref());
         let (partners, mut added) = (&pairing.partners, pairing.unpaired());
-        let keeps_order = self.keeps_order(node, origins.as_ref(), partners);
+        let keeps_order = self.keeps_order(node, counterparts.as_ref(), partners);
         let mut is_similar = false;
-        if let Some(origins) = &origins {
-            is_similar = self.drop_server_additions(node, origins, &mut added);
-            is_similar |= !keeps_order && self.has_new_order(node, origins, partners);
+        if let Some(counterparts) = &counterparts {
+            is_similar = self.drop_server_additions(node, counterparts, &mut added);
+            is_similar |= !keeps_order && self.has_new_order(node, counterparts, partners);
         }
         let is_complete = added.is_empty() && partners.iter().all(Option::is_some);
         let mut differs = !is_complete || keeps_order && !partners.iter().flatten().is_sorted();
@@ -57,13 +59,13 @@ impl Comparison<'_> {
             let Some(at) = *partner else {
                 if self.against == Against::Plan {
                     let kind = node.kind.element().unwrap_or(node.kind);
-                    compared.push((index, known(kind, own, &Value::Null)));
+                    compared.push((index, resolve_unknowns(kind, own, &Value::Null)));
                 }
                 continue;
             };
             let mut element = node.element(index, own, &stored[at]);
-            if let Some(origins) = &origins {
-                origins.track(node, index, &mut element);
+            if let Some(counterparts) = &counterparts {
+                counterparts.track(node, index, &mut element);
             }
             let count = self.result.differences.len();
             compared.push((at, self.value(&element)));
@@ -96,29 +98,29 @@ impl Comparison<'_> {
         )
     }
 
-    /// Whether another order is a difference. A write may show that the server does not keep it.
+    /// Whether a different order counts as a difference. Learns from a write if the server does not keep the order.
     fn keeps_order(
         &mut self,
         node: &Node<'_>,
-        origins: Option<&Origins<'_>>,
+        counterparts: Option<&Counterparts<'_>>,
         partners: &[Option<usize>],
     ) -> bool {
-        let Some(origins) = origins.filter(|_| node.is_ordered()) else {
+        let Some(counterparts) = counterparts.filter(|_| node.is_ordered()) else {
             return node.is_ordered();
         };
-        if self.is_learning() && self.reorders(node, partners, &origins.before) {
+        if self.is_learning() && self.reorders(node, partners, &counterparts.before) {
             self.learn(node, Fact::Unordered);
             return false;
         }
         !self.is_unordered(node)
     }
 
-    /// Whether a write is the first to store the configured objects in another order, which the declaration does not
-    /// call meaningless.
+    /// Whether this write is the first to show that the server reorders the configured objects, and the declaration
+    /// does not say that their order is irrelevant.
     fn has_new_order(
         &mut self,
         node: &Node<'_>,
-        origins: &Origins<'_>,
+        counterparts: &Counterparts<'_>,
         partners: &[Option<usize>],
     ) -> bool {
         let has_order = node.is_ordered()
@@ -131,23 +133,23 @@ impl Comparison<'_> {
             return false;
         }
         self.learn(node, Fact::Unordered);
-        let is_repeated = (0..origins.priors.len())
+        let is_repeated = (0..counterparts.priors.len())
             .map(Some)
-            .eq(origins.before.iter().copied());
+            .eq(counterparts.before.iter().copied());
         !(is_repeated && self.is_unordered(node))
     }
 
-    /// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
-    /// elements, the others are then paired by similarity.
+    /// Pairs the elements by key, position or content, as declared, and returns which pairs are exact. If the memory
+    /// applies, the remaining elements are then paired by similarity.
     fn pairing<'a>(
         &self,
         node: &Node<'a>,
-        origins: Option<&Origins<'_>>,
+        counterparts: Option<&Counterparts<'_>>,
     ) -> (Pairing<'a>, Vec<bool>) {
         let (expected, stored) = (elements(node.expected), elements(node.stored));
         let kind = node.kind.element().unwrap_or(node.kind);
         let mut pairing = Pairing::new(kind, node.equality, expected, stored);
-        let is_tracked = origins.is_some();
+        let is_tracked = counterparts.is_some();
         match (node.kind, node.equality) {
             (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
                 pairing.by_key(key, !is_tracked)
@@ -173,18 +175,18 @@ impl Comparison<'_> {
             }
         }
         let exact = pairing.partners.iter().map(Option::is_some).collect();
-        if let Some(origins) = origins {
-            pairing.by_similarity(&origins.configs);
+        if let Some(counterparts) = counterparts {
+            pairing.by_similarity(&counterparts.configs);
         }
         (pairing, exact)
     }
 
     /// `None` if the memory does not apply to the elements.
-    fn origins<'a>(&self, node: &Node<'a>) -> Option<Origins<'a>> {
+    fn counterparts<'a>(&self, node: &Node<'a>) -> Option<Counterparts<'a>> {
         let expected = elements(node.expected);
         node.keys.as_ref().filter(|_| has_keyed_parts(node.kind))?;
         if !self.is_learning() {
-            return Some(Origins {
+            return Some(Counterparts {
                 configs: expected.to_vec(),
                 priors: &[],
                 before: (0..expected.len()).map(Some).collect(),
@@ -199,7 +201,7 @@ impl Comparison<'_> {
                     .map(|(own, at)| at.map_or(own, |at| &configs[at]).clone())
                     .collect(),
             };
-            Origins {
+            Counterparts {
                 before: pair(&configs, priors),
                 configs,
                 priors,
@@ -211,14 +213,14 @@ impl Comparison<'_> {
     fn drop_server_additions(
         &mut self,
         node: &Node<'_>,
-        origins: &Origins<'_>,
+        counterparts: &Counterparts<'_>,
         added: &mut Vec<usize>,
     ) -> bool {
         let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
             return false;
         };
-        let kept: BTreeSet<_> = origins.before.iter().flatten().collect();
-        let priors = origins.priors.iter().enumerate();
+        let kept: BTreeSet<_> = counterparts.before.iter().flatten().collect();
+        let priors = counterparts.priors.iter().enumerate();
         let removed = priors.filter(|(at, _)| !kept.contains(at));
         let extra = Node {
             expected: &Value::Null,

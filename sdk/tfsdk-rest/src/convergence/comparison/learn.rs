@@ -1,4 +1,5 @@
-//! Writes into the memory what the comparison of a write has shown.
+//! Records what the comparison after a write has shown about the server (its defaults, rewrites and reorderings) in the
+//! *memory*, the part of the private state that later reads and plans consult.
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
@@ -10,7 +11,8 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Notes whether an argument is configured or has a default, and whether it is the server's to choose.
+    /// Records whether an argument is configured and which default the server chose, and marks `node` if its value is
+    /// left to the server.
     pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         let attribute = node.attribute;
         let Some(keys) = node.keys.take() else {
@@ -31,12 +33,14 @@ impl Comparison<'_> {
         if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || is_derived_link(node) {
             node.keys = Some(keys);
         }
-        // The defaults inside count once the object is configured.
+        // Learn the defaults of the members now, for when the object is configured later.
         if node.expected.is_null() && matches!(node.stored, Value::Object(_)) {
-            self.parts(&node.open());
+            self.parts(&node.expecting_anything());
         }
     }
 
+    /// Records the stored value as the server's default if this write left the argument unset, or else keeps the known
+    /// default.
     fn learn_default(&mut self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) {
         if node.holds_secret() {
             return;
@@ -82,16 +86,16 @@ impl Comparison<'_> {
         );
     }
 
-    /// Marks drift that the server may have caused, so that the next write accepts it if it cannot be removed.
+    /// Marks drift that the server may have caused itself, so that the next write accepts it if it cannot be removed.
     pub(super) fn learn_unexplained(&mut self, node: &Node<'_>) {
         if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning())
-            && self.may_be_servers(node, keys)
+            && self.may_be_added_by_server(node, keys)
         {
             self.result.learned.mark(&keys.new, Fact::Unexplained);
         }
     }
 
-    /// An entry that the configuration has taken over from an import or a refresh may still be the server's own.
+    /// Marks a configured map entry that first came from an import or a refresh: it may still be the server's own.
     pub(super) fn learn_unknown_origin(&mut self, entry: &Node<'_>) {
         let was_unknown = |keys: &Keys| {
             self.memory.is_imported()

@@ -1,4 +1,5 @@
-//! Keys of a map that the server stores in another letter case, as it does with the names of headers.
+//! Matches the keys of a map that the server stores in another letter case, as it does with header names, to the
+//! configured keys.
 
 use super::Comparison;
 use super::node::{Keys, Node};
@@ -10,7 +11,8 @@ use tfsdk::Value;
 type Entries = BTreeMap<String, Value>;
 
 impl Comparison<'_> {
-    /// The stored map with the keys that Terraform knows, if any differs and a write shows or has shown why.
+    /// The stored map with Terraform's spelling of its keys; `None` if no key differs, or if no write has shown that
+    /// the server changes their case.
     pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
         let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
             return None;
@@ -31,7 +33,7 @@ impl Comparison<'_> {
     }
 }
 
-/// The key of `own` for a stored one, unless either map has it twice.
+/// The key of `own` that differs from the stored `key` only in case, unless either map has several such keys.
 fn only_spelling<'a>(own: &'a Entries, stored: &Entries, key: &'a str) -> Option<&'a String> {
     if own.contains_key(key) {
         return None;

@@ -1,10 +1,18 @@
-//! The one comparison of an object on the server with what Terraform expects of it.
+//! Compares the object on the server (*stored*) with the plan or state (*expected*) at the end of every read and write,
+//! and produces the new state.
 //!
-//! `walk` and `elements` pair the parts of both and visit each once, and `rules` gives each a verdict. A read stores
-//! drift. After a write the plan is the contract, so the planned value stays and the difference is reported.
+//! `walk` and `elements` pair the parts of both, and `rules` gives each pair a verdict. A write also records in the
+//! object's [`Memory`] (private state) how the server rewrote the values that it sent ([`Carried`]). Later reads accept
+//! those rewrites and no others.
 //!
-//! A write also learns how the server normalises the values that it [`Carried`]. It records that in the object's
-//! [`Memory`], which the private state keeps, and later reads accept those normalisations and no others.
+//! | Verdict | The state gets | After a write, also |
+//! | --- | --- | --- |
+//! | `Same` | The expected value | |
+//! | `Normalised`: proven equal, or filled in by the server | The sent value | A record in the memory |
+//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record, and one warning |
+//! | `Chosen`: the plan was unknown | The stored value | |
+//! | `Subset`, `Rekeyed`, `ByParts` | The result of comparing the parts | |
+//! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
 
 mod carried;
 mod elements;
@@ -24,7 +32,7 @@ use crate::declaration::Attribute;
 use node::Node;
 use tfsdk::Value;
 
-/// What the expected object is.
+/// Whether the expected object is a plan or a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Against {
     /// The plan of a create or update.
@@ -37,8 +45,8 @@ pub(crate) enum Against {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Leniency {
     Usual,
-    /// A removed value that the server keeps is accepted if it may be the server's own: one that appeared during the
-    /// last update, and after an import a nullable one or a string in a map or a list element.
+    /// Also accepts a *survivor*: a removed value that the server keeps, if it may be the server's own. That is one
+    /// that appeared during the last update, and after an import a nullable one or a string in a map or a list element.
     Survivors,
 }
 
@@ -49,16 +57,16 @@ pub(crate) struct Compared {
     pub value: Value,
     /// Where the server differs from the plan.
     pub differences: Vec<Difference>,
-    /// Where it has a similar value, which this write is the first to show. The memory accepts it.
+    /// Where the server has a similar value for the first time. The memory accepts it from now on.
     pub similar: Vec<Difference>,
-    /// What a write has shown.
+    /// The new memory, after a write.
     pub learned: Memory,
 }
 
 /// A comparison in progress.
 struct Comparison<'a> {
     against: Against,
-    /// As it was before this RPC.
+    /// The memory before this RPC.
     memory: &'a Memory,
     /// `None` unless the comparison learns from a write.
     leniency: Option<Leniency>,
@@ -66,7 +74,7 @@ struct Comparison<'a> {
     result: Compared,
 }
 
-/// Compares by the declaration alone.
+/// Compares by the declaration alone, without a memory.
 pub(crate) fn compare(
     attributes: &'static [Attribute],
     expected: &Value,

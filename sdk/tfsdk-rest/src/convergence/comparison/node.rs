@@ -1,4 +1,5 @@
-//! One value in a comparison, with its counterparts and its position in the object.
+//! Defines [`Node`], the position of the comparison in an object: one expected value (plan or state) with the value
+//! that the server has stored, and its keys in the *memory*, which records how the server rewrote values before.
 
 use crate::convergence::visit::{NEW, attribute_key, entry_key};
 use crate::declaration::{Attribute, Equality, Kind, Presence, string};
@@ -10,6 +11,7 @@ use tfsdk_conventions::secret;
 static ROOT: Attribute = string("");
 pub(super) static UNKNOWN: LazyLock<Value> = LazyLock::new(Value::unknown);
 
+/// One pair of values to compare, with its declaration and context.
 #[derive(Clone)]
 pub(super) struct Node<'a> {
     /// The attribute that the value is, or is an element of.
@@ -42,7 +44,7 @@ pub(super) enum Role {
     ExtraElements,
 }
 
-/// Where the memory has the facts of a value. The two differ where an element has moved.
+/// The keys of a value in the old and the new memory. They differ if a list element has moved.
 #[derive(Clone, Default)]
 pub(super) struct Keys {
     pub old: String,
@@ -63,7 +65,7 @@ pub(super) struct Within {
     pub list: bool,
     /// Not in the requests of the write.
     pub omitted: bool,
-    /// Part of a value whose equality is declared as exact.
+    /// Inside a value that is declared to be compared exactly.
     pub strict: bool,
     /// Part of a value for which the mapping accepts a similar one.
     pub accepts_similar: bool,
@@ -95,17 +97,18 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// The same node, with the memory applied to it.
     pub(super) fn tracked(mut self) -> Self {
         self.keys = Some(Keys::default());
         self
     }
 
-    /// The member of an object, whose chosen variant is in `stored`.
+    /// The node of a member of this object. `stored` is the stored object, reduced to its chosen variant.
     pub(super) fn member(&'a self, attribute: &'static Attribute, stored: &'a Value) -> Self {
         let is_nested = attribute.kind.element().and_then(Kind::element).is_some();
         let is_plain = is_nested && attribute.presence != Presence::Computed;
         let keys = self.keys.as_ref().filter(|_| attribute.is_argument());
-        let named = self.named(attribute.name, stored);
+        let child = self.child(attribute.name, stored);
         Self {
             attribute,
             kind: &attribute.kind,
@@ -118,11 +121,11 @@ impl<'a> Node<'a> {
                 withheld: self.within.withheld || attribute.may_be_withheld(),
                 accepts_similar: self.within.accepts_similar || attribute.may_be_similar(),
                 plain_type: self.within.plain_type || is_plain,
-                strict: self.within.strict || attribute.is_strict() && !named.expected.is_null(),
+                strict: self.within.strict || attribute.is_strict() && !child.expected.is_null(),
                 ..self.within
             },
             parent: Some((self, Step::Attribute)),
-            ..named
+            ..child
         }
     }
 
@@ -130,7 +133,7 @@ impl<'a> Node<'a> {
         let keys = self.keys.as_ref();
         let mut entry = Self {
             keys: keys.map(|keys| keys.below(|key| entry_key(key, name))),
-            ..self.named(name, self.stored)
+            ..self.child(name, self.stored)
         };
         entry.within.secret |= keys.is_some() && secret::mentions_credential(name);
         entry.inside(self, Step::Key(name))
@@ -148,8 +151,8 @@ impl<'a> Node<'a> {
         element.inside(self, Step::Index(index))
     }
 
-    /// The same node, accepting whatever is stored.
-    pub(super) fn open(&self) -> Self {
+    /// The same node with an unknown expected value, so that any stored value is accepted.
+    pub(super) fn expecting_anything(&self) -> Self {
         Self {
             expected: &UNKNOWN,
             ..self.clone()
@@ -157,7 +160,7 @@ impl<'a> Node<'a> {
     }
 
     /// The same node as if the server had returned `stored`, which the memory must not explain again.
-    pub(super) fn storing(&self, stored: &'a Value) -> Self {
+    pub(super) fn with_stored(&self, stored: &'a Value) -> Self {
         Self {
             stored,
             keys: None,
@@ -197,7 +200,7 @@ impl<'a> Node<'a> {
         }
     }
 
-    fn named(&self, name: &str, stored: &'a Value) -> Self {
+    fn child(&self, name: &str, stored: &'a Value) -> Self {
         Self {
             expected: match self.expected {
                 Value::Unknown(_) => self.expected,

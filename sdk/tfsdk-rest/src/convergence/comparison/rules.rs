@@ -1,7 +1,9 @@
-//! Classifies the difference between an expected and a stored value.
+//! Decides whether a value that the server has stored is the expected one (from the plan or state), a harmless rewrite
+//! of it, or drift. A new rule on drift belongs in `classify` or `judge_write`.
 //!
-//! `classify` decides what counts as drift, and `judge_write` what a write may learn, silently or with a warning.
-//! `tolerance` recognises respellings for it.
+//! `classify` gives each value a [`Verdict`]. After a write, `judge_write` decides whether a rewrite is recorded in the
+//! *memory* (private state), silently or with a warning; reads accept only recorded rewrites. A *survivor* is a value
+//! that the configuration lacks and that an update could not remove.
 
 use super::node::{Keys, Node, Role, Step};
 use super::tolerance::{Write, includes};
@@ -19,17 +21,17 @@ use tfsdk_conventions::stamp;
 pub(super) enum Verdict {
     /// The values mean the same, so the expected spelling stays.
     Same,
-    /// The server stores this value in its own way.
+    /// The stored value is the server's form of this sent value.
     Normalised(Value),
-    /// The same, but nothing proves that both mean the same, so the write warns.
+    /// Like `Normalised`, but nothing proves that both mean the same, so the write warns.
     Similar(Value),
     /// The stored map, with its keys in the letter case of the configuration.
     Rekeyed(Value),
     /// Only this part of the stored document counts.
     Subset(Value),
-    /// Nothing was expected, so the server chooses.
+    /// The expected value is unknown, so the stored one is taken.
     Chosen,
-    /// The members or elements decide.
+    /// The members or elements are compared one by one.
     ByParts,
     /// The server has another value.
     Drift,
@@ -84,8 +86,8 @@ impl Comparison<'_> {
             || is_same_enum_member(node)
     }
 
-    /// The value that was sent, if the stored one is the server's way of keeping it. A write decides that again, and a
-    /// read goes by what the last write has shown.
+    /// The verdict if the stored value is the server's form of the sent one. A write judges that anew; a read relies on
+    /// the memory.
     fn normalisation(&self, node: &Node<'_>) -> Option<Verdict> {
         if !node.within.strict && !node.stored.is_null() && is_derived_link(node) {
             return Some(Verdict::Normalised(Value::Null));
@@ -129,7 +131,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether a configured collection has a key or objects that the configuration lacks, and that no write has reported.
+    /// Whether the server has added a key or objects to a configured collection, and no earlier write has warned of
+    /// that.
     fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let was_configured = match (node.role, node.parent) {
             (Role::ExtraElements, _) => true,
@@ -140,7 +143,7 @@ impl Comparison<'_> {
         };
         // A key that the state shows has come from a refresh.
         let is_shown = node.role != Role::ExtraElements && !node.prior.is_null();
-        match self.is_as_before(node, keys) {
+        match self.is_known_rewrite(node, keys) {
             true => !was_configured || is_shown,
             // A survivor has a warning of its own.
             false => self.judge_survivor(node, keys) != Resemblance::Equal,
@@ -152,13 +155,14 @@ impl Comparison<'_> {
         match (node.kind, node.config, node.stored) {
             (Kind::Object(_), Value::Object(_), Value::Object(_)) => false,
             (Kind::Map(_), _, Value::Map(_)) => {
-                self.is_back_at_default(node, keys) || self.is_as_before(node, keys)
+                self.is_back_at_default(node, keys) || self.is_known_rewrite(node, keys)
             }
             _ => !configures_objects(node),
         }
     }
 
-    /// Whether a write that stored another value than the configured one was carried out.
+    /// Grades the stored value against a different configured one: `Equal` is recorded silently, `Similar` with a
+    /// warning, and `Different` is drift.
     fn judge_write(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         if let Some(is_harmless) = self.is_harmless(node, keys) {
             return Resemblance::equal_if(is_harmless);
@@ -182,15 +186,16 @@ impl Comparison<'_> {
             .max(self.judge_survivor(node, keys))
     }
 
-    /// What the circumstances of the write decide; `None` if it depends on the two values.
+    /// Whether the difference is harmless, if the circumstances of the write decide that; `None` if the two values must
+    /// be compared.
     fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> Option<bool> {
         let (sent, stored, within) = (node.config, node.stored, node.within);
         let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
         if within.omitted {
-            // A state that was taken over has null for the server's 0.
+            // A state from another provider has null for the server's 0.
             return Some(
                 sent.is_null() && node.prior.is_null() && is_zero(stored)
-                    || self.is_as_before(node, keys)
+                    || self.is_known_rewrite(node, keys)
                     || self.is_back_at_default(node, keys)
                     || self.was_in_filled_map(node),
             );
@@ -201,13 +206,13 @@ impl Comparison<'_> {
                     .iter()
                     .any(|prior| includes(one, prior))
             };
-            // After an import, nothing shows that Terraform has set them.
+            // After an import, nothing shows that Terraform has set these elements.
             let may_be_added =
                 self.leniency == Some(Leniency::Survivors) && self.memory.has_missed_write();
             return Some(may_be_added || !elements(stored).iter().any(is_removed));
         }
         if self.is_back_at_default(node, keys)
-            || self.is_as_before(node, keys)
+            || self.is_known_rewrite(node, keys)
             || self.judge_survivor(node, keys) == Resemblance::Equal
         {
             return Some(true);
@@ -230,7 +235,7 @@ impl Comparison<'_> {
     }
 
     /// Whether an earlier write has shown that the server stores this for the configured value.
-    fn is_as_before(&self, node: &Node<'_>, keys: &Keys) -> bool {
+    fn is_known_rewrite(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let recalled = self
             .memory
             .sent(&keys.old, node.kind, [node.config, node.stored]);
@@ -249,7 +254,7 @@ impl Comparison<'_> {
         node.config.is_null() && filled.is_some_and(|filled| member(&filled, key) == node.stored)
     }
 
-    /// Whether the server has kept a value of unknown origin, against every way of removing it.
+    /// Grades a survivor, whose origin is unknown. Always `Different` unless the comparison is lenient.
     fn judge_survivor(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         let is_clearable = node.within.collection && node.stored.as_str().is_some()
             || node.attribute.clear == Clear::Null;
@@ -277,8 +282,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether drift only consists of values that the write did not mention.
-    pub(super) fn may_be_servers(&self, node: &Node<'_>, keys: &Keys) -> bool {
+    /// Whether the drift consists only of values that the write did not send, so that the server may have added them.
+    pub(super) fn may_be_added_by_server(&self, node: &Node<'_>, keys: &Keys) -> bool {
         match node.within.omitted {
             true => node.config.is_null() && node.role != Role::LeftToServer,
             false if matches!(node.kind, Kind::Json) && self.carried.is_partial() => {
@@ -289,7 +294,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// What the server had for the prior value.
+    /// The value that the server stored for the prior state.
     fn stored_before(&self, node: &Node<'_>, keys: &Keys) -> Value {
         let recorded = |fact| self.memory.value(&keys.old, fact, node.kind);
         match recorded(Fact::Stored) {
@@ -335,8 +340,8 @@ fn is_equal(node: &Node<'_>, value: &Value) -> bool {
         || equal(node.kind, node.equality, value, node.stored, View::Whole)
 }
 
-/// In an argument, a key whose value is null counts as absent. Servers list the keys that they know in that way.
-/// So does the time of the last change among the additional properties of an object.
+/// Whether a map entry of an argument counts as absent: if it is null, which is how servers list unset keys, or a
+/// modification time among an object's additional properties.
 pub(super) fn is_absent(entry: &Node<'_>, key: &str) -> bool {
     let is_stamp = entry.attribute.inline && stamp::is_of_server(key);
     (entry.stored.is_null() || is_stamp) && entry.attribute.is_argument()
@@ -352,7 +357,7 @@ fn has_same_elements(node: &Node<'_>, value: &Value) -> bool {
     )
 }
 
-/// A secret that the API does not show is no other secret.
+/// Whether the stored string is a mask, such as `****1234`, of the expected secret.
 fn is_mask_of_expected(node: &Node<'_>) -> bool {
     let strings = node.expected.as_str().zip(node.stored.as_str());
     node.within.sensitive && strings.is_some_and(|(secret, shown)| mask::covers(shown, secret))
@@ -370,7 +375,8 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
     })
 }
 
-/// Whether it is an unconfigured URL that only repeats the id beside it. No earlier write needs to have shown that.
+/// Whether the node is an unconfigured URL that only repeats the id beside it. Such a value is accepted without a
+/// record in the memory.
 pub(super) fn is_derived_link(node: &Node<'_>) -> bool {
     let is_unset = node.attribute.presence == Presence::Optional
         && node.expected.is_null()

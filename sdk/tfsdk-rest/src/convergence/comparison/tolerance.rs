@@ -1,4 +1,6 @@
-//! Distinguishes a value that the server normalised or completed from a write that it refused.
+//! Grades a value that the server stored differently from what was sent: `Equal` (another spelling), `Similar`
+//! (completed or reordered) or `Different` (not stored). [`Write`] does so for scalars, lists and JSON documents, using
+//! the values from before the write as evidence.
 
 use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
@@ -18,14 +20,14 @@ pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
     folded(left) == folded(right)
 }
 
-/// Whether two scalars of `kind` are one value, whoever has written them.
+/// Whether two scalars of `kind` are certainly the same value.
 pub(crate) fn is_proven_equal(kind: &Kind, left: &Value, right: &Value) -> bool {
     match (left, right) {
         (Value::String(left), Value::String(right)) => {
             Resemblance::of(left, right) == Resemblance::Equal
         }
         (Value::Number(left), Value::Number(right)) => {
-            // An integer that has lost digits, such as an id, is another one.
+            // An integer that has lost digits, such as an id, is a different value.
             let may_round = matches!(kind, Kind::Number) || left.to_i128().is_none();
             left == right
                 || may_round && left.to_f64().is_normal() && left.to_f64() == right.to_f64()
@@ -88,7 +90,7 @@ pub(super) struct Write<'a> {
     pub is_secret: bool,
     /// Whether the server may have merged a document into one to which someone else had added.
     pub may_merge: bool,
-    /// That of the scalars in the value.
+    /// The type of the innermost values.
     pub scalars: &'static Kind,
     /// Inside a JSON document, only the same document is proven equal.
     pub in_document: bool,
@@ -123,7 +125,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Whether the server carried out the write, and how surely with the same meaning.
+    /// Grades the stored value against the sent one.
     pub(super) fn verdict(self, attribute: &Attribute, kind: &Kind) -> Resemblance {
         let is_member = |text| enum_members(attribute).contains(&text);
         match kind {
@@ -133,18 +135,18 @@ impl<'a> Write<'a> {
                         || one.is_enforced())
                         && one.server_default().as_ref() != Some(member(self.stored, one.name))
                 });
-                least(cleared.map(|one| self.member(one.name).verdict(one, &one.kind)))
+                worst(cleared.map(|one| self.member(one.name).verdict(one, &one.kind)))
             }
-            Kind::Json => self.of_documents(),
-            // Members such as `m` and `M` differ.
+            Kind::Json => self.grade_documents(),
+            // Enum members such as `m` and `M` differ.
             _ if !self.sent.is_null() && self.stored.as_str().is_some_and(is_member) => {
                 Resemblance::Different
             }
-            _ => self.of_values(!enum_members(attribute).is_empty()),
+            _ => self.grade_values(!enum_members(attribute).is_empty()),
         }
     }
 
-    fn of_documents(self) -> Resemblance {
+    fn grade_documents(self) -> Resemblance {
         let all = [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
         let [sent, stored, sent_before, stored_before] = all.each_ref();
         let write = Write {
@@ -157,18 +159,18 @@ impl<'a> Write<'a> {
         };
         match stored.is_null() && is_empty(sent) {
             true => Resemblance::Equal,
-            false => write.of_values(false),
+            false => write.grade_values(false),
         }
     }
 
-    fn of_values(self, is_enum: bool) -> Resemblance {
+    fn grade_values(self, is_enum: bool) -> Resemblance {
         let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
         match (sent, stored) {
             _ if sent == stored => Resemblance::Equal,
             (Value::String(_), Value::String(_))
                 if matches!(self.scalars, Kind::Json) && !self.in_document =>
             {
-                self.of_documents()
+                self.grade_documents()
             }
             (
                 Value::Map(sent) | Value::Object(sent),
@@ -177,7 +179,7 @@ impl<'a> Write<'a> {
                 let names = sent
                     .keys()
                     .chain(stored.keys().filter(|name| !sent.contains_key(*name)));
-                least(names.map(|name| self.of_member(name, is_enum)))
+                worst(names.map(|name| self.grade_member(name, is_enum)))
             }
             (Value::Number(_), _) if is_proven_equal(self.scalars, sent, stored) => {
                 Resemblance::Equal
@@ -191,17 +193,20 @@ impl<'a> Write<'a> {
                 self.sent_before.is_null()
                     || self.stored != self.stored_before && !self.keeps_all_elements(),
             ),
-            (Value::String(sent), Value::String(stored)) => self.of_strings(sent, stored, is_enum),
+            (Value::String(sent), Value::String(stored)) => {
+                self.grade_strings(sent, stored, is_enum)
+            }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
-                self.of_elements(is_enum)
+                self.grade_elements(is_enum)
             }
             _ => Resemblance::Different,
         }
     }
 
-    /// A new string for which the server keeps the old one may be another spelling of that, so only the two decide.
-    fn of_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
-        let is_document = |text| json_text::within(text).is_some();
+    /// Grades two strings. If a new string was sent and the server kept the old one, that may be its spelling of the
+    /// new one, so only the two strings decide.
+    fn grade_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
+        let is_document = |text| json_text::parse_document(text).is_some();
         let is_new = self.sent != self.sent_before;
         if is_enum || stored.is_empty() || !self.follows_request() && !is_new {
             match is_respelled(self.sent.undynamic(), self.stored.undynamic()) {
@@ -215,13 +220,13 @@ impl<'a> Write<'a> {
                 may_merge: false,
                 ..self
             }
-            .of_documents()
+            .grade_documents()
         } else {
             Resemblance::of(sent, stored)
         }
     }
 
-    fn of_member(self, name: &str, is_enum: bool) -> Resemblance {
+    fn grade_member(self, name: &str, is_enum: bool) -> Resemblance {
         let own = self.member(name);
         let is_withheld = own.stored.is_null() && own.stored_before.is_null();
         let has_appeared = !self.sent_before.is_null()
@@ -234,10 +239,10 @@ impl<'a> Write<'a> {
         } else if self.may_merge && has_appeared {
             Resemblance::Different
         } else {
-            // An object has a member that is not configured, but a map or a document gains one.
+            // A new member of a declared object is normal, but a new key of a map or document is an addition.
             let is_open = self.in_document || matches!(self.sent, Value::Map(_));
             let is_added = is_open && own.sent.is_null() && !own.stored.is_null();
-            own.of_values(is_enum)
+            own.grade_values(is_enum)
                 .min(Resemblance::similar_if(is_added))
         }
     }
@@ -251,7 +256,8 @@ impl<'a> Write<'a> {
                 .all(|one| stored.iter().any(|stored| includes(stored, one)))
     }
 
-    /// A new value must change the stored one, and a value that was stored as sent must stay so.
+    /// Whether the stored value reacted to the request: it changed if the sent one did, and otherwise the server had
+    /// rewritten it before too.
     fn follows_request(self) -> bool {
         match self.sent == self.sent_before {
             true => self.sent_before != self.stored_before,
@@ -259,8 +265,9 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// A list with added, merged or reordered elements is similar. One that lacks an element, or keeps a removed one, is another.
-    fn of_elements(self, is_enum: bool) -> Resemblance {
+    /// A list with added, merged or reordered elements is similar. One that lacks an element, or keeps a removed one,
+    /// is different.
+    fn grade_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
         // An element is not kept if it is the server's form of a new one.
@@ -268,7 +275,7 @@ impl<'a> Write<'a> {
         let is_kept = |one: &&Value| {
             let own = folded(one);
             let stands_for =
-                |new: &&Value| self.of_element(new, one, is_enum) != Resemblance::Different;
+                |new: &&Value| self.grade_element(new, one, is_enum) != Resemblance::Different;
             before.contains(&own) && !sent.contains(&own) && !missing.iter().any(stands_for)
         };
         if elements(self.stored).iter().any(|one| is_kept(&one)) || self.has_ignored_order() {
@@ -276,17 +283,18 @@ impl<'a> Write<'a> {
         }
         let [all_sent, all_stored] = [self.sent, self.stored].map(elements);
         let is_in_place =
-            |(sent, stored)| self.of_element(sent, stored, is_enum) == Resemblance::Equal;
+            |(sent, stored)| self.grade_element(sent, stored, is_enum) == Resemblance::Equal;
         if all_sent.len() == all_stored.len() && all_sent.iter().zip(all_stored).all(is_in_place) {
             return Resemblance::Equal;
         }
         let is_ordered = matches!(self.sent.undynamic(), Value::List(_)) && !self.ignores_order;
         let is_rearranged = is_ordered || all_sent.len() != all_stored.len();
-        self.of_partners(&stored, is_enum)
+        self.grade_pairs(&stored, is_enum)
             .min(Resemblance::similar_if(is_rearranged))
     }
 
-    /// A new order is no respelling: it may be all that the write was meant to change.
+    /// Whether the write changed only the order, and the server kept the old one. That is no respelling: the order may
+    /// be the whole point.
     fn has_ignored_order(self) -> bool {
         self.sent != self.sent_before
             && self.stored == self.sent_before
@@ -294,16 +302,18 @@ impl<'a> Write<'a> {
             && without(self.sent, self.stored).is_empty()
     }
 
-    /// Gives each sent element a stored one of its own. `stored` has those in their folded form.
-    fn of_partners(self, stored: &BTreeSet<Value>, is_enum: bool) -> Resemblance {
+    /// Matches each sent element to a stored one of its own. `stored` has the stored elements, folded.
+    fn grade_pairs(self, stored: &BTreeSet<Value>, is_enum: bool) -> Resemblance {
         let mut free = BTreeMap::<_, Vec<_>>::new();
         for one in without(self.stored, self.sent) {
             free.entry(folded(one)).or_default().push(one);
         }
-        least(without(self.sent, self.stored).into_iter().map(|missing| {
+        worst(without(self.sent, self.stored).into_iter().map(|missing| {
             let own = folded(missing);
             let take = |all: &mut Vec<&Value>| {
-                let verdicts = all.iter().map(|one| self.of_element(missing, one, is_enum));
+                let verdicts = all
+                    .iter()
+                    .map(|one| self.grade_element(missing, one, is_enum));
                 let (at, verdict) = verdicts
                     .enumerate()
                     .find(|(_, verdict)| *verdict != Resemblance::Different)?;
@@ -319,7 +329,7 @@ impl<'a> Write<'a> {
         }))
     }
 
-    fn of_element(self, sent: &Value, stored: &Value, is_enum: bool) -> Resemblance {
+    fn grade_element(self, sent: &Value, stored: &Value, is_enum: bool) -> Resemblance {
         // Each element follows the request if the list does.
         let [sent_before, stored_before] = match self.follows_request() {
             true => [&Value::Null; 2],
@@ -334,7 +344,7 @@ impl<'a> Write<'a> {
             ignores_order: false,
             ..self
         };
-        write.of_values(is_enum)
+        write.grade_values(is_enum)
     }
 }
 
@@ -355,7 +365,7 @@ fn innermost(kind: &'static Kind) -> &'static Kind {
     kind.element().map_or(kind, innermost)
 }
 
-fn least(parts: impl Iterator<Item = Resemblance>) -> Resemblance {
+fn worst(parts: impl Iterator<Item = Resemblance>) -> Resemblance {
     parts.min().unwrap_or(Resemblance::Equal)
 }
 

@@ -1,4 +1,6 @@
-//! Walks objects and maps, and turns the verdict on each value into state and differences.
+//! Walks the expected (plan or state) and the stored object together. For each value, it gets a [`Verdict`] from
+//! `rules`, and turns that into the value for the state, a reported difference, or a record in the *memory* of the
+//! server's rewrites.
 
 use super::node::{Node, Role};
 use super::rules::{Verdict, is_absent};
@@ -14,6 +16,7 @@ use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
 impl Comparison<'_> {
+    /// Compares one value, and returns its value for the state.
     pub(super) fn value(&mut self, node: &Node<'_>) -> Value {
         let verdict = self.classify(node);
         self.resolve(verdict, node)
@@ -27,7 +30,7 @@ impl Comparison<'_> {
             Verdict::Same => node.expected.clone(),
             Verdict::Normalised(sent) => {
                 self.learn_normalisation(node, &sent);
-                self.value(&node.storing(&sent))
+                self.value(&node.with_stored(&sent))
             }
             Verdict::Similar(sent) => {
                 self.report_similar(node);
@@ -45,7 +48,7 @@ impl Comparison<'_> {
                     Equality::Subset => Equality::Json,
                     other => other,
                 },
-                ..node.storing(&part)
+                ..node.with_stored(&part)
             }),
             Verdict::Chosen | Verdict::ByParts => self.parts(node),
             Verdict::Drift => self.drift(node),
@@ -62,8 +65,10 @@ impl Comparison<'_> {
         }
     }
 
+    /// A read takes the stored value. A write reports the difference and keeps the planned value, as Terraform
+    /// requires.
     fn drift(&mut self, node: &Node<'_>) -> Value {
-        let found = self.parts(&node.open());
+        let found = self.parts(&node.expecting_anything());
         let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);
         if (has_only_filled_parts || is_unreadable(node.kind, &found)) && is_zero(node.expected) {
             return node.expected.clone();
@@ -73,10 +78,10 @@ impl Comparison<'_> {
         }
         self.learn_unexplained(node);
         self.report(node, self.result.differences.len(), found);
-        known(node.kind, node.expected, &Value::Null)
+        resolve_unknowns(node.kind, node.expected, &Value::Null)
     }
 
-    /// Adds the difference between the plan and `found` at position `at` of the list.
+    /// Inserts the difference between the plan and `found` at position `at` of the differences.
     pub(super) fn report(&mut self, node: &Node<'_>, at: usize, found: Value) {
         let is_shown = !node.within.sensitive && !holds_secrets(node.kind);
         let difference = Difference {
@@ -147,9 +152,9 @@ impl Comparison<'_> {
             Value::Null
         } else if !attribute.returned {
             // A value that only the response to the create shows fills in an unknown one.
-            known(node.kind, node.expected, node.stored)
+            resolve_unknowns(node.kind, node.expected, node.stored)
         } else if is_first_read {
-            first_read(attribute, self.value(&node.open()))
+            first_read(attribute, self.value(&node.expecting_anything()))
         } else {
             self.value(node)
         }
@@ -167,7 +172,7 @@ impl Comparison<'_> {
             (stored.keys()).any(|key| shown.contains_key(key) && is_hidden(key))
         };
         match node.expected.as_map().is_none_or(has_shown) {
-            true => self.entries(stored, &node.storing(node.stored)),
+            true => self.entries(stored, &node.with_stored(node.stored)),
             false => found,
         }
     }
@@ -207,7 +212,7 @@ impl Comparison<'_> {
     }
 }
 
-/// Whether it is a list of nothing but unknown variants, which are read as null. A plan could not show their removal.
+/// Whether `found` is a list of only unknown variants, which are read as null. A plan could not show their removal.
 fn is_unreadable(kind: &Kind, found: &Value) -> bool {
     kind.members().iter().any(Attribute::is_form)
         && !elements(found).is_empty()
@@ -236,8 +241,8 @@ fn first_read(attribute: &Attribute, found: Value) -> Value {
 }
 
 /// `expected`, with its unknown values taken from `stored`, or else null.
-pub(super) fn known(kind: &Kind, expected: &Value, stored: &Value) -> Value {
-    let inside = |element, value| known(element, value, &Value::Null);
+pub(super) fn resolve_unknowns(kind: &Kind, expected: &Value, stored: &Value) -> Value {
+    let inside = |element, value| resolve_unknowns(element, value, &Value::Null);
     match (kind, expected) {
         (_, Value::Unknown(_)) if stored.is_wholly_known() => stored.clone(),
         (_, Value::Unknown(_)) => Value::Null,
@@ -247,7 +252,7 @@ pub(super) fn known(kind: &Kind, expected: &Value, stored: &Value) -> Value {
             let shown = attributes.iter().filter(|attribute| attribute.is_shown());
             Value::object(shown.map(|one| {
                 let (expected, stored) = (member(expected, one.name), member(&stored, one.name));
-                (one.name, known(&one.kind, expected, stored))
+                (one.name, resolve_unknowns(&one.kind, expected, stored))
             }))
         }
         (Kind::List(element) | Kind::Set(element), Value::List(all) | Value::Set(all)) => {

@@ -25,9 +25,10 @@ pub(crate) struct Elements<'a> {
     next: Option<Request>,
     walk: Walk,
     page: std::vec::IntoIter<Json>,
-    /// The place of the next element in its page.
+    /// The index of the next element in its page.
     index: u64,
-    given: u64,
+    /// The number of elements returned so far.
+    returned_count: u64,
     unread: Option<String>,
     /// Whether it is still to be checked that no page precedes the first one.
     may_have_page_zero: bool,
@@ -35,11 +36,11 @@ pub(crate) struct Elements<'a> {
     probes: bool,
 }
 
-/// What a list has next.
+/// The result of asking for the next element.
 #[derive(Debug)]
 pub(crate) enum Found {
     Element(Element),
-    /// There is no such list; holds what to say if that is unexpected.
+    /// The list does not exist. The failure is for callers that do not expect that.
     Gone(Failure),
     End,
 }
@@ -60,7 +61,7 @@ impl<'a> Elements<'a> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) -> Result<Self, Failure> {
-        // A search is a request with a body, which may name what is asked for.
+        // A search has a body, which is built from the arguments.
         let asked = Content {
             phase: Phase::Create,
             config: arguments,
@@ -69,7 +70,7 @@ impl<'a> Elements<'a> {
         };
         let content = content.unwrap_or(asked);
         let mut base = exchange.request(operation, arguments, Some(content))?;
-        // Whatever its method, it changes nothing.
+        // A list request is safe to retry, whatever its method.
         base.repeatable = true;
         let walk = Walk::new(operation.pages);
         let base = with(&base, walk.size());
@@ -90,7 +91,7 @@ impl<'a> Elements<'a> {
             walk,
             page: Vec::new().into_iter(),
             index: 0,
-            given: 0,
+            returned_count: 0,
             unread: None,
             may_have_page_zero: false,
             probes: true,
@@ -111,8 +112,9 @@ impl<'a> Elements<'a> {
             if self.probes && is_due && std::mem::take(&mut self.may_have_page_zero) {
                 Box::pin(self.prepend_page_zero()).await?;
             }
-            let goes_on = || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
-            if most > 0 && self.given == most && goes_on() {
+            let next_request =
+                || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
+            if most > 0 && self.returned_count == most && next_request() {
                 self.unread = Some(format!(
                     "{} lists more than the provider's limit of {most} objects.",
                     self.call()
@@ -124,8 +126,8 @@ impl<'a> Elements<'a> {
                 let base = pointer::of(self.operation.unwraps);
                 let at = format!("{base}/{}", self.index);
                 self.index += 1;
-                self.given += 1;
-                let json = self.exchange.understood(&json)?.unwrap_or(json);
+                self.returned_count += 1;
+                let json = self.exchange.after_hooks(&json)?.unwrap_or(json);
                 return Ok(Found::Element(Element { json, at }));
             }
             let Some(request) = self
@@ -135,7 +137,7 @@ impl<'a> Elements<'a> {
             else {
                 return self.end(most);
             };
-            if let Some(gone) = self.turn(&request).await? {
+            if let Some(gone) = self.read_page(&request).await? {
                 return Ok(Found::Gone(gone));
             }
         }
@@ -151,7 +153,7 @@ impl<'a> Elements<'a> {
         self.walk.may_have_shifted()
     }
 
-    /// Why the list is not complete although it has ended, in a sentence.
+    /// A sentence on why the list is incomplete although it has ended; `None` if it is complete.
     pub(crate) fn unread(&self) -> Option<&str> {
         self.unread.as_deref()
     }
@@ -184,8 +186,8 @@ impl<'a> Elements<'a> {
         )
     }
 
-    /// Reads a page. What is not there at all comes back.
-    async fn turn(&mut self, request: &Request) -> Result<Option<Failure>, Failure> {
+    /// Reads one page. Returns `Some` failure if the list does not exist.
+    async fn read_page(&mut self, request: &Request) -> Result<Option<Failure>, Failure> {
         let (page, read) = (self.walk.pages() + 1, self.walk.read());
         let located = |failure: Failure| match page {
             1 => failure,
@@ -208,7 +210,7 @@ impl<'a> Elements<'a> {
         let (json, mut elements) = self.parse(&accepted).map_err(located)?;
         let next = self.walk.after(&accepted.response, &json, &mut elements);
         let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
-        self.next = self.goes_on(request, next)?;
+        self.next = self.next_request(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
             self.unread =
@@ -242,18 +244,18 @@ impl<'a> Elements<'a> {
         };
         crate::value::entries::as_list(&mut json, self.operation);
         if array(&json, self.operation, accepted)?.is_empty() && reports_error(&json) {
-            return Err(self.exchange.disguised(accepted, "a list"));
+            return Err(self.exchange.error_in_success(accepted, "a list"));
         }
-        let elements = taken(&mut json, self.operation);
+        let elements = take_elements(&mut json, self.operation);
         Ok((json, elements))
     }
 
-    fn goes_on(&self, request: &Request, next: Next) -> Result<Option<Request>, Failure> {
+    fn next_request(&self, request: &Request, next: Next) -> Result<Option<Request>, Failure> {
         match next {
             Next::End => Ok(None),
             Next::Query(name, value) => Ok(Some(with(&self.base, [(name, value)]))),
             Next::Address(address) => self.exchange.next(request, &address).map(Some),
-            // Nobody has said that this is a page of the same list, unless it is the same call.
+            // An undeclared link counts as the next page only if it has the same path and server.
             Next::Perhaps(address) => {
                 let next = self.exchange.next(request, &address).ok();
                 Ok(next.filter(|next| next.path == request.path && next.from == request.from))
@@ -304,8 +306,8 @@ fn array<'j>(
     }
 }
 
-/// The same elements, taken out.
-fn taken(json: &mut Json, operation: &Operation) -> Vec<Json> {
+/// Takes the elements out of a page.
+fn take_elements(json: &mut Json, operation: &Operation) -> Vec<Json> {
     match json.pointer_mut(&pointer::of(operation.unwraps)) {
         Some(Json::Array(elements)) => std::mem::take(elements),
         _ => Vec::new(),

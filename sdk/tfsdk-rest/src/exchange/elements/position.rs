@@ -7,7 +7,7 @@ use crate::wire::request::Request;
 use crate::wire::response::Walk;
 use tfsdk::value::json::Json;
 
-/// Where a list goes on.
+/// The next page of a list that is partly read.
 #[derive(Debug)]
 pub(crate) struct Position {
     operation: &'static Operation,
@@ -30,10 +30,13 @@ impl Elements<'_> {
 
 impl Position {
     /// The next page and the position after it; `None` if the page cannot be read.
-    pub(crate) async fn turn(self, exchange: &Exchange<'_>) -> Option<(Vec<Json>, Option<Self>)> {
+    pub(crate) async fn read_page(
+        self,
+        exchange: &Exchange<'_>,
+    ) -> Option<(Vec<Json>, Option<Self>)> {
         let mut elements = Elements::at(exchange, self.operation, self.base, self.walk);
         elements.next = None;
-        if elements.turn(&self.next).await.ok()?.is_some() {
+        if elements.read_page(&self.next).await.ok()?.is_some() {
             return Some((Vec::new(), None));
         }
         if elements.may_have_page_zero {

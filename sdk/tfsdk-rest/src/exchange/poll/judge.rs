@@ -3,19 +3,19 @@
 use crate::declaration::Wait;
 use tfsdk::value::json::Json;
 
-/// How it stands.
+/// The progress of an operation or an object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Verdict {
     Done,
     /// With the state, for the message when time runs out.
     Pending(String),
-    /// With the state and what the API says about it, as far as it says something.
+    /// With the status, and the API's message if it has one.
     Failed(String, Option<String>),
-    /// The response does not have the place where the state should be.
-    Silent,
+    /// The response has no status at the declared path.
+    NoStatus,
 }
 
-/// By the state of an object or operation.
+/// Judges a status value.
 pub(crate) fn of_state(wait: &Wait, state: &str, message: Option<String>) -> Verdict {
     if wait.fail.contains(&state) {
         Verdict::Failed(state.to_owned(), message)
@@ -26,11 +26,11 @@ pub(crate) fn of_state(wait: &Wait, state: &str, message: Option<String>) -> Ver
     }
 }
 
-/// By an operation's response.
+/// Judges the response to a poll of an operation.
 pub(crate) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Verdict {
     let text = |place: &str| {
         let found = json.map(|json| at(json, place)).unwrap_or_default();
-        let said = found.into_iter().find_map(said)?;
+        let said = found.into_iter().find_map(text_of)?;
         (!said.is_empty()).then_some(said)
     };
     let message = || match wait.message {
@@ -56,16 +56,16 @@ pub(crate) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Ver
         None if wait.done == ["true"] && json.and_then(Json::as_object).is_some() => {
             Verdict::Pending(format!("`{}` has no value", wait.field))
         }
-        None => Verdict::Silent,
+        None => Verdict::NoStatus,
     }
 }
 
-/// The text of a value: itself, or the message of an object.
-fn said(json: &Json) -> Option<String> {
+/// The text of a scalar, or the message of an object.
+fn text_of(json: &Json) -> Option<String> {
     match json {
         Json::Null => None,
         Json::Object(members) if members.is_empty() => None,
-        Json::Array(elements) => elements.first().and_then(said),
+        Json::Array(elements) => elements.first().and_then(text_of),
         Json::Object(members) => {
             let known = ["message", "detail", "description", "code"];
             let known = known
@@ -77,8 +77,7 @@ fn said(json: &Json) -> Option<String> {
     }
 }
 
-/// What stands at `place`, names with dots between them; `*` is every element or member. A JSON
-/// pointer stands for itself.
+/// The values at `place`: a JSON pointer, or a dotted path in which `*` is every element or member.
 pub(crate) fn at<'a>(json: &'a Json, place: &str) -> Vec<&'a Json> {
     if place.is_empty() {
         return Vec::new();
@@ -182,7 +181,12 @@ mod tests {
                 r#"{"name": "operations/1"}"#,
                 Verdict::Pending("`done` has no value".to_owned()),
             ),
-            (&azure, 200, r#"{"name": "operations/1"}"#, Verdict::Silent),
+            (
+                &azure,
+                200,
+                r#"{"name": "operations/1"}"#,
+                Verdict::NoStatus,
+            ),
             (&azure, 200, r#"{"status": "Succeeded"}"#, Verdict::Done),
             (
                 &azure,
@@ -216,7 +220,7 @@ mod tests {
             assert_eq!(said, verdict, "{wait:?} {body}");
         }
         assert_eq!(of_operation(&bare, 204, None), Verdict::Done);
-        assert_eq!(of_operation(&azure, 204, None), Verdict::Silent);
+        assert_eq!(of_operation(&azure, 204, None), Verdict::NoStatus);
     }
 
     #[test]

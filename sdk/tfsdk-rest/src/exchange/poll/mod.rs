@@ -6,7 +6,7 @@ mod track;
 pub(crate) mod undeclared;
 
 pub(crate) use judge::at;
-pub(crate) use operation::{STANDARD, addresses};
+pub(crate) use operation::{STANDARD, operation_urls};
 pub(crate) use track::track;
 
 use crate::declaration::Wait;
@@ -38,7 +38,7 @@ impl WaitFailure {
         matches!(self, Self::Failed(failure, None) if failure.is_conflict())
     }
 
-    /// As an error of a step that cannot go on later.
+    /// Converts to an error, for a step that a later run cannot resume.
     pub(crate) fn failure(self) -> Failure {
         match self {
             Self::Stopped => {
@@ -50,7 +50,8 @@ impl WaitFailure {
     }
 }
 
-/// The operation's own limit ends the wait, so that the message can name what to set.
+/// Configures the polling for `wait`. The RPC's timeout ends it if there is one, so that the message can name what to
+/// raise.
 pub(crate) fn waiter(
     what: String,
     wait: &Wait,
@@ -84,7 +85,7 @@ pub(crate) enum Polled<T> {
 
 impl<T> From<Failure> for Polled<T> {
     fn from(failure: Failure) -> Self {
-        match failure.is_passing() {
+        match failure.is_transient() {
             true => Self::Unreadable(failure.cause()),
             false => Self::Failed(WaitFailure::Fault(failure)),
         }
@@ -138,5 +139,5 @@ pub(crate) async fn until<T, F: Future<Output = Polled<T>>>(
             Failure::new(details.join(" "))
         }
     };
-    Err(WaitFailure::Late(failure.under("Timed out")))
+    Err(WaitFailure::Late(failure.with_summary("Timed out")))
 }

@@ -7,8 +7,7 @@ use crate::wire::request::{argument, path};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Operations of Microsoft's guidelines, which documents do not describe: what responses 202 with one
-/// of these headers is under way, whoever has declared it.
+/// The headers of Microsoft's API guidelines. A 202 with one of them is polled even if no wait is declared.
 pub(crate) static STANDARD: &[Wait] = &[
     standard("Azure-AsyncOperation"),
     standard("Operation-Location"),
@@ -22,9 +21,9 @@ const fn standard(header: &'static str) -> Wait {
         .message("error.message")
 }
 
-/// The URLs of the operations; none if the response announces none, and so is final.
-/// A template whose parameters stand for several values has an address for each.
-pub(crate) fn addresses(
+/// The URLs of the operations; none if the response announces none, and so is final. A template gives one URL for each
+/// value of its parameters.
+pub(crate) fn operation_urls(
     wait: &Wait,
     header: impl Fn(&str) -> Option<String>,
     response: Option<&Json>,
@@ -47,7 +46,7 @@ pub(crate) fn addresses(
                 if values.is_empty() {
                     values.extend(look_up(known, parameter).and_then(argument));
                 }
-                // Several parameters with `*` speak of the same elements; a single value goes with each.
+                // Several parameters with `*` refer to the same elements; a single value applies to each.
                 let count = paths.len().max(values.len());
                 let pairs = paths.iter().cycle().zip(values.iter().cycle()).take(count);
                 let several =
@@ -55,7 +54,7 @@ pub(crate) fn addresses(
                 paths = several.collect();
                 rest = after;
             }
-            // Below the endpoint, not below the host.
+            // Relative to the endpoint, not to the host.
             paths
                 .into_iter()
                 .map(|path| format!(".{path}{rest}"))
@@ -74,7 +73,7 @@ mod tests {
         let header =
             |name: &str| (name == "Operation-Location").then(|| "/operations/1".to_owned());
         let known = Value::object([("project_id", Value::string("a b"))]);
-        addresses(wait, header, json.as_ref(), &known)
+        operation_urls(wait, header, json.as_ref(), &known)
     }
 
     #[test]

@@ -12,11 +12,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use tfsdk::action::Progress;
 use tfsdk::value::json::Json;
 
-/// How often an operation may be unknown before it is taken for done and forgotten.
-const UNKNOWN: u32 = 3;
+/// How many 404s an operation may return before it is presumed finished and forgotten.
+const MAX_NOT_FOUND: u32 = 3;
 
-/// Asks for one operation until it is done; its last response, or null. `None` when it
-/// never says how it has ended.
+/// Polls the operation at `address` until it is done, and returns its last response, or null; `None` if it never
+/// reports its result.
 ///
 /// `progress` receives each new status.
 pub(crate) async fn track(
@@ -27,22 +27,22 @@ pub(crate) async fn track(
     progress: Option<&Progress>,
 ) -> Result<Option<Json>, WaitFailure> {
     let unknown = AtomicU32::new(0);
-    let told_last = Mutex::new(String::new());
+    let last_reported = Mutex::new(String::new());
     let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
     let has_usual_states = is_undeclared
         || matches!(wait.sign, Sign::Path(_)) && wait.field.is_empty() && wait.error.is_empty();
     let ask = || async {
         let accepted = match exchange.follow(call, address).await {
-            // Nobody has promised that these credentials can read it.
+            // The credentials may not be allowed to read an undeclared task.
             Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
-                if is_undeclared && !failure.is_passing() =>
+                if is_undeclared && !failure.is_transient() =>
             {
                 return Polled::Done(Some(Json::Null));
             }
             Err(failure) => return failure.into(),
             Ok(Reply::Refused(failure, _)) => return failure.into(),
             // Many servers forget an operation soon after its end, so the object decides.
-            Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
+            Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= MAX_NOT_FOUND => {
                 return Polled::Done(None);
             }
             Ok(Reply::Gone(failure)) => return Polled::Pending(failure.cause()),
@@ -65,9 +65,9 @@ pub(crate) async fn track(
             Verdict::Done => Polled::Done(Some(json.unwrap_or(Json::Null))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
-                    tell(
+                    report_progress(
                         progress,
-                        &told_last,
+                        &last_reported,
                         &accepted.call,
                         exchange.shown_text(&state),
                     )
@@ -89,11 +89,11 @@ pub(crate) async fn track(
                 .conflicting(judge::says_taken(&format!("{state}{said}")));
                 Polled::Failed(WaitFailure::Failed(failure, None))
             }
-            // Nobody has said that it would be there.
-            Verdict::Silent if STANDARD.iter().any(|one| std::ptr::eq(one, wait)) => {
+            // The document does not promise a status for these built-in waits.
+            Verdict::NoStatus if STANDARD.iter().any(|one| std::ptr::eq(one, wait)) => {
                 Polled::Done(None)
             }
-            Verdict::Silent => Polled::Failed(no_status(&accepted.call, wait)),
+            Verdict::NoStatus => Polled::Failed(no_status(&accepted.call, wait)),
         }
     };
     until(exchange, waiter, ask).await
@@ -108,8 +108,8 @@ fn no_status(call: &str, wait: &Wait) -> WaitFailure {
     WaitFailure::Fault(failure.for_maintainer("correct `wait` in the mapping."))
 }
 
-/// Says a state once.
-async fn tell(progress: &Progress, last: &Mutex<String>, call: &str, state: Shown) {
+/// Sends `state` as progress, unless it is the same as the last one.
+async fn report_progress(progress: &Progress, last: &Mutex<String>, call: &str, state: Shown) {
     let text = format!("{call} reports `{state}`");
     let is_new = match last.lock() {
         Ok(mut last) if *last != text => {

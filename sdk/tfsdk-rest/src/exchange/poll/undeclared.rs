@@ -1,4 +1,4 @@
-//! Tasks that a 202 links to although no wait is declared. Pure, no IO.
+//! Recognises and judges a task that a 202 response links to although no wait is declared. No IO.
 
 use super::judge::{Verdict, at};
 use crate::declaration::{Attribute, Wait, operation_in_header};
@@ -6,10 +6,11 @@ use crate::wire::location;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::status::{TASK_COLLECTIONS, is_failed, is_pending};
 
-/// Stands for such a task among the waits.
+/// The built-in wait for such a task.
 pub(crate) static TASK: Wait = operation_in_header("Location");
 
-/// The URL of the task, in the `Location` header or the body. The object's own URL, `item`, is none.
+/// The URL of the task, in the `Location` header or the body. A URL that matches `item`, the object's own path, does
+/// not count.
 pub(crate) fn task_url(
     location: Option<String>,
     body: Option<&Json>,
@@ -55,7 +56,7 @@ pub(crate) fn is_object(attributes: &'static [Attribute], body: &Json) -> bool {
             .is_empty()
 }
 
-/// An unknown status counts as done, so that nobody waits for a word that never comes.
+/// Judges a poll of the task. An unknown status counts as done, so that the wait cannot last forever.
 pub(crate) fn judge(status: u16, body: Option<&Json>) -> Verdict {
     let text = |places: &[&str]| {
         let found = places

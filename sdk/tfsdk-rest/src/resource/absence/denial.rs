@@ -1,4 +1,5 @@
-//! Whether a 403 that the mapping lists under `gone` is about the object, or about the credentials.
+//! Decides whether a 403 that the mapping lists under `gone` means a deleted object, or credentials that have lost
+//! access.
 
 use super::Existence;
 use crate::exchange::Exchange;
@@ -8,7 +9,8 @@ use crate::resource::in_list::Listed;
 use tfsdk::Value;
 
 impl RestResource {
-    pub(super) async fn weigh_denial(
+    /// Returns `Gone`, unless the list still has the object or all related requests are denied too.
+    pub(super) async fn verify_denial(
         &self,
         exchange: &Exchange<'_>,
         denial: Failure,
@@ -25,7 +27,8 @@ impl RestResource {
         Err(denial.and(&format!("{doubt}, so it does not count as deleted.")))
     }
 
-    /// A deleted parent hides its lists too, but some path above it responds.
+    /// Whether the list and all paths above the object fail, at least one with 401 or 403. After the deletion of a
+    /// parent, some higher path still succeeds.
     async fn is_all_denied(&self, exchange: &Exchange<'_>, known: &Value) -> bool {
         let read = self.declaration.binding.read.as_ref();
         let Some(read) = read.filter(|_| self.collection().is_some()) else {

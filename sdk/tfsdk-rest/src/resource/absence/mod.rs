@@ -1,4 +1,6 @@
-//! Evidence that an object is gone. A 404 is not enough: proxies, wrong base paths and lagging replicas return it too.
+//! Decides, in a refresh or a destroy, whether an object is really gone. A 404 is not enough: proxies, wrong base paths
+//! and lagging replicas return it too. The API's list, the parent object and the paths above the object serve as
+//! further evidence.
 
 mod denial;
 mod parent;
@@ -21,7 +23,7 @@ use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::suggestion;
 
-/// What a refresh has found out.
+/// The result of a refresh.
 pub(super) enum Existence {
     Read(Decoded),
     /// The read does not find the object, but the list has it.
@@ -52,7 +54,7 @@ impl RestResource {
             .is_some_and(|(seen, now)| seen != now)
     }
 
-    /// Reads the object, which counts as gone only on evidence.
+    /// Reads the object. Returns `Gone` only if other evidence supports the 404 or 403.
     pub(super) async fn fetch_unless_gone(
         &self,
         exchange: &Exchange<'_>,
@@ -63,9 +65,11 @@ impl RestResource {
             Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
             Ok(Lookup::Denied(denial)) => {
                 let listed = Box::pin(self.listed_in_refresh(exchange, known)).await;
-                Box::pin(self.weigh_denial(exchange, denial, known, listed)).await
+                Box::pin(self.verify_denial(exchange, denial, known, listed)).await
             }
-            Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
+            Ok(lookup) => {
+                Box::pin(self.verify_absence(exchange, &lookup, known, diagnostics)).await
+            }
             Err(failure) if self.import_advice().is_none() && self.may_hide_absence(&failure) => {
                 let listed = Box::pin(self.listed_in_refresh(exchange, known)).await;
                 let Some(sign) = Box::pin(self.sign_of_absence(exchange, known, listed)).await
@@ -78,7 +82,7 @@ impl RestResource {
                         "{} {sign}{}, so it was removed from the state. If the credentials have \
                          only lost access to it, restore that access before you apply.",
                         failure.cause(),
-                        self.told(exchange, known)
+                        self.shown_ids(exchange, known)
                     ),
                 );
                 Ok(Existence::Gone)
@@ -87,7 +91,7 @@ impl RestResource {
         }
     }
 
-    /// Whether `failure` is a 403 for an object that is missing. Some APIs hide that in this way.
+    /// Whether `failure` is a 403 that the API returns in place of a 404.
     pub(super) async fn means_gone(
         &self,
         exchange: &Exchange<'_>,
@@ -102,7 +106,7 @@ impl RestResource {
         }
     }
 
-    /// What shows that a denied object does not exist, as a sentence that ends in the object.
+    /// The evidence that an object whose read returned 403 does not exist, as the start of a message.
     async fn sign_of_absence(
         &self,
         exchange: &Exchange<'_>,
@@ -119,7 +123,8 @@ impl RestResource {
         }
     }
 
-    /// An empty response may also be a fault of the server, so only the list shows that it stands for a missing object.
+    /// Adds a suggestion for the mapping if the read returned an empty response and the list lacks the object. Without
+    /// the list, the empty response could be a fault of the server.
     async fn explain_empty_read(
         &self,
         exchange: &Exchange<'_>,
@@ -149,7 +154,7 @@ impl RestResource {
     }
 
     /// Reads again while the list has the object or the object is new, and checks that a 404 came from the API.
-    async fn weigh_absence(
+    async fn verify_absence(
         &self,
         exchange: &Exchange<'_>,
         lookup: &Lookup,
@@ -191,7 +196,7 @@ impl RestResource {
             return Ok(Existence::Gone);
         };
         if listed == Listed::Yes {
-            return self.only_listed(exchange, &missing, element.as_ref(), diagnostics);
+            return self.keep_listed_object(exchange, &missing, element.as_ref(), diagnostics);
         }
         let wording = Some(exchange.wording(&missing));
         let mut proof = match self.listed_id(known) {
@@ -212,7 +217,7 @@ impl RestResource {
         Ok(found.map_or(Existence::Gone, Existence::Read))
     }
 
-    /// Polls for a new object. One that has waited for the polling of another has had its pause.
+    /// Polls for a recently created object. A read that had to wait for another read's polling tries at once.
     async fn await_new(
         &self,
         shared: &SharedWalk,
@@ -245,7 +250,8 @@ impl RestResource {
         Ok(None)
     }
 
-    fn only_listed(
+    /// Keeps the state and warns, for an object that is listed but cannot be read. An import fails instead.
+    fn keep_listed_object(
         &self,
         exchange: &Exchange<'_>,
         (read, response): &(Request, Response),
@@ -291,7 +297,7 @@ impl RestResource {
     ) -> Result<(), Failure> {
         if not_found.is_forbidden() {
             let listed = self.listed(exchange, known).await;
-            let existence = Box::pin(self.weigh_denial(exchange, not_found, known, listed)).await;
+            let existence = Box::pin(self.verify_denial(exchange, not_found, known, listed)).await;
             return existence.map(drop);
         }
         let Some(missing) = exchange.take_not_found() else {
@@ -348,7 +354,7 @@ impl RestResource {
     }
 }
 
-/// The response that stands for a missing object, for messages.
+/// Describes a response that means "missing", for messages.
 fn as_missing(response: &Response) -> &'static str {
     match response.is_success() {
         true => "no object",

@@ -1,4 +1,5 @@
-//! Whether an object above a denied one is gone. Many APIs check the permission on a parent before its existence.
+//! Checks whether the parent of an object is gone, after the object's read returned 403. Many APIs deny `GET
+//! /projects/7/keys/1` once project 7 is deleted, because they check permissions first.
 
 use crate::declaration::{Lookup, Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Exchange, Reply};
@@ -10,7 +11,7 @@ use crate::wire::request::Request;
 use crate::wire::response::{is_deleted, parse_quietly, unwrap};
 use tfsdk::Value;
 
-/// A read that the provider declares. The 404 of any other path may only mean that there is no such route.
+/// A declared read of a parent object. Other paths are not tried: their 404 may only mean that there is no such route.
 #[derive(Clone, Copy)]
 struct Parent {
     read: &'static Operation,
@@ -19,7 +20,8 @@ struct Parent {
 }
 
 impl RestResource {
-    /// The request, for messages, that shows the nearest parent that is not denied to be gone.
+    /// Reads the parents, nearest first, up to one that is not denied. If that one is gone, returns its request for
+    /// messages.
     pub(super) async fn gone_parent(
         &self,
         exchange: &Exchange<'_>,
@@ -78,7 +80,7 @@ impl RestResource {
         };
         let resource = Self::new(declaration, self.client.clone());
         let mut known = nothing(declaration.attributes);
-        resource.take_told(&mut known, &[probe.path.as_str().into()]);
+        resource.take_ids_from_results(&mut known, &[probe.path.as_str().into()]);
         let exchange = resource.exchange(
             exchange.client,
             exchange.context,
@@ -88,7 +90,8 @@ impl RestResource {
     }
 }
 
-/// The read of one object at `template`. One with hooks may go elsewhere.
+/// Finds the resource or data source that reads one object at `template`. Skips those with hooks, which may change the
+/// URL.
 fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> Option<Parent> {
     template.last().filter(|last| last.contains('{'))?;
     let provider = exchange.client.provider?;

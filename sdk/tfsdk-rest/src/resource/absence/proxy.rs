@@ -1,4 +1,5 @@
-//! The requests that show whether the 404 for a managed object came from a proxy.
+//! Sends extra GET requests (*probes*) to find out whether the 404 for a managed object came from the API or from a
+//! proxy.
 
 use super::as_missing;
 use crate::declaration::{Method, Operation};
@@ -22,7 +23,7 @@ impl RestResource {
         if missing.1.is_success() && read.is_some_and(may_lack_object) {
             return false;
         }
-        // A list without parents is a cheap witness: it cannot be missing because its parent is.
+        // A list without path parameters is a cheap check: it cannot return 404 because of a deleted parent.
         self.collection()
             .is_some_and(|list| !list.path.contains('{'))
             || self.endpoint_changed()

@@ -1,6 +1,6 @@
-//! One walk of a list for all the objects that a refresh does not find.
+//! Lets all objects that a refresh does not find share one *walk* (a read of all pages) of their list.
 //!
-//! It only answers for an id that no element resembles. Any other object gets a walk of its own.
+//! The shared result only shows that an id is absent. An object whose id resembles a listed one walks the list itself.
 
 use crate::exchange::Exchange;
 use crate::exchange::origin::Wording;
@@ -14,7 +14,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tokio::sync::{Mutex as AsyncMutex, MutexGuard as AsyncMutexGuard};
 
-/// By the digest of a type and its list's request.
+/// The walks by a hash of the resource type and the list request.
 #[derive(Default)]
 struct Walks(Mutex<HashMap<u64, Arc<SharedWalk>>>);
 
@@ -22,7 +22,7 @@ struct Walks(Mutex<HashMap<u64, Arc<SharedWalk>>>);
 pub(super) struct SharedWalk {
     /// Held during the first walk, so that other reads wait for it.
     progress: AsyncMutex<Progress>,
-    /// The last response for an unlisted object that has proven to come from the API.
+    /// The last not-found response for an unlisted object that was verified to come from the API.
     proven: AsyncMutex<Option<Wording>>,
     /// Held by the one read that polls for a new object.
     pub polling: AsyncMutex<()>,
@@ -38,8 +38,8 @@ enum Progress {
 }
 
 impl SharedWalk {
-    /// If every listed object is another one than `id`, the response that stands for such an object. Other reads wait
-    /// while it is being proven.
+    /// Locks and returns the verified not-found response, if the walk shows that `id` is not listed. Other reads wait
+    /// while the caller verifies one.
     pub(super) async fn proof_for(
         &self,
         id: &Value,
@@ -56,7 +56,7 @@ impl SharedWalk {
 }
 
 impl RestResource {
-    /// The walk for the list that would have `known`, until the next create, update or delete.
+    /// The shared walk of the list that would contain `known`. It is valid until the next create, update or delete.
     pub(super) fn shared_walk(&self, exchange: &Exchange<'_>, known: &Value) -> Arc<SharedWalk> {
         let request = self.collection().and_then(|list| {
             exchange
@@ -69,7 +69,7 @@ impl RestResource {
         let mut digest = DefaultHasher::new();
         (self.declaration.type_name, &request.path, &request.query).hash(&mut digest);
         (&request.headers, &request.body).hash(&mut digest);
-        let walks = exchange.client.unchanged.get::<Walks>();
+        let walks = exchange.client.until_change.get::<Walks>();
         let mut all = walks.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.entry(digest.finish()).or_default().clone()
     }
@@ -113,7 +113,7 @@ impl RestResource {
     }
 }
 
-/// The same for all spellings of an id.
+/// Hashes an id, ignoring case, whitespace and a trailing `.` or `/`.
 fn digest(id: &Value) -> Option<u64> {
     let text = argument(id).or_else(|| (!id.is_null()).then(String::new))?;
     let mut digest = DefaultHasher::new();

@@ -1,12 +1,12 @@
-//! Completing a new object: waiting for it, setting what only an update can set, reading it back.
+//! Completes a new object: waits until it is ready, sets the arguments that only an update can set, and reads it back.
 
 use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
-use super::response::is_open;
+use super::response::is_unknown_in;
 use crate::declaration::{Sent, Step, When};
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Exchange, fitting, other_forms};
+use crate::exchange::{Exchange, check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::waiting::Done;
@@ -40,14 +40,14 @@ impl RestResource {
             return Err(error.failure().and(&format!(
                 "The resource was not saved in the state, because an object with this ID{} may \
                  belong to someone else. If that object exists, import it to manage it.",
-                self.told(creation.exchange, state)
+                self.shown_ids(creation.exchange, state)
             )));
         }
         self.keep_unfinished(error, underway, state, response)?;
         Ok(None)
     }
 
-    /// Sets what only an update can set.
+    /// Sends an update with the arguments that the create request does not accept. Returns whether there were any.
     pub(super) async fn follow_up(
         &self,
         exchange: &Exchange<'_>,
@@ -64,7 +64,7 @@ impl RestResource {
             .attributes
             .iter()
             .filter(|attribute| attribute.sent == Sent::OnUpdate && attribute.is_shown())
-            .filter(|attribute| !self.follows(When::Create, attribute))
+            .filter(|attribute| !self.is_sent_by_follow_up(When::Create, attribute))
             // The create has set the name in its path, and an update would rename the object to it.
             .filter(|attribute| !path.contains(&format!("{{{}}}", attribute.name)))
             .filter(|attribute| !configured(attribute, request.config).is_null())
@@ -83,7 +83,7 @@ impl RestResource {
             prior: &prior,
         };
         let mut reply = self.send_update(exchange, update, created, content).await?;
-        while self.simplifies(exchange, update, content, &reply) {
+        while self.simplify_body(exchange, update, content, &reply) {
             reply = self.send_update(exchange, update, created, content).await?;
         }
         let unset = |failure: Failure| {
@@ -101,7 +101,8 @@ impl RestResource {
         Ok(true)
     }
 
-    /// Adds the configured members. Returns whether there is such a set.
+    /// Adds the configured elements of sets that have their own add and remove requests. Returns whether there is such
+    /// a set.
     pub(super) async fn add_members(
         &self,
         creation: &Creation<'_>,
@@ -119,7 +120,7 @@ impl RestResource {
         written
     }
 
-    /// The object as the API has it now. It is read unless a response already showed all of it.
+    /// Reads the new object, unless an earlier response had all of it and nothing was written since (`followed`).
     pub(super) async fn read_back(
         &self,
         creation: &Creation<'_>,
@@ -145,22 +146,22 @@ impl RestResource {
         } else {
             let found = match read {
                 Some(decoded) => Some(decoded),
-                None => self.find_made(exchange, state).await?,
+                None => self.fetch_new(exchange, state).await?,
             };
-            let found = found.ok_or_else(|| self.not_read_back(creation, state))?;
-            let found = self.agreed(exchange, state, found).await?;
-            fitting(exchange, &found)?;
+            let found = found.ok_or_else(|| self.not_found_failure(creation, state))?;
+            let found = self.read_until_stable(exchange, state, found).await?;
+            check_types(exchange, &found)?;
             Some(found)
         };
         if let Some(last) = &last {
-            other_forms(exchange, last, diagnostics);
+            warn_of_misfits(exchange, last, diagnostics);
         }
         Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))
     }
 
-    /// A server-assigned id stays as it was confirmed, whatever the body calls `id`.
+    /// Puts the confirmed id into `object`. A server-assigned id overrides whatever the body calls `id`.
     fn with_identity(&self, mut object: Value, confirmed: &Value, plan: &Value) -> Value {
-        self.take_useless(&mut object);
+        self.take_unusable_ids(&mut object);
         let identity = self.identity();
         for name in identity.iter().filter(|name| is_open(plan, name)) {
             put(

@@ -1,8 +1,9 @@
-//! Proving the id of a new object by reading the object back.
+//! Verifies the id of a new object by reading the object back. A create response may contain several values that could
+//! be the id (*candidates*, collected in an [`Evidence`]), such as `id`, `uuid` and the `Location` header.
 
 use super::identify::NewObject;
-use super::response::is_open;
-use super::{Creation, LOOK};
+use super::response::is_unknown_in;
+use super::{Creation, ORPHAN_ADVICE};
 use crate::declaration::{Step, Told};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
@@ -15,7 +16,7 @@ use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 /// Bounds the requests that one response can cause.
-const MOST_CANDIDATES: usize = 4;
+const MAX_CANDIDATES: usize = 4;
 
 /// An id by which the object was read.
 pub(in crate::resource) struct Confirmed<'e> {
@@ -26,7 +27,8 @@ pub(in crate::resource) struct Confirmed<'e> {
 }
 
 impl RestResource {
-    /// The candidates in the response; `None` if the request decided the id, or nothing can be read.
+    /// Collects the id candidates in the response; `None` if the request determined the id, or there is no read
+    /// operation.
     pub(super) fn evidence_of(&self, creation: &Creation<'_>) -> Option<Evidence> {
         self.declaration.binding.read.as_ref()?;
         let mut evidence = self.evidence().filter(|_| !self.is_created_in_place())?;
@@ -51,7 +53,8 @@ impl RestResource {
         Some(evidence)
     }
 
-    /// Reads the object by the id in its state, unless that is certain, and else by the other candidates.
+    /// Unless the id in the state is certain, reads the object by it, and switches to another candidate if only that
+    /// one finds the object.
     pub(super) async fn confirm_id(
         &self,
         creation: &Creation<'_>,
@@ -64,12 +67,12 @@ impl RestResource {
             return Ok(());
         }
         let is_trusted =
-            evidence.is_named_alike() && rivals(evidence, &object.state).next().is_none();
+            evidence.is_named_alike() && other_candidates(evidence, &object.state).next().is_none();
         if is_trusted && !self.may_be_of_other_type(creation, evidence, object) {
             return Ok(());
         }
         let exchange = creation.exchange;
-        let link = rivals(evidence, &object.state).find(|one| one.source == Source::Link);
+        let link = other_candidates(evidence, &object.state).find(|one| one.source == Source::Link);
         let linked = link.and_then(|link| self.with_id(evidence, link, &object.state));
         response.created(linked.clone().unwrap_or_else(|| object.state.clone()));
         let expected = expected(creation, object);
@@ -120,14 +123,14 @@ impl RestResource {
                             (read, likeness(read)),
                             (&other.read, likeness(&other.read)),
                         ) => {}
-                    Err(failure) if failure.is_passing() => {}
+                    Err(failure) if failure.is_transient() => {}
                     _ => return self.switch_id(creation, evidence, other, object, response),
                 }
             }
             match read {
                 Ok(Some(read)) if is_another(&read) => {
                     response.created(linked.unwrap_or_default());
-                    let failure = self.read_another(creation, &object.state);
+                    let failure = self.wrong_object_failure(creation, &object.state);
                     return self
                         .identify_by_values(creation, evidence, object, response)
                         .await
@@ -137,7 +140,7 @@ impl RestResource {
                     object.read = Some(read);
                     return Ok(());
                 }
-                // The wait has more patience.
+                // The declared wait polls for longer.
                 _ if waits => return Ok(()),
                 _ if is_undisputed() => return Ok(()),
                 Err(failure) if is_trusted => return Err(failure),
@@ -146,7 +149,7 @@ impl RestResource {
                         "The object was created{}, but could not be read.",
                         self.label(creation)
                     ));
-                    return Err(self.with_id_advice(failure, self.other_way(creation)));
+                    return Err(self.with_id_advice(failure, self.suggest_id_source(creation)));
                 }
                 Ok(None)
                     if self
@@ -154,7 +157,7 @@ impl RestResource {
                         .await => {}
                 Ok(None) if is_undisputed() => return Ok(()),
                 Ok(None) => {
-                    let failure = self.not_read_back(creation, &object.state);
+                    let failure = self.not_found_failure(creation, &object.state);
                     return self
                         .identify_by_values(creation, evidence, object, response)
                         .await
@@ -200,7 +203,9 @@ impl RestResource {
         state: &Value,
         expected: &Value,
     ) -> Option<Confirmed<'e>> {
-        let candidates: Vec<_> = rivals(evidence, state).take(MOST_CANDIDATES).collect();
+        let candidates: Vec<_> = other_candidates(evidence, state)
+            .take(MAX_CANDIDATES)
+            .collect();
         for candidate in candidates {
             // APIs refuse an id of the wrong format with all kinds of statuses.
             if let Some(state) = self.with_id(evidence, candidate, state)
@@ -234,7 +239,8 @@ impl RestResource {
         Some(state)
     }
 
-    /// Terraform accepts another value than the configured one only from a create that fails.
+    /// Takes the id of `found`. If the id was configured, the create fails: only then does Terraform accept another
+    /// value.
     fn switch_id(
         &self,
         creation: &Creation<'_>,
@@ -254,8 +260,8 @@ impl RestResource {
             "The API created the object with an ID{} that differs from the configured one{}. The \
              resource is saved as tainted with the API's ID, so Terraform can destroy it. If the \
              API assigns IDs, remove `{}` from the configuration.",
-            self.told(exchange, &found.state),
-            self.told(exchange, &object.state),
+            self.shown_ids(exchange, &found.state),
+            self.shown_ids(exchange, &object.state),
             evidence.name
         ))
         .suggest(
@@ -266,35 +272,37 @@ impl RestResource {
         Err(failure.describing_state())
     }
 
-    pub(super) fn not_read_back(&self, creation: &Creation<'_>, state: &Value) -> Failure {
+    /// The error for a new object that the read does not find.
+    pub(super) fn not_found_failure(&self, creation: &Creation<'_>, state: &Value) -> Failure {
         let consistency = self.declaration.binding.consistency;
         let may_lag = consistency.is_none_or(|own| own.read_retry.as_secs() < 120);
         let observation = self
-            .other_way(creation)
+            .suggest_id_source(creation)
             .or(may_lag.then_some(Observation::NewObjectNotFound));
         let failure = Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
              ID is wrong, Terraform cannot destroy the object{}: run `terraform state rm`, \
-                 then {LOOK}.",
+                 then {ORPHAN_ADVICE}.",
             creation.accepted.call,
-            self.told(creation.exchange, state),
+            self.shown_ids(creation.exchange, state),
             self.label(creation)
         ));
         self.with_id_advice(failure, observation)
     }
 
-    fn read_another(&self, creation: &Creation<'_>, state: &Value) -> Failure {
+    /// The error for a returned id that belongs to a different object.
+    fn wrong_object_failure(&self, creation: &Creation<'_>, state: &Value) -> Failure {
         let failure = Failure::new(format!(
             "{} was accepted, but the returned ID{} belongs to a different object, which the \
-             provider did not change. The new object probably exists{}: {LOOK}.",
+             provider did not change. The new object probably exists{}: {ORPHAN_ADVICE}.",
             creation.accepted.call,
-            self.told(creation.exchange, state),
+            self.shown_ids(creation.exchange, state),
             self.label(creation)
         ));
-        self.with_id_advice(failure, self.other_way(creation))
+        self.with_id_advice(failure, self.suggest_id_source(creation))
     }
 
-    /// ` (`name` = "Tea")`: a configured value by which a person can find the object.
+    /// A configured value by which a person can find the object, formatted for messages, such as `name` = "Tea".
     pub(super) fn label(&self, creation: &Creation<'_>) -> String {
         let attributes = self.declaration.attributes;
         let names = ["name", "title", "label"]
@@ -315,7 +323,7 @@ impl RestResource {
 }
 
 /// The candidates that differ from the id in `state`.
-fn rivals<'e>(
+fn other_candidates<'e>(
     evidence: &'e Evidence,
     state: &Value,
 ) -> impl Iterator<Item = &'e Candidate> + use<'e> {

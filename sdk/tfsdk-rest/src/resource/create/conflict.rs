@@ -1,24 +1,24 @@
-//! What happens when there is an object already where one is to be made.
+//! Checks before a create whether the object already exists, and then refuses or adopts it, as `on_conflict` says.
 
 use super::Creation;
 use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::{OnConflict, OnDestroy};
-use crate::exchange::{Exchange, fitting};
+use crate::exchange::{Exchange, check_types};
 use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::schema::is_valid;
-use crate::schema::replacement::may_be;
+use crate::schema::replacement::may_be_change;
 use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
 
-/// Whether there is anything left to make.
+/// The result of an attempt to adopt an existing object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Making {
-    /// The object is to be made.
-    Left,
-    /// One that existed has become it.
+pub(super) enum Adoption {
+    /// No object exists, so it must be created.
+    NotFound,
+    /// An existing object was updated and saved in the state.
     Done,
 }
 
@@ -46,7 +46,7 @@ impl Before {
 
 impl RestResource {
     /// Looks for an object that the create would overwrite or be confused with.
-    pub(super) async fn look_first(
+    pub(super) async fn check_for_existing(
         &self,
         exchange: &Exchange<'_>,
         request: &CreateRequest<'_>,
@@ -57,8 +57,8 @@ impl RestResource {
             OnConflict::Adopt => {
                 return Ok(
                     match self.adopt_existing(exchange, request, response).await? {
-                        Making::Done => Before::Adopted,
-                        Making::Left => Before::Vacant,
+                        Adoption::Done => Before::Adopted,
+                        Adoption::NotFound => Before::Vacant,
                     },
                 );
             }
@@ -73,7 +73,7 @@ impl RestResource {
             OnConflict::AsAnswered => match self.occupant(exchange, plan).await {
                 Ok(occupant) => occupant,
                 Err(failure)
-                    if failure.is_passing()
+                    if failure.is_transient()
                         && self.is_created_in_place()
                         && self.is_unavailable(exchange, plan).await =>
                 {
@@ -96,7 +96,7 @@ impl RestResource {
         Err(Failure::new(format!(
             "The object already exists{}, and creating it could overwrite it. Import it to \
              manage it, or delete it first.",
-            self.told(exchange, &self.known(plan, &existing))
+            self.shown_ids(exchange, &self.known(plan, &existing))
         )))
     }
 
@@ -129,8 +129,8 @@ impl RestResource {
             .is_ok_and(|response| matches!(response.status, 404 | 500 | 501))
     }
 
-    /// Settings that are written in place and never deleted always exist. An element is checked when its
-    /// parent is read.
+    /// Whether an existing object with the planned id is a conflict. Settings that are written in place and never
+    /// deleted always exist, and an element of a parent's list is checked when the parent is read.
     pub(super) fn needs_free_id(&self) -> bool {
         let binding = self.declaration.binding;
         let is_deleted =
@@ -155,7 +155,7 @@ impl RestResource {
             "{} was accepted, but the only matching object{} already existed, and the request \
              may have changed it. Import it to manage it with Terraform.",
             creation.accepted.call,
-            self.told(creation.exchange, state)
+            self.shown_ids(creation.exchange, state)
         ))
         .suggest(
             self.declaration.type_name,
@@ -163,23 +163,23 @@ impl RestResource {
         ))
     }
 
-    /// Takes the object that is there into the state, changed to the plan.
+    /// Updates an existing object to match the plan, and saves it in the state.
     pub(super) async fn adopt_existing(
         &self,
         exchange: &Exchange<'_>,
         request: &CreateRequest<'_>,
         response: &mut CreateResponse,
-    ) -> Result<Making, Failure> {
+    ) -> Result<Adoption, Failure> {
         let Some(mut decoded) = self.existing(exchange, request.plan).await? else {
-            return Ok(Making::Left);
+            return Ok(Adoption::NotFound);
         };
-        fitting(exchange, &decoded)?;
+        check_types(exchange, &decoded)?;
         self.take_foreign(request.plan, &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
         let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);
         self.private.get().memory = memory.into();
-        let which = self.told(exchange, &prior);
-        self.changeable(request.plan, &prior, &which)?;
+        let which = self.shown_ids(exchange, &prior);
+        self.check_updatable(request.plan, &prior, &which)?;
         let mut plan = request.plan.clone();
         for name in self.identity() {
             if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
@@ -219,10 +219,10 @@ impl RestResource {
             ),
         );
         response.created(updated.state);
-        Ok(Making::Done)
+        Ok(Adoption::Done)
     }
 
-    /// The object that is where `plan` wants one.
+    /// Reads the object with the planned id, or else searches for it with `find`.
     async fn existing(
         &self,
         exchange: &Exchange<'_>,
@@ -252,8 +252,8 @@ impl RestResource {
         compare(attributes, &start, &answer, Against::State).value
     }
 
-    /// Whether an update can make of `prior` what is planned.
-    fn changeable(&self, plan: &Value, prior: &Value, which: &str) -> Result<(), Failure> {
+    /// Fails if the existing object `prior` differs from the plan in an attribute that forces replacement.
+    fn check_updatable(&self, plan: &Value, prior: &Value, which: &str) -> Result<(), Failure> {
         let identity = self.identity();
         let fixed = self.declaration.attributes.iter().filter(|attribute| {
             let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);
@@ -286,8 +286,8 @@ impl RestResource {
         }
     }
 
-    /// ` (`id` = 7)`, or nothing where no id tells it.
-    pub(in crate::resource) fn told(&self, exchange: &Exchange<'_>, object: &Value) -> String {
+    /// Formats the ids of `object` for messages, such as (`id` = 7) with a leading space. Empty without an id.
+    pub(in crate::resource) fn shown_ids(&self, exchange: &Exchange<'_>, object: &Value) -> String {
         let ids: Vec<_> = self
             .identity()
             .into_iter()

@@ -1,9 +1,11 @@
-//! The returned id against `find`. A create may return the id of something else, which a delete would report as gone.
+//! Checks the id that a create returned against the resource's `find` operation, which searches a list for the
+//! configured values. A create may return the id of something else, and a delete by that id would wrongly report
+//! success.
 
 use super::Creation;
 use super::confirm::expected;
 use super::identify::NewObject;
-use super::response::is_open;
+use super::response::is_unknown_in;
 use crate::declaration::{Operation, Step};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
@@ -11,15 +13,16 @@ use crate::value::{look_up, put_into};
 use tfsdk::Value;
 
 impl RestResource {
-    /// The name of the id and the lookup, if the server assigns an id that both a read and `find` can show.
+    /// The id attribute and the `find` operation, if the server assigns the id and the resource has both a read and
+    /// `find`.
     pub(super) fn findable(&self, plan: &Value) -> Option<(&'static str, &'static Operation)> {
         let binding = self.declaration.binding;
         let name = self.identity().pop().filter(|name| is_open(plan, name))?;
         Some((name, binding.find.filter(|_| binding.read.is_some())?))
     }
 
-    /// Keeps the returned id if a read confirms it, and else takes that of the object which `find` shows.
-    /// Returns whether either has proven an id.
+    /// Keeps the returned id if a read confirms it, and else takes the id of the object that `find` returns. Returns
+    /// whether an id was verified.
     pub(super) async fn confirm_or_find(
         &self,
         creation: &Creation<'_>,

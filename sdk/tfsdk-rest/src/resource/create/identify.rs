@@ -1,12 +1,13 @@
-//! Which object a create has made: from its response, its operation or a list.
+//! Determines the id of a newly created object: from the create response, from its asynchronous operation, or from a
+//! list.
 
 use super::conflict::Before;
 use super::observations::is_unrelated;
-use super::response::is_open;
-use super::{Creation, LOOK};
+use super::response::is_unknown_in;
+use super::{Creation, ORPHAN_ADVICE};
 use crate::convergence::{Against, compare};
 use crate::declaration::Step;
-use crate::exchange::{Accepted, Exchange, fitting};
+use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::{Failure, Observation, Trait};
 use crate::private_state::Underway;
 use crate::resource::RestResource;
@@ -56,13 +57,13 @@ impl RestResource {
                 .await?;
             if !self.missing_identity(&object.state).is_empty() {
                 let found = Box::pin(self.id_elsewhere(creation, &object.state)).await;
-                return Err(self.unidentified(creation, &object.state, unusable, found));
+                return Err(self.missing_id_failure(creation, &object.state, unusable, found));
             }
         } else {
             self.refuse_namesake(creation, &object.state)?;
             let returned = object.returned.as_ref();
             let mut other =
-                returned.map_or_else(Vec::new, |one| self.other_identity(plan, &one.value));
+                returned.map_or_else(Vec::new, |one| self.differing_ids(plan, &one.value));
             // The `type` of an operation is not the `{type}` of a parent.
             if object.underway.has_operations() {
                 other.retain(|(name, ..)| self.identity().last() == Some(name));
@@ -84,7 +85,7 @@ impl RestResource {
                         .await?
                 }
                 None => {
-                    self.settle_identity(exchange, &other, &object.state, response)
+                    self.check_returned_ids(exchange, &other, &object.state, response)
                         .await?
                 }
             }
@@ -92,7 +93,7 @@ impl RestResource {
         Ok(object)
     }
 
-    /// What the response says of the object where the declaration expects it.
+    /// Decodes the object and its id from the declared locations in the create response.
     fn decode_created(
         &self,
         creation: &Creation<'_>,
@@ -108,22 +109,23 @@ impl RestResource {
         let plan = creation.request.plan;
         let underway = self.underway(Step::Create, exchange, accepted, plan);
         // For an element, the response is its parent.
-        let decoded = match self.is_told_by_operation(&underway) || binding.element.is_some() {
+        let decoded = match self.is_identified_by_operation(&underway) || binding.element.is_some()
+        {
             true => Ok(None),
-            false => self.answered(exchange, operation, accepted, plan),
+            false => self.object_in_response(exchange, operation, accepted, plan),
         };
         let (mut returned, body) =
             decoded.map_or_else(|why| (None, Some(why)), |found| (found, None));
         returned.take_if(|one| {
-            evidence.is_some_and(|id| self.is_receipt(id, &underway, plan, &one.value))
+            evidence.is_some_and(|id| self.is_task_response(id, &underway, plan, &one.value))
         });
         let ids = returned
             .as_mut()
-            .map_or_else(Vec::new, |one| self.take_useless(&mut one.value));
+            .map_or_else(Vec::new, |one| self.take_unusable_ids(&mut one.value));
         let mut known = returned
             .as_ref()
             .map_or_else(|| nothing(attributes), |one| one.value.clone());
-        self.add_told(exchange, operation, accepted, plan, &mut known);
+        self.add_returned_ids(exchange, operation, accepted, plan, &mut known);
         self.add_shown_once(exchange, operation, accepted, plan, &mut known);
         let mut state = compare(attributes, plan, &known, Against::Plan).value;
         if operation.path.contains('{') || binding.element.is_some() {
@@ -140,8 +142,8 @@ impl RestResource {
         )
     }
 
-    /// Whether the response is a task, whose `id` would address an unrelated object.
-    fn is_receipt(
+    /// Whether the response describes an asynchronous task, whose `id` would address an unrelated object.
+    fn is_task_response(
         &self,
         evidence: &Evidence,
         underway: &Underway,
@@ -196,8 +198,8 @@ impl RestResource {
                 list,
                 except: creation.before.namesake(),
             };
-            let found = self.find_later(exchange, sought, plan).await;
-            if let Some(found) = found.map_err(|why| unfound(&creation.accepted, &why))? {
+            let found = self.find_with_retries(exchange, sought, plan).await;
+            if let Some(found) = found.map_err(|why| search_failure(&creation.accepted, &why))? {
                 fill(&mut object.state, &self.identity(), &found.value);
             } else if let Before::Namesake(other) = &creation.before {
                 return self.refuse_namesake(creation, other);
@@ -206,10 +208,10 @@ impl RestResource {
         self.refuse_namesake(creation, &object.state)
     }
 
-    /// Makes sure that the object which has just been made is found where it was planned to be, if
-    /// the API says that it is elsewhere. If it is not, it is stored under the API's own id, because
-    /// reading by the other would take it for gone.
-    async fn settle_identity(
+    /// Handles a response whose ids differ from the planned ones; `other` has the name, the planned and the returned
+    /// value of each. Unless the planned ids also find the object, saves it under the returned ids and fails, because
+    /// the next refresh would take it for deleted.
+    async fn check_returned_ids(
         &self,
         exchange: &Exchange<'_>,
         other: &[(&'static str, Value, Value)],
@@ -223,7 +225,7 @@ impl RestResource {
         for (name, _, answered) in other {
             put(&mut there, name, answered.clone());
         }
-        // Known from here on, whatever comes after.
+        // Save the state now, in case a later step fails.
         response.created(there.clone());
         if let Some(decoded) = self.fetch(exchange, first).await? {
             let is_it = other.iter().all(|(name, _, answered)| {
@@ -240,9 +242,9 @@ impl RestResource {
             ids.collect::<Vec<_>>().join(" and ")
         };
         let (planned, answered) = (ids(|id| &id.1), ids(|id| &id.2));
-        let fate = match self.find_made(exchange, &there).await? {
+        let fate = match self.fetch_new(exchange, &there).await? {
             Some(decoded) => {
-                fitting(exchange, &decoded)?;
+                check_types(exchange, &decoded)?;
                 "is saved as tainted with the API's ID"
             }
             None => {
@@ -266,7 +268,7 @@ impl RestResource {
     }
 
     /// The error for an accepted create whose response does not lead to the object.
-    fn unidentified(
+    fn missing_id_failure(
         &self,
         creation: &Creation<'_>,
         state: &Value,
@@ -286,7 +288,7 @@ impl RestResource {
             return Failure::new(format!(
                 "{answered}, but the provider cannot use the response, so it is not known \
                  whether the object was created{which}. If it was, Terraform does not manage it: \
-                 {LOOK}. {why}"
+                 {ORPHAN_ADVICE}. {why}"
             ));
         }
         let names: Vec<_> = self
@@ -303,11 +305,14 @@ impl RestResource {
         let failure = Failure::new(format!(
             "{answered}, but the response lacks {}{}, which the provider needs to read the \
              object. The object probably exists{which}, but Terraform does not manage it: \
-             {LOOK}.",
+             {ORPHAN_ADVICE}.",
             names.join(" and "),
             found.collect::<String>()
         ));
-        self.with_id_advice(failure, id_elsewhere.or_else(|| self.other_way(creation)))
+        self.with_id_advice(
+            failure,
+            id_elsewhere.or_else(|| self.suggest_id_source(creation)),
+        )
     }
 }
 
@@ -318,12 +323,12 @@ struct Unusable {
     ids: Vec<(&'static str, Value)>,
 }
 
-/// A create was accepted, its answer does not tell the id, and looking for the object has failed.
-fn unfound(accepted: &Accepted, why: &Failure) -> Failure {
+/// The error for an accepted create whose response lacks the id, when the search for the object has failed too.
+fn search_failure(accepted: &Accepted, why: &Failure) -> Failure {
     let why = why.cause();
     Failure::new(format!(
         "{} returned {}, so the object probably exists, but the response lacks its ID and the \
-         search for it failed: {why} Terraform does not manage the object: {LOOK}.",
+         search for it failed: {why} Terraform does not manage the object: {ORPHAN_ADVICE}.",
         accepted.call,
         accepted.response.status_text()
     ))

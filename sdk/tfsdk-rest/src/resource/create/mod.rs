@@ -1,4 +1,5 @@
-//! Creating an object, in steps: check that its id is free, send, identify, complete, store.
+//! Creates an object, in steps: check that its id is free (`conflict`), `send` the request, `identify` the new object,
+//! check that it is really new (`origin`), `complete` it with waits and further writes, and `store` the state.
 
 mod complete;
 mod confirm;
@@ -16,18 +17,19 @@ use super::RestResource;
 use super::settle::Enforced;
 use crate::client::Client;
 use crate::declaration::{OnConflict, Operation};
-use crate::exchange::fitting;
+use crate::exchange::check_types;
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::wire::request::{Content, Phase};
-use conflict::{Before, Making};
+use conflict::{Adoption, Before};
 use identify::NewObject;
 use std::time::Instant;
 use tfsdk::resource::{CreateRequest, CreateResponse};
 use tfsdk::{Context, Value};
 
-pub(super) const LOOK: &str = "look it up in the API, and delete it there or import it";
+/// Advice for an object that may exist without being in the state.
+pub(super) const ORPHAN_ADVICE: &str = "look it up in the API, and delete it there or import it";
 
 /// A create that the API has accepted.
 struct Creation<'a> {
@@ -54,9 +56,9 @@ impl RestResource {
             self.declaration.binding.path_parameters,
             &known.values(),
         )
-        .about(self.declaration, self.private.clone())
+        .for_resource(self.declaration, self.private.clone())
         .among_siblings(self.writing())
-        .hooked(Owner::Resource(self.declaration), known)
+        .with_hooks(Owner::Resource(self.declaration), known)
     }
 
     pub(super) async fn create_object(
@@ -84,7 +86,9 @@ impl RestResource {
             prior: &Value::Null,
         };
         self.remember_endpoint();
-        let before = self.look_first(&exchange, &request, response).await?;
+        let before = self
+            .check_for_existing(&exchange, &request, response)
+            .await?;
         if before == Before::Adopted {
             return Ok(());
         }
@@ -120,7 +124,8 @@ impl RestResource {
         completed.map(drop)
     }
 
-    /// Returns the values that the server has kept against a repair.
+    /// Waits, sends the follow-up writes, reads the object back and stores it. Returns the values that the server kept
+    /// although they were sent again.
     async fn complete_created(
         &self,
         creation: &Creation<'_>,
@@ -131,7 +136,7 @@ impl RestResource {
         if let Some(returned) = &object.returned
             && !object.underway.has_operations()
         {
-            fitting(exchange, returned)?;
+            check_types(exchange, returned)?;
         }
         let Some(waited) = self.await_created(creation, &object, response).await? else {
             self.learn_unconfirmed(content, &object.state, object.last_seen());

@@ -1,4 +1,5 @@
-//! Recognises the rows of `failure/advice.rs` that identify a new object.
+//! Works out which mapping key would fix a create that could not identify its object. Each finding is an
+//! [`Observation`], which `failure/advice.rs` turns into a suggested line in the error.
 
 use super::Creation;
 use crate::declaration::{Attribute, Kind, Presence};
@@ -12,7 +13,7 @@ use tfsdk::Value;
 use tfsdk_conventions::{fold, id};
 
 /// With more values than this in a response, none is tried as the id.
-const MOST_GUESSES: usize = 3;
+const MAX_GUESSES: usize = 3;
 
 /// Whether the API has assigned an id, and has not respelled, truncated or extended the planned one.
 pub(super) fn is_unrelated(planned: &Value, assigned: &Value) -> bool {
@@ -24,7 +25,7 @@ pub(super) fn is_unrelated(planned: &Value, assigned: &Value) -> bool {
 }
 
 impl RestResource {
-    /// Adds the line of `observation`, or without one the keys that state an id.
+    /// Adds the mapping line that `observation` suggests, or else general advice on the `id` and `find` keys.
     pub(super) fn with_id_advice(
         &self,
         failure: Failure,
@@ -37,13 +38,13 @@ impl RestResource {
             .suggest(self.declaration.type_name, observation)
     }
 
-    /// For an id that is missing from the response, or does not lead to the new object.
-    pub(super) fn other_way(&self, creation: &Creation<'_>) -> Option<Observation> {
+    /// Suggests a `find` lookup or a request envelope, for an id that is missing or does not lead to the new object.
+    pub(super) fn suggest_id_source(&self, creation: &Creation<'_>) -> Option<Observation> {
         let lookup = self.lookup(creation).map(Observation::NoUsableId);
         lookup.or_else(|| self.envelope(creation))
     }
 
-    /// The search of the list for the configured name, unless the resource has one.
+    /// A `find` lookup that searches the list for the configured name, unless the resource already has one.
     pub(super) fn lookup(&self, creation: &Creation<'_>) -> Option<Lookup> {
         let binding = self.declaration.binding;
         let list = binding.list.as_ref().filter(|_| binding.find.is_none())?;
@@ -63,7 +64,8 @@ impl RestResource {
         })
     }
 
-    /// The only argument, if it is an object that no read returns and whose members are attributes too.
+    /// Suggests a request envelope if the only configured argument is an object that no read returns and that shares
+    /// member names with the resource.
     fn envelope(&self, creation: &Creation<'_>) -> Option<Observation> {
         let attributes = self.declaration.attributes;
         let mut configured = attributes
@@ -79,8 +81,8 @@ impl RestResource {
         applies.then(|| Observation::RequestEnvelope(pointer::in_request(only)))
     }
 
-    /// The property of a small response, with no name of an id, that reads an object with the planned values. One that
-    /// is not tried may be the number of a task, and address someone else's object.
+    /// Tries the other properties of a small response as the id, and suggests one that reads an object with the planned
+    /// values. An untested property is never suggested: it may be a task number and address someone else's object.
     pub(super) async fn id_elsewhere(
         &self,
         creation: &Creation<'_>,
@@ -106,7 +108,7 @@ impl RestResource {
                 guesses.add(text, Source::Hint, place);
             }
         }
-        (guesses.candidates.len() <= MOST_GUESSES).then_some(())?;
+        (guesses.candidates.len() <= MAX_GUESSES).then_some(())?;
         let found =
             self.first_confirmed(creation.exchange, &guesses, state, creation.request.config);
         let place = found.await?.candidate.selector.clone();
@@ -117,7 +119,7 @@ impl RestResource {
         )))
     }
 
-    /// For an object that was read by `found`, and not by the configured id.
+    /// The suggestion for an object that could be read by `found`, but not by the configured id.
     pub(super) fn proven_id(
         &self,
         creation: &Creation<'_>,

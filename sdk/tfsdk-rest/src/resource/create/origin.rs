@@ -1,4 +1,5 @@
-//! Creates that may have returned an existing object, as a get-or-create does without saying so.
+//! Detects a create that returned an existing object, as a get-or-create operation does. The signs are a creation time
+//! before the request, and values that differ from the configured ones.
 
 use super::Creation;
 use super::conflict::Before;
@@ -20,15 +21,16 @@ use tfsdk::{Diagnostics, Value};
 const MARGIN: Duration = Duration::from_secs(30);
 
 /// The warning that a create may have returned an existing object.
-pub(super) struct Doubt {
+pub(super) struct OriginWarning {
     summary: String,
     detail: String,
-    /// The stored values that it rests on; `None` if the object is also too old.
+    /// The differing values that caused the warning; `None` if the object is also too old.
     values: Option<Vec<Enforced>>,
 }
 
-impl Doubt {
-    /// A value that the server also stores in place of an update's is its own, and nobody's choice.
+impl OriginWarning {
+    /// Emits the warning, unless the server also enforced all differing values against an update: then no user chose
+    /// them.
     pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
         let is_explained = |all: Vec<Enforced>| all.iter().all(|one| enforced.contains(one));
         if !self.values.is_some_and(is_explained) {
@@ -47,8 +49,8 @@ impl Creation<'_> {
         })
     }
 
-    /// Whether the age of `object` shows that it existed before, so that the create has made nothing. Unless
-    /// `has_other_text`, its other values are numbers, which a server may have rounded or limited.
+    /// Whether the age of `object` proves that it existed before the create. Unless `has_other_text`, only numbers
+    /// differ from the configuration, and a server may have rounded or limited them.
     fn has_existed(&self, object: &Value, has_other_text: bool) -> bool {
         let response = &self.accepted.response;
         creation_time(object).is_some_and(|created| {
@@ -60,7 +62,7 @@ impl Creation<'_> {
         })
     }
 
-    /// The object in the response, with the members that no attribute stands for, if one may be a creation time.
+    /// The object in the response including undeclared properties, if one of them may be a creation time.
     fn whole_response(&self) -> Option<Value> {
         let body = &self.accepted.response.body;
         let is_dated = std::str::from_utf8(body).is_ok_and(may_name_creation);
@@ -73,13 +75,14 @@ impl Creation<'_> {
 }
 
 impl RestResource {
-    /// A doubt if the object is older than the request or has other values, and a failure if it has surely existed.
+    /// Returns a warning if the object is older than the request or has other values. Fails if it certainly existed
+    /// before.
     pub(super) fn check_origin(
         &self,
         creation: &Creation<'_>,
         object: &NewObject,
         response: &mut CreateResponse,
-    ) -> Result<Option<Doubt>, Failure> {
+    ) -> Result<Option<OriginWarning>, Failure> {
         let may_exist = creation.before != Before::Vacant
             && self.needs_free_id()
             && !object.underway.has_operations();
@@ -121,7 +124,7 @@ impl RestResource {
             (false, other) => format!("has other values in `{other}`"),
             (true, other) => format!("is older than the request and has other values in `{other}`"),
         };
-        let which = self.told(creation.exchange, &object.state);
+        let which = self.shown_ids(creation.exchange, &object.state);
         // With 201, a server that has refused a value is the likelier cause.
         let lookup = self
             .lookup(creation)
@@ -146,7 +149,7 @@ impl RestResource {
             "It may have existed before. Terraform now manages it: it gets the configured values, and destroying the resource \
              deletes it. If it belongs to someone else, run `terraform state rm`.",
         );
-        Ok(Some(Doubt {
+        Ok(Some(OriginWarning {
             summary: format!("{} may not be new", self.declaration.type_name),
             detail: failure.to_string(),
             values,

@@ -1,9 +1,10 @@
-//! A create whose response describes something other than the new object, such as its first revision.
+//! Handles a create whose response describes something other than the new object, such as its first revision, and so
+//! has the wrong id.
 
 use super::Creation;
 use super::confirm::expected;
 use super::identify::NewObject;
-use super::response::is_open;
+use super::response::is_unknown_in;
 use crate::declaration::{Attribute, Sent};
 use crate::failure::Failure;
 use crate::resource::RestResource;
@@ -13,8 +14,8 @@ use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 impl RestResource {
-    /// Whether the id comes from a response that lacks attributes of the object, as its first revision would. If it has the
-    /// configured ones, the id is only checked where the read after the create is due anyway.
+    /// Whether the id needs a check because the response lacks attributes of the object. If it has all configured ones
+    /// and further writes follow, no extra read is spent on the check.
     pub(super) fn may_be_of_other_type(
         &self,
         creation: &Creation<'_>,
@@ -36,7 +37,7 @@ impl RestResource {
                     .any(|one| one.sent != Sent::Never && lacks.contains(&one.name)))
     }
 
-    /// Gives an object whose returned id is wrong that of the only listed object with the configured values.
+    /// Replaces a wrong returned id with the id of the only listed object that has the configured values.
     pub(super) async fn identify_by_values(
         &self,
         creation: &Creation<'_>,
@@ -60,7 +61,7 @@ impl RestResource {
         if self.has_same_id(&found, &object.state) || creation.is_older(&found) {
             return None;
         }
-        let returned = self.told(exchange, &object.state);
+        let returned = self.shown_ids(exchange, &object.state);
         put_into(
             self.declaration.attributes,
             &mut object.state,
@@ -76,9 +77,9 @@ impl RestResource {
             "{} returned an ID{returned} that is not that of the new object. The provider has taken the only listed object \
              with the configured values{}. If that object existed before, remove it with `terraform state rm`.",
             creation.accepted.call,
-            self.told(exchange, &object.state)
+            self.shown_ids(exchange, &object.state)
         ));
-        let note = self.with_id_advice(note, self.other_way(creation));
+        let note = self.with_id_advice(note, self.suggest_id_source(creation));
         response.diagnostics.warning(
             format!(
                 "{} was identified by its values",

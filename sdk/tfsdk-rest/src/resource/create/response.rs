@@ -1,4 +1,5 @@
-//! What the answer to a create tells of the object: in its body, in a list, in a header.
+//! Extracts the new object and its id from the response to a create: from the body, an element of a returned list, or a
+//! header.
 
 use crate::declaration::{Attribute, Operation, Told};
 use crate::exchange::{Accepted, Exchange};
@@ -16,9 +17,8 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// The object in the answer to `create`; `None` when there is none, or the answer is another
-    /// thing that tells only the id.
-    pub(super) fn answered(
+    /// Decodes the object in the response; `None` if the body is empty or is declared to contain only the id.
+    pub(super) fn object_in_response(
         &self,
         exchange: &Exchange<'_>,
         create: &'static Operation,
@@ -39,7 +39,7 @@ impl RestResource {
         };
         let Some(Json::Array(elements)) = response::unwrap(&json, list) else {
             let mut object = exchange.object_in(create, accepted, &json)?;
-            // This response may lack any value, so an absence stands for none.
+            // This response may omit any property, so an omitted one does not imply its zero value.
             for name in &object.lacks {
                 if declared(self.declaration.attributes, name)
                     .is_some_and(wire_form::has_omitted_value)
@@ -58,7 +58,7 @@ impl RestResource {
         });
         let mut objects: Vec<Decoded> = objects.collect::<Result<_, Failure>>()?;
         if objects.len() > 1 {
-            objects.retain(|object| self.may_be(plan, &object.value));
+            objects.retain(|object| self.agrees_with_plan(plan, &object.value));
         }
         match (objects.len(), objects.pop()) {
             (1, object) => Ok(object),
@@ -75,24 +75,30 @@ impl RestResource {
         }
     }
 
-    /// Whether an answered object has nothing that was planned otherwise.
-    fn may_be(&self, plan: &Value, object: &Value) -> bool {
+    /// Whether no value of a returned object contradicts the plan.
+    fn agrees_with_plan(&self, plan: &Value, object: &Value) -> bool {
         self.declaration.attributes.iter().all(|attribute| {
             let planned = plan.attribute(attribute.name);
             let planned = planned.filter(|value| value.is_wholly_known() && !value.is_null());
-            let answered = object.attribute(attribute.name);
-            match (planned, answered.filter(|value| !value.is_null())) {
-                (Some(planned), Some(answered)) => {
+            let object_in_response = object.attribute(attribute.name);
+            match (planned, object_in_response.filter(|value| !value.is_null())) {
+                (Some(planned), Some(object_in_response)) => {
                     let equality = attribute.sameness();
-                    equal(&attribute.kind, equality, planned, answered, View::Returned)
+                    equal(
+                        &attribute.kind,
+                        equality,
+                        planned,
+                        object_in_response,
+                        View::Returned,
+                    )
                 }
                 _ => true,
             }
         })
     }
 
-    /// Adds to `object` what else the answer to `create` tells of the id.
-    pub(super) fn add_told(
+    /// Fills in the ids of `object` from `Location`, or from the header or property that `create.told` names.
+    pub(super) fn add_returned_ids(
         &self,
         exchange: &Exchange<'_>,
         create: &'static Operation,
@@ -109,10 +115,10 @@ impl RestResource {
             Some(Told::Header(name)) => {
                 let header = accepted.response.headers.get(*name);
                 if let Some(text) = header.and_then(|value| value.to_str().ok()) {
-                    self.clear_told(object, plan);
+                    self.clear_own_id(object, plan);
                     self.fill_from_location(object, text, plan);
                     if let Some(last) = last_segment(text) {
-                        self.fill_last(object, &last, plan);
+                        self.fill_own_id(object, &last, plan);
                     }
                 }
             }
@@ -122,20 +128,21 @@ impl RestResource {
                 let told = match json {
                     Ok(json) => json.and_then(|json| json.pointer(&pointer::of(at))?.scalar_text()),
                     // An id as plain text.
-                    Err(_) => plain(&accepted.response.body).filter(|_| at.is_empty()),
+                    Err(_) => single_word(&accepted.response.body).filter(|_| at.is_empty()),
                 };
                 if let Some(told) = told {
                     let in_link = self
                         .evidence()
                         .filter(|id| !id.attribute.returned)
                         .and_then(|id| id.id_in(&told));
-                    self.fill_last(object, &in_link.unwrap_or(told), plan);
+                    self.fill_own_id(object, &in_link.unwrap_or(told), plan);
                 }
             }
         }
     }
 
-    /// Adds the values that no read will return, also if they are beside the object or the response is not the object.
+    /// Adds the values that only the create returns, such as a secret key. Also looks in the envelope around the
+    /// object.
     pub(super) fn add_shown_once(
         &self,
         exchange: &Exchange<'_>,
@@ -147,7 +154,7 @@ impl RestResource {
         let (attributes, identity) = (self.declaration.attributes, self.identity());
         let missing = Vec::from_iter(attributes.iter().filter(|one| {
             (!one.returned || one.sensitive)
-                && is_open(plan, one.name)
+                && is_unknown_in(plan, one.name)
                 && !identity.contains(&one.name)
                 && member(object, one.name).is_null()
         }));
@@ -178,8 +185,8 @@ impl RestResource {
         }
     }
 
-    /// The id that the answer to an update tells beside the object or without one.
-    pub(in crate::resource) fn told_id(
+    /// An object with only the ids that the response to an update has outside the object, such as in a header.
+    pub(in crate::resource) fn returned_ids(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
@@ -187,21 +194,25 @@ impl RestResource {
         plan: &Value,
     ) -> Value {
         let mut object = nothing(self.declaration.attributes);
-        self.add_told(exchange, update, accepted, plan, &mut object);
+        self.add_returned_ids(exchange, update, accepted, plan, &mut object);
         object
     }
 
-    /// Forgets what the body has as the id, where the mapping says that the id is elsewhere.
-    fn clear_told(&self, object: &mut Value, plan: &Value) {
-        if let Some(name) = self.identity().last().filter(|name| is_open(plan, name)) {
+    /// Clears the id that was decoded from the body, because the mapping says that the id is elsewhere.
+    fn clear_own_id(&self, object: &mut Value, plan: &Value) {
+        if let Some(name) = self
+            .identity()
+            .last()
+            .filter(|name| is_unknown_in(plan, name))
+        {
             put(object, name, Value::Null);
         }
     }
 
-    /// The last part of the identity, which the API has chosen.
-    fn fill_last(&self, object: &mut Value, text: &str, plan: &Value) {
+    /// Sets the object's own id, which is the last of its ids, if the server assigns it.
+    fn fill_own_id(&self, object: &mut Value, text: &str, plan: &Value) {
         let identity = self.identity();
-        if let Some(name) = identity.last().filter(|name| is_open(plan, name)) {
+        if let Some(name) = identity.last().filter(|name| is_unknown_in(plan, name)) {
             self.fill_with(object, name, text);
         }
     }
@@ -214,7 +225,7 @@ impl RestResource {
         };
         for (parameter, text) in location::parameters(template, location) {
             let name = parameter_attribute(&parameter, attributes, declared);
-            if let Some(name) = name.filter(|name| is_open(plan, name)) {
+            if let Some(name) = name.filter(|name| is_unknown_in(plan, name)) {
                 self.fill_with(object, name, &text);
             }
         }
@@ -230,12 +241,12 @@ impl RestResource {
     }
 }
 
-pub(super) fn is_open(plan: &Value, name: &str) -> bool {
+pub(super) fn is_unknown_in(plan: &Value, name: &str) -> bool {
     planned_at(plan, name).is_unknown()
 }
 
-/// A body that is one word.
-fn plain(body: &[u8]) -> Option<String> {
+/// The body as text, if it is a single word.
+fn single_word(body: &[u8]) -> Option<String> {
     let text = std::str::from_utf8(body).ok()?.trim();
     let single = !text.is_empty() && !text.contains(char::is_whitespace);
     (single && one_line(text, 200) == text).then(|| text.to_owned())
@@ -260,9 +271,9 @@ mod tests {
 
     #[test]
     fn a_word_may_be_an_id() {
-        assert_eq!(plain(b" ab-7\n").as_deref(), Some("ab-7"));
-        assert_eq!(plain(b"<html> no"), None);
-        assert_eq!(plain(b"\xff"), None);
-        assert_eq!(plain(b""), None);
+        assert_eq!(single_word(b" ab-7\n").as_deref(), Some("ab-7"));
+        assert_eq!(single_word(b"<html> no"), None);
+        assert_eq!(single_word(b"\xff"), None);
+        assert_eq!(single_word(b""), None);
     }
 }

@@ -1,6 +1,7 @@
-//! Sending a create, and looking for its object if the outcome is unknown.
+//! Sends the create request. If its outcome is unknown (a timeout or a 5xx), looks for the object that it may have
+//! created.
 
-use super::LOOK;
+use super::ORPHAN_ADVICE;
 use super::conflict::Before;
 use crate::declaration::Operation;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
@@ -30,10 +31,10 @@ impl RestResource {
         let failure = loop {
             match self.send_create(exchange, create, content).await {
                 Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
-                Ok(reply) if self.simplifies(exchange, create, content, &reply) => {}
+                Ok(reply) if self.simplify_body(exchange, create, content, &reply) => {}
                 Ok(Reply::Refused(failure, Refusal::Fault)) => {
                     break failure.and(&format!(
-                        "The API may have created the object despite the error: {LOOK}."
+                        "The API may have created the object despite the error: {ORPHAN_ADVICE}."
                     ));
                 }
                 Err(failure) if failure.is_unanswered() => break failure,
@@ -46,7 +47,7 @@ impl RestResource {
         Err(Box::pin(self.with_orphans(exchange, content.plan, before, failure)).await)
     }
 
-    /// The object exists already, and its first write must keep what is not configured, as every later one does.
+    /// Reads a singleton before its first write, which must preserve the unconfigured values like any update.
     async fn read_singleton(
         &self,
         exchange: &Exchange<'_>,
@@ -58,11 +59,11 @@ impl RestResource {
             .await
         {
             Err(failure)
-                if failure.is_passing() && self.is_unavailable(exchange, content.plan).await =>
+                if failure.is_transient() && self.is_unavailable(exchange, content.plan).await =>
             {
                 Err(failure)
             }
-            // APIs refuse to read what was never written with all kinds of statuses.
+            // Before the first write, APIs fail this read with all kinds of statuses.
             _ => Ok(()),
         }
     }
@@ -78,7 +79,7 @@ impl RestResource {
         if !self.is_keyed() || exchange.context.is_cancelled() {
             return failure;
         }
-        // After a timeout, the API may still be at work.
+        // After a timeout, the API may still be creating the object.
         let can_look = self.collection().is_some() || self.missing_identity(plan).is_empty();
         let may_come = can_look && matches!(failure.status(), None | Some(504));
         let is_old = |object: &Value| {

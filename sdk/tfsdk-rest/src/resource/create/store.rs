@@ -1,4 +1,4 @@
-//! The last step of a create: the state, from the plan and what the API has.
+//! The last step of a create: compares the stored object with the plan, and saves the resulting state.
 
 use super::Creation;
 use crate::resource::RestResource;

@@ -1,4 +1,4 @@
-//! The entries of a collection, as the provider's defaults and a resource's own.
+//! Merges the provider's default entries (`default_labels`) with a resource's own (`labels`), and separates them again.
 
 use crate::declaration::Kind;
 use crate::value::{elements, member};
@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk_conventions::default_values::key_and_value;
 
-/// How a resource has its entries.
+/// The shape of the collection: a map, a list or set of strings, or one of key-value objects.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Entries {
     kind: Kind,
-    /// The members of an element that is a key and a value.
+    /// The names of the key and value members, if the elements are objects.
     pair: Option<[&'static str; 2]>,
 }
 
@@ -29,7 +29,7 @@ impl Entries {
         self.pair.is_some() || matches!(self.kind, Kind::Map(_))
     }
 
-    /// The provider's argument in the type of the resource's attribute.
+    /// Converts the provider's argument to the type of the resource's attribute.
     pub(super) fn converted(self, defaults: &Value) -> Value {
         match (defaults, self.pair) {
             (Value::Map(all), Some([key, value])) => {
@@ -63,7 +63,7 @@ impl Entries {
         self.collected(own_entries.into_iter().chain(added))
     }
 
-    /// The same of a configuration, in which unknown keys may turn out to be equal.
+    /// Like `merged`, for a configuration. The result is unknown if a key is, because it may turn out to equal another.
     pub(super) fn configured(self, defaults: &Value, own: &Value, prior: &Value) -> Value {
         let key = |one| self.pair.map_or(one, |[key, _]| member(one, key));
         let mut both = elements(defaults).iter().chain(elements(own));
@@ -74,7 +74,8 @@ impl Entries {
         }
     }
 
-    /// Those of `all` that are the resource's own. `known` has the earlier ones, and all earlier entries.
+    /// Selects the resource's own entries from `all`. `known` is the prior value of `labels`, and `known_all` that of
+    /// `labels_all`.
     pub(super) fn own(
         self,
         all: &Value,
@@ -104,7 +105,7 @@ impl Entries {
             && elements(value).is_empty()
     }
 
-    /// A string is its own key.
+    /// The entries of `value` with their keys. A string element is its own key.
     fn split(self, value: &Value) -> Vec<Entry<'_>> {
         let key = |one| self.pair.map_or(one, |[key, _]| member(one, key)).as_str();
         match value {

@@ -1,6 +1,8 @@
-//! A resource with a collection to which the provider block adds entries, as `default_labels` does to `labels`.
+//! Wraps a resource so that the provider block can add entries to one of its collections, as `default_labels` does to
+//! `labels`.
 //!
-//! The interpreter sees all entries in `labels`. Terraform sees the resource's own there, and all in `labels_all`.
+//! The wrapped resource sees all entries in `labels` (the *declared* value). Terraform sees only the resource's own
+//! entries there, and all of them in `labels_all` (the *presented* value).
 
 mod entries;
 mod split;
@@ -27,6 +29,7 @@ use tfsdk::timeouts::Operation;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::default_values::{all_description, all_name};
 
+/// A resource type whose collection at `address`, such as `metadata.labels`, receives the provider's defaults.
 pub(crate) struct WithDefaultsType {
     inner: Box<dyn ResourceType<Client>>,
     attributes: &'static [declaration::Attribute],
@@ -47,7 +50,8 @@ impl WithDefaultsType {
     }
 }
 
-/// The attribute for all entries of the one at `address`. It is sensitive if anything around or inside that is.
+/// Builds the computed `*_all` attribute for the collection at `address`. It is sensitive if the collection, a parent
+/// or a member is.
 fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
     let (mut members, mut own, mut sensitive) = (Some(&schema.block.attributes), None, false);
     for name in address.split('.') {

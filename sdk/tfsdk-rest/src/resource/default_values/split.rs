@@ -1,4 +1,6 @@
-//! Converts between Terraform's view of an object and the declared one.
+//! Converts configurations, plans and states between two views of a collection with provider defaults. In the
+//! *presented* view, which Terraform sees, `labels` has the resource's own entries and `labels_all` has all. In the
+//! *declared* view, which the wrapped resource sees, `labels` has all.
 
 use super::entries::Entries;
 use crate::client::Client;
@@ -7,8 +9,8 @@ use crate::value::{at, declared, is_zero, member, planned_at, put, put_into};
 use tfsdk::Value;
 use tfsdk_conventions::default_values::all_name;
 
-/// One attribute that takes defaults. Where it is inside an object that is not configured, the interpreter sees that
-/// object configured with the defaults alone.
+/// The converter for one attribute that takes defaults. If the attribute is inside an unconfigured object, the declared
+/// view has that object with only the defaults.
 #[derive(Debug)]
 pub(crate) struct Split {
     attributes: &'static [Attribute],
@@ -37,7 +39,7 @@ impl Split {
         }
     }
 
-    /// The addresses of the objects around the entries, the outermost first.
+    /// The addresses of the objects that contain the attribute, the outermost first.
     fn parents(&self) -> impl DoubleEndedIterator<Item = &'static str> + use<> {
         let own = self.own;
         own.match_indices('.').map(|(dot, _)| &own[..dot])
@@ -47,14 +49,14 @@ impl Split {
         declared(self.attributes, address).is_some_and(is_computed)
     }
 
-    /// A state from before the provider had defaults has only the resource's own entries.
+    /// The value of `labels_all`, or of `labels` in a state from before the provider had defaults.
     fn all_of<'a>(&self, object: &'a Value) -> &'a Value {
         Some(member(object, &self.all))
             .filter(|all| !all.is_null())
             .unwrap_or(planned_at(object, self.own))
     }
 
-    /// `object` with `all` in the place of its own entries.
+    /// Removes `labels_all` from `object`, and sets `labels` to `all`.
     fn declared(&self, mut object: Value, all: Value) -> Value {
         if let Some(members) = object.as_object_mut() {
             members.remove(&self.all);
@@ -87,7 +89,7 @@ impl Split {
         object
     }
 
-    /// `prior` is Terraform's view of the state.
+    /// The declared view of a configuration. `prior` is the presented state.
     pub(super) fn declared_config(&self, config: &Value, prior: &Value) -> Value {
         let own = planned_at(config, self.own);
         let all = (self.entries).configured(&self.defaults, own, self.all_of(prior));
@@ -102,8 +104,8 @@ impl Split {
         self.declared(plan.clone(), member(plan, &self.all).clone())
     }
 
-    /// Whether the resource's own entries are the server's, because they are not configured.
-    fn is_open(&self, config: &Value) -> bool {
+    /// Whether the server chooses the resource's own entries, because they are computed and not configured.
+    fn is_server_chosen(&self, config: &Value) -> bool {
         let mut addresses = self.parents().chain([self.own]);
         let unset = addresses.find(|one| planned_at(config, one).is_null());
         unset.is_some_and(|one| self.is_computed(one))
@@ -119,7 +121,7 @@ impl Split {
         let configured = planned_at(config, self.own);
         let all = match self.entries.configured(&self.defaults, configured, before) {
             all if all.is_unknown() => all,
-            _ if !self.is_open(config) => self.entries.merged(&self.defaults, own, before),
+            _ if !self.is_server_chosen(config) => self.entries.merged(&self.defaults, own, before),
             Value::Null if self.is_computed(self.own) && own == at(prior, self.own) => {
                 before.clone()
             }
@@ -139,7 +141,7 @@ impl Split {
         self.declared(plan, all)
     }
 
-    /// Terraform's view of the plan that the interpreter has made of what was `proposed`.
+    /// The presented view of `plan`, which the wrapped resource has made from the framework's `proposed` plan.
     pub(super) fn presented_plan(
         &self,
         plan: Value,
@@ -147,7 +149,9 @@ impl Split {
         [config, prior]: [&Value; 2],
     ) -> Value {
         let all = planned_at(&plan, self.own).clone();
-        let own = match self.is_open(config) && (prior.is_null() || all != *self.all_of(prior)) {
+        let own = match self.is_server_chosen(config)
+            && (prior.is_null() || all != *self.all_of(prior))
+        {
             true => (self.entries).own(&all, &self.defaults, (&Value::Null, &Value::Null)),
             false => planned_at(proposed, self.own).clone(),
         };
@@ -161,7 +165,7 @@ impl Split {
         plan
     }
 
-    /// Terraform's view of an object that was `known` before.
+    /// The presented view of an object. `known` is its previous presented view.
     pub(crate) fn presented(&self, declared: Value, known: &Value) -> Value {
         let all = planned_at(&declared, self.own).clone();
         let before = (planned_at(known, self.own), self.all_of(known));
@@ -184,7 +188,7 @@ impl Split {
         object
     }
 
-    /// The same for the result of a write, which must match its `plan`.
+    /// The presented view of the result of a write, which must match `plan`.
     pub(super) fn as_planned(&self, declared: Value, plan: &Value) -> Value {
         let (own, all) = (planned_at(plan, self.own), at(&declared, self.own).clone());
         let mut object = match own.is_wholly_known() {

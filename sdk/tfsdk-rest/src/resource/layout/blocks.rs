@@ -1,4 +1,5 @@
-//! Converts values and paths between nested attributes and blocks.
+//! Converts values and paths between nested attributes (the *declared* form, which the resource's code uses) and blocks
+//! (the *presented* form, which Terraform sees). For example, `{size = 1}` becomes `[{size = 1}]`.
 
 use crate::declaration::{Attribute, Kind, Nesting, Presence};
 use std::collections::BTreeMap;

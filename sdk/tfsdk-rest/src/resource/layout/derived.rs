@@ -1,4 +1,5 @@
-//! Computed strings that are joined from other attributes, such as a composite `id`.
+//! Adds and removes derived attributes: computed strings that a template joins from other attributes, such as an `id`
+//! of `{stand}/{name}`. Terraform sees them (the *presented* form); the resource's code does not (the *declared* form).
 
 use super::Translator;
 use crate::failure::Failure;
@@ -59,7 +60,8 @@ impl Translator {
         parameters(template).filter(is_missing).collect()
     }
 
-    /// A stored value stays while its sources do: another provider may have spelled it differently.
+    /// Adds the derived attributes. A value in `known` stays while its sources do: another provider may have spelled it
+    /// differently.
     pub(super) fn add_derived(&self, object: &mut Value, known: &Value) {
         if self.layout.derived.is_empty() || object.as_object().is_none() {
             return;

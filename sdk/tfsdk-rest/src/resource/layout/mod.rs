@@ -1,7 +1,8 @@
-//! Translates between a resource's declared attributes and its [`Layout`].
+//! Gives a resource the schema shape that its [`Layout`] asks for: blocks instead of nested attributes, derived
+//! attributes such as a composite `id`, and the zero values of an SDKv2 provider that it replaces.
 //!
-//! The interpreter sees only *declared* values, in which a block is an object or a collection. Terraform sees only
-//! *presented* ones.
+//! The wrapped resource sees only *declared* values, in which a block is an object or a collection. Terraform sees only
+//! *presented* values.
 
 mod blocks;
 mod derived;
@@ -15,7 +16,7 @@ use self::blocks::Blocks;
 use crate::declaration::{Layout, Predecessor, Resource};
 use tfsdk::Value;
 
-/// One resource with its layout.
+/// Converts the values of one resource between the declared and the presented form.
 #[derive(Debug)]
 pub(crate) struct Translator {
     resource: &'static Resource,

@@ -1,4 +1,5 @@
-//! A resource behind its layout: each RPC converts its values, and calls the interpreter.
+//! Wraps a resource that has a [`Layout`]. Each RPC converts Terraform's values (*presented*, with blocks and derived
+//! attributes) to the *declared* attributes, calls [`RestResource`], and converts the result back.
 
 use super::Translator;
 use super::zeros::{Known, restore};
@@ -24,8 +25,8 @@ use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
 use tfsdk::{AttributePath, Diagnostic, Diagnostics, Value};
 
-/// Identity versions below this belong to the predecessor. Terraform has a stored identity upgraded only if its
-/// version is lower, and otherwise fails on attributes that the new schema lacks.
+/// Identity versions below this belong to the provider that this one replaces. Terraform upgrades a stored identity
+/// only if its version is lower, and otherwise fails on attributes that the new schema lacks.
 const FOREIGN_IDENTITIES: i64 = 100;
 
 #[derive(Debug)]

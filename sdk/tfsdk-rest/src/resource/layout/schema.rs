@@ -1,4 +1,5 @@
-//! The presented schema.
+//! Builds the schema that Terraform sees for a resource with a layout: turns nested attributes into blocks, adds the
+//! derived attributes, and accepts the zero values in states of an SDKv2 provider.
 
 use super::Translator;
 use super::blocks::{Blocks, Node};
@@ -152,8 +153,8 @@ fn allow_zeros(attributes: &mut Attributes) {
     }
 }
 
-/// In an attribute of a plain type, Terraform lets the provider fill in no member. The plan can only keep the whole
-/// prior value, which it does if that has everything that is configured.
+/// The equality of a computed block that became an attribute of a plain type. Terraform lets the provider fill in no
+/// member there, so the plan keeps the whole prior value if that contains everything configured.
 #[derive(Debug)]
 struct Covers;
 

@@ -1,25 +1,26 @@
-//! Keeps the empty values that Terraform knows, where the interpreter has null, and the reverse.
+//! Undoes differences that only the conversion to and from blocks has caused. Terraform may have `""` or `[]` where the
+//! resource's code has null, or the reverse, and rejects a result that differs from its plan.
 
 use super::blocks::{Blocks, Node};
 use crate::value::{is_zero, member, pair};
 use tfsdk::Value;
 
-/// What a result is compared with.
+/// The kind of value that a result is compared with, which decides what is copied from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Known {
-    /// The prior state. Its zero values stay where the response has none.
+    /// The prior state, in a read. Its zero values stay where the response has none.
     State,
-    /// The engine's plan. Its empty values stay, and its computed blocks unless they become unknown.
+    /// The framework's proposed plan. Its empty values stay, and its computed blocks unless they become unknown.
     Proposal,
     /// A plan, which the result must match: in the spelling of empty values, and in computed blocks.
     Plan,
-    /// The prior state of a plan. Members that a computed block omits keep their values.
+    /// The prior state, in an update. Members that a planned computed block omits keep their prior values.
     Prior,
     /// The same, inside such a block.
     PriorMembers,
 }
 
-/// Copies from `known` what only the layout has made different in `result`. Both are presented values.
+/// Copies values from `known` to `result` as `role` says. Both have the form that Terraform sees.
 pub(super) fn restore(blocks: &Blocks, role: Known, known: &Value, result: &mut Value) {
     Restorer { role }.value(None, Some(blocks), known, result);
 }

@@ -1,4 +1,5 @@
-//! Members that were sent back and have undone a planned change, as `disabled` does to `enabled`.
+//! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
+//! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
 
 use crate::declaration::{Attribute, Kind, Operation};
 use crate::exchange::Exchange;
@@ -11,19 +12,20 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 
-/// Each costs a write and a read.
-const MOST_SUSPECTS: usize = 4;
+/// Each suspected property costs a write and a read.
+const MAX_SUSPECTS: usize = 4;
 
 impl RestResource {
-    /// Repeats the update without one suspect at a time. A member whose absence changes nothing is sent back again.
-    pub(super) async fn overcome_aliases(
+    /// Repeats the update without one suspected property at a time, and returns the object afterwards. A property whose
+    /// absence changes nothing is sent back again.
+    pub(super) async fn retry_without_aliases(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
         (content, known): (Content<'_>, &Value),
         mut stored: Decoded,
     ) -> Decoded {
-        // A read that only lags would make any member look guilty.
+        // A read that merely lags would make every property look like an alias.
         let mut retries = self.read_retries(exchange);
         while !self.suspects(exchange, content, &stored).is_empty() && retries.pause().await {
             stored = self
@@ -74,19 +76,15 @@ impl RestResource {
         let mut kept = exchange.writes().kept.clone();
         if !kept.is_empty() {
             let ignored = self.ignored_changes(content, &stored.value);
-            kept.retain(|one| {
-                ignored
-                    .iter()
-                    .any(|attribute| may_stand_for(one, attribute))
-            });
-            kept.truncate(MOST_SUSPECTS);
+            kept.retain(|one| ignored.iter().any(|attribute| may_be_alias(one, attribute)));
+            kept.truncate(MAX_SUSPECTS);
         }
         kept
     }
 }
 
 /// Whether both are flags, or one name contains the other, as in `ttl` and `ttl_ms`.
-fn may_stand_for(member: &Kept, attribute: &Attribute) -> bool {
+fn may_be_alias(member: &Kept, attribute: &Attribute) -> bool {
     let [own, other] = [fold(&member.name()), fold(attribute.name)];
     matches!(
         (&member.value, attribute.kind),

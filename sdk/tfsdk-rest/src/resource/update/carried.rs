@@ -1,4 +1,5 @@
-//! What an update has carried, and whether an object that was read afterwards shows it.
+//! Determines which attributes an update has sent (*carried*), and whether an object that was read afterwards shows
+//! those changes. The provider learns how the server rewrites values only from those that were sent.
 
 use crate::convergence::Carried;
 use crate::declaration::{Attribute, Body};
@@ -9,7 +10,7 @@ use crate::wire::request::{Content, Phase, is_merge_patch, kind};
 use tfsdk::Value;
 
 impl RestResource {
-    /// What the requests so far have carried.
+    /// The attributes that the requests of this write have sent so far.
     pub(in crate::resource) fn carried_by(&self, written: Written<'_>) -> Carried {
         if written.content.phase == Phase::Create {
             return Carried::Everything;
@@ -17,7 +18,7 @@ impl RestResource {
         let contested = written.exchange.writes().contested.clone();
         let mut names = written.exchange.writes().carried.clone();
         names.extend(self.planned_changes(written.content));
-        // The server derives these from what was sent.
+        // The server derives these attributes from the sent ones, as a slug from a name.
         names.extend(self.followers(&self.memory(), written.content).names());
         // Requests for single members leave those that someone else has added.
         let has_members = |name| {

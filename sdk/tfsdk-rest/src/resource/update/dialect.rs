@@ -1,5 +1,5 @@
-//! Adapts the body of an update to a server that rejects it: without the members that were sent back, or with the
-//! unchanged arguments that a partial body lacks.
+//! Adapts the body of an update after the server has rejected it: drops the unmanaged properties that were sent back,
+//! or adds the unchanged arguments that a partial body lacks.
 
 use crate::convergence::drop_masks;
 use crate::declaration::{Attribute, Body, Operation, Wire};
@@ -56,7 +56,7 @@ impl RestResource {
                     exchange.writes().carried.extend(sending.names());
                 }
                 Reply::Refused(failure, Refusal::Other)
-                    if self.follows_rejection(exchange, update, content, failure) =>
+                    if self.adapt_to_rejection(exchange, update, content, failure) =>
                 {
                     continue;
                 }
@@ -76,7 +76,8 @@ impl RestResource {
         }
     }
 
-    fn follows_rejection(
+    /// Drops or adds the properties that the rejection names. Returns whether to send the update again.
+    fn adapt_to_rejection(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
@@ -148,7 +149,7 @@ impl RestResource {
 
     /// After a rejection that names no such property, switches to the plainest body: the whole object, and nothing sent
     /// back. Returns whether to send the write again.
-    pub(in crate::resource) fn simplifies(
+    pub(in crate::resource) fn simplify_body(
         &self,
         exchange: &Exchange<'_>,
         write: &'static Operation,
@@ -175,7 +176,7 @@ impl RestResource {
             return true;
         }
         let is_about_body =
-            *refusal == Refusal::Other && !failure.is_passing() && failure.status() != Some(401);
+            *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
         let drops = (is_about_body || has_failed) && writes.withhold_all();
         let adds = may_lack && !std::mem::replace(&mut writes.sends_all, true);
         drops || adds
@@ -207,6 +208,7 @@ impl RestResource {
     }
 }
 
+/// Whether the last rejection mentions the attribute's property.
 fn is_named(exchange: &Exchange<'_>, attribute: &Attribute) -> bool {
     let pointer = pointer::in_request(attribute);
     let property = pointer.rsplit('/').next().unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Updating an object: the main request, the wait, follow-up requests, and the state.
+//! Updates an object, in steps: sends the main `request`, waits for it, sends the follow-up and member requests, reads
+//! the object back, and stores the state.
 
 mod aliases;
 mod carried;
@@ -15,7 +16,7 @@ use super::then::Main;
 use super::{RestResource, versions};
 use crate::convergence::{Against, compare, is_in_import, keep_secrets};
 use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
-use crate::exchange::{Accepted, Exchange, fitting, other_forms};
+use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{at, changed, configured, fill, look_up, member, put};
@@ -104,7 +105,7 @@ impl RestResource {
             new_id: None,
         };
 
-        self.finish_earlier(&exchange, request.prior).await?;
+        self.finish_saved_wait(&exchange, request.prior).await?;
         self.renew_tag(&exchange, &progress.arguments, content)
             .await?;
         self.check_new_name(&exchange, &request).await?;
@@ -112,8 +113,8 @@ impl RestResource {
             let accepted = self
                 .request_update(&exchange, update, &progress.arguments, content)
                 .await?;
-            // From here on the change has happened, whatever comes after.
-            response.state = settled(attributes, request.plan, request.prior);
+            // The update has been accepted, so the state must show it even if a later step fails.
+            response.state = plan_or_prior(attributes, request.plan, request.prior);
             self.locate_updated(
                 &exchange,
                 (update, &accepted),
@@ -158,20 +159,21 @@ impl RestResource {
             )
             .await;
         if read.is_err() && exchange.is_cut_short() {
-            response.state = settled(attributes, &known, request.prior);
+            response.state = plan_or_prior(attributes, &known, request.prior);
             self.warn_of_unconfirmed("updated", &mut response.diagnostics);
             return Ok(());
         }
         let Some(mut stored) = read? else {
-            response.state = settled(attributes, request.plan, request.prior);
+            response.state = plan_or_prior(attributes, request.plan, request.prior);
             return Ok(());
         };
         if let Some(update) = sending.operation {
             stored =
-                Box::pin(self.overcome_aliases(&exchange, update, (content, &known), stored)).await;
+                Box::pin(self.retry_without_aliases(&exchange, update, (content, &known), stored))
+                    .await;
         }
-        fitting(&exchange, &stored)?;
-        other_forms(&exchange, &stored, &mut response.diagnostics);
+        check_types(&exchange, &stored)?;
+        warn_of_misfits(&exchange, &stored, &mut response.diagnostics);
         let written = Written {
             exchange: &exchange,
             content: Content {
@@ -191,7 +193,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// Takes the object and its id from the response: an update may move it.
+    /// Takes the object and its id from the response, since an update may change the id.
     async fn locate_updated(
         &self,
         exchange: &Exchange<'_>,
@@ -202,7 +204,7 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let identity = self.identity();
         if update.told.is_some() {
-            let id = self.told_id(exchange, update, accepted, plan);
+            let id = self.returned_ids(exchange, update, accepted, plan);
             fill_unknown_of(&mut progress.arguments, plan, &id, &identity);
             fill_unknown_of(state, plan, &id, &identity);
             progress.new_id = Some(id);
@@ -213,13 +215,13 @@ impl RestResource {
             fill_unknown_of(&mut progress.arguments, plan, &returned.value, &identity);
             // A response with the old name is judged after the wait, by `confirm_rename`.
             if self
-                .other_identity(&progress.arguments, &returned.value)
+                .differing_ids(&progress.arguments, &returned.value)
                 .is_empty()
-                && !self.other_identity(plan, &returned.value).is_empty()
+                && !self.differing_ids(plan, &returned.value).is_empty()
             {
                 return Ok(());
             }
-            self.settle_moved(exchange, plan, &returned.value, state)
+            self.check_changed_ids(exchange, plan, &returned.value, state)
                 .await?;
             progress.returned = Some(returned);
         }
@@ -254,7 +256,7 @@ impl RestResource {
             .take()
             .filter(|_| !underway.has_operations());
         if let Some(returned) = &returned {
-            let open = [self.told_by_answers(), self.identity()].concat();
+            let open = [self.returned_attributes(), self.identity()].concat();
             fill_unknown_of(&mut response.state, request.plan, &returned.value, &open);
             keep_secrets(
                 self.declaration.attributes,
@@ -324,12 +326,15 @@ impl RestResource {
                 while self.lacks_update(content, &found.value) && retries.pause().await {
                     found = self.fetch(exchange, known).await?.unwrap_or(found);
                 }
-                self.agreed(exchange, known, found).await.map(Some)
+                self.read_until_stable(exchange, known, found)
+                    .await
+                    .map(Some)
             }
             (Some(found), Main::NotNeeded) => Ok(Some(found)),
             (None, _) => {
                 if let Some(moved) = Box::pin(self.find_moved(exchange, known, None)).await {
-                    self.settle_moved(exchange, known, &moved, state).await?;
+                    self.check_changed_ids(exchange, known, &moved, state)
+                        .await?;
                 }
                 Err(Failure::new(
                     "The update was accepted, but the API now reports that the object does not \
@@ -340,14 +345,14 @@ impl RestResource {
     }
 
     fn update_requests<'a>(&self, main: Sending<'a>) -> Vec<Sending<'a>> {
-        let follow_ups = self.after(When::Update).map(|then| Sending {
+        let follow_ups = self.follow_ups(When::Update).map(|then| Sending {
             operation: Some(&then.operation),
             ..main
         });
         follow_ups.chain([main]).collect()
     }
 
-    /// The update operation, if the change is one that the API has to know.
+    /// The update operation, unless no changed attribute needs it. Fails if one does and the resource has none.
     pub(super) fn update_to_send(
         &self,
         content: Content<'_>,
@@ -372,7 +377,7 @@ impl RestResource {
             let fixed: Vec<_> = attributes
                 .iter()
                 .filter(|attribute| attribute.returned)
-                .filter(|attribute| !self.follows(When::Update, attribute))
+                .filter(|attribute| !self.is_sent_by_follow_up(When::Update, attribute))
                 .filter(differs)
                 .filter(|attribute| {
                     super::replacement::is_change(
@@ -414,7 +419,7 @@ impl RestResource {
         Ok(sent.next().is_some().then_some(update))
     }
 
-    /// Path, query and header values: the object is still where it was.
+    /// The values for path, query and header parameters: the prior identity, and otherwise the plan.
     pub(super) fn update_arguments(&self, content: Content<'_>) -> Value {
         let mut arguments = content.prior.clone();
         let identity = self.identity();
@@ -428,8 +433,8 @@ impl RestResource {
         arguments
     }
 
-    /// What an answer says of the object itself, apart from how it is found.
-    fn told_by_answers(&self) -> Vec<&'static str> {
+    /// The attributes that responses contain, except the identity.
+    fn returned_attributes(&self) -> Vec<&'static str> {
         let identity = self.identity();
         let attributes = self.declaration.attributes.iter();
         let told = attributes.filter(|attribute| attribute.returned);
@@ -438,15 +443,19 @@ impl RestResource {
     }
 }
 
-/// The plan, with the prior state where it leaves something open.
-pub(super) fn settled(attributes: &'static [Attribute], plan: &Value, prior: &Value) -> Value {
+/// The plan, with prior values in place of unknown ones.
+pub(super) fn plan_or_prior(
+    attributes: &'static [Attribute],
+    plan: &Value,
+    prior: &Value,
+) -> Value {
     let mut state = plan.clone();
     fill_unknown(&mut state, prior);
     let answer = state.clone();
     compare(attributes, &state, &answer, Against::Plan).value
 }
 
-/// Fills in what the plan leaves open of `names`.
+/// Copies `names` from `known` to `arguments` where `plan` has them unknown.
 fn fill_unknown_of(arguments: &mut Value, plan: &Value, known: &Value, names: &[&'static str]) {
     for name in names {
         let open = look_up(plan, name).is_some_and(Value::is_unknown);

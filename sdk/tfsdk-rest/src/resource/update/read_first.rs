@@ -1,4 +1,5 @@
-//! The read before an update. Most partial updates need none.
+//! Reads the object before an update where that is needed: to send back the properties that the update would erase, or
+//! to notice changes that someone else has made since the plan. Most partial updates need no read.
 
 use crate::declaration::{Attribute, Kind, Operation};
 use crate::exchange::Exchange;
@@ -9,8 +10,8 @@ use crate::wire::request::Content;
 use tfsdk::Value;
 
 impl RestResource {
-    /// Reads if the update could erase undocumented members, or leaves a value to the server. Such a value is the
-    /// server's default afterwards only if nobody else has set it since the plan.
+    /// Reads if the update could erase undocumented properties, or leaves a value to the server. Afterwards, such a
+    /// value counts as the server's default only if nobody else has set it since the plan.
     pub(super) async fn read_first(
         &self,
         exchange: &Exchange<'_>,

@@ -1,4 +1,5 @@
-//! Updates that change the name by which the object is addressed.
+//! Checks an update that changes a name in the object's path: before it, that the new name is free, and after it, that
+//! the object was renamed.
 
 use crate::exchange::Exchange;
 use crate::failure::Failure;

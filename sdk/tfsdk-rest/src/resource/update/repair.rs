@@ -1,10 +1,12 @@
-//! One more update, when the response to a write shows that the server blanked or kept values against the plan.
+//! Plans and sends one more update (a *repair*) when the object after a write is not as planned: the server has dropped
+//! or reset values, or kept removed ones. The *memory* is what earlier writes have recorded about the server's
+//! behaviour.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::{Against, compare, restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
@@ -29,7 +31,7 @@ pub(in crate::resource) struct Repair {
 }
 
 impl RestResource {
-    /// `None` if the object is as planned, or if the request would only repeat the first.
+    /// Builds the repair; `None` if the object is as planned, or if the repair would only repeat the first request.
     pub(in crate::resource) fn plan_repair(
         &self,
         written: Written<'_>,
@@ -49,7 +51,7 @@ impl RestResource {
         if is_as_planned || binding.element.is_some() || binding.read.is_none() {
             return None;
         }
-        let recalled = self.recalled(content.plan, observed);
+        let recalled = self.as_refreshed(content.plan, observed);
         let planned = compare(
             attributes,
             &self.with_removals(content),
@@ -119,12 +121,12 @@ impl RestResource {
             restore_filled(attributes, &observed.compared.learned, &target, object);
         }
         if !repair.lost.is_empty() || memory.blanks_omitted() {
-            let resent = self.resent(
+            let attributes_to_resend = self.attributes_to_resend(
                 content.config,
                 &repair.plan,
                 repair.was_blanked || memory.blanks_omitted(),
             );
-            for name in resent
+            for name in attributes_to_resend
                 .iter()
                 .chain(&repair.lost)
                 .filter(|name| !repair.kept.contains(name) && !foreign.contains(name))
@@ -134,7 +136,7 @@ impl RestResource {
         }
         // The first request could not show whether the server blanks its own values when they are left out.
         if content.phase == Phase::Update && may_be_merged(update) {
-            for name in self.resent(content.config, &repair.plan, false) {
+            for name in self.attributes_to_resend(content.config, &repair.plan, false) {
                 if !repair.kept.contains(&name)
                     && member(content.plan, name) != member(content.prior, name)
                 {
@@ -145,7 +147,8 @@ impl RestResource {
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
     }
 
-    /// A server that blanks what an update leaves out has also reset the unconfigured values that the plan keeps.
+    /// Adds the unconfigured values that the plan keeps to the repair: a server that blanks omitted properties has
+    /// reset those too.
     fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
         let (carried, content) = (self.carried_by(written), written.content);
         for one in self.declaration.attributes {
@@ -214,14 +217,14 @@ impl RestResource {
     }
 
     /// The attributes that a partial update repeats for a server that needs the whole object.
-    pub(super) fn resent(
+    pub(super) fn attributes_to_resend(
         &self,
         config: &Value,
         plan: &Value,
         blanks_omitted: bool,
     ) -> Vec<&'static str> {
         let identity = self.identity();
-        let resent = self.declaration.attributes.iter().filter(|one| {
+        let attributes_to_resend = self.declaration.attributes.iter().filter(|one| {
             let has_value = !member(config, one.name).is_null() || !is_zero(member(plan, one.name));
             one.is_argument()
                 && has_value
@@ -229,7 +232,7 @@ impl RestResource {
                 && (one.returned || blanks_omitted)
                 && !identity.contains(&one.name)
         });
-        resent.map(|one| one.name).collect()
+        attributes_to_resend.map(|one| one.name).collect()
     }
 
     /// Sends the repair, and returns the object after it.
@@ -256,12 +259,12 @@ impl RestResource {
                 .await?;
         }
         let found = self
-            .read_rewritten(exchange, &reply.carried_out()?, known)
+            .read_rewritten(exchange, &reply.accepted_write()?, known)
             .await?;
         Ok(found.value)
     }
 
-    /// The object after a further update.
+    /// Waits for an accepted repeat of the update, and reads the object.
     pub(super) async fn read_rewritten(
         &self,
         exchange: &Exchange<'_>,
@@ -274,8 +277,8 @@ impl RestResource {
         let found = self.fetch(exchange, known).await?;
         let found =
             found.ok_or_else(|| Failure::new("The object was not found after the update."))?;
-        let found = self.agreed(exchange, known, found).await?;
-        fitting(exchange, &found).map(|()| found)
+        let found = self.read_until_stable(exchange, known, found).await?;
+        check_types(exchange, &found).map(|()| found)
     }
 }
 

@@ -1,4 +1,5 @@
-//! The main request of an update: the plan, with values for removed arguments and with what the server filled in.
+//! Builds and sends the main request of an update. Its body is the plan, with values that clear the removed arguments,
+//! and with the unconfigured values that the server had filled in.
 
 use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
@@ -25,6 +26,7 @@ impl RestResource {
         plan
     }
 
+    /// The attributes that the server derives from the changed ones, such as a slug from a name.
     pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
         Followers::of(
             self.declaration.attributes,
@@ -66,7 +68,7 @@ impl RestResource {
             .await
     }
 
-    /// The same with the members that were read before.
+    /// Like `request_update`, without reading the object first.
     pub(super) async fn send_planned(
         &self,
         exchange: &Exchange<'_>,
@@ -83,7 +85,7 @@ impl RestResource {
         echo_versions(attributes, content.prior, &mut plan);
         let followers = self.followers(&memory, content);
         if memory.blanks_omitted() {
-            for name in self.resent(content.config, &plan, true) {
+            for name in self.attributes_to_resend(content.config, &plan, true) {
                 if member(&plan, name) == member(&prior, name) {
                     put(&mut prior, name, Value::Null);
                 }
@@ -116,7 +118,7 @@ impl RestResource {
         let mut reply = send().await;
         while reply
             .as_ref()
-            .is_ok_and(|reply| self.simplifies(exchange, update, attempts[0], reply))
+            .is_ok_and(|reply| self.simplify_body(exchange, update, attempts[0], reply))
         {
             reply = send().await;
         }
@@ -130,7 +132,7 @@ impl RestResource {
                 Err(failure
                     .advise("The object no longer exists. Plan and apply again to recreate it."))
             }
-            reply => reply.carried_out(),
+            reply => reply.accepted_write(),
         }
     }
 

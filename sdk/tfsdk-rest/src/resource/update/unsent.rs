@@ -1,5 +1,6 @@
-//! Arguments that no read returns, and that an update takes into the state without sending them, as after an import.
-//! The document may be wrong about that, so the response is searched for another value under their names.
+//! Warns when an update stores an argument in the state without sending it, although the object has another value. This
+//! happens after an import, to arguments that the document says no read returns. The document may be wrong, so the
+//! response is searched for properties with similar names.
 
 use crate::declaration::{Attribute, Kind};
 use crate::resource::RestResource;
@@ -11,7 +12,7 @@ use tfsdk::{AttributePath, Diagnostics, Step, Value};
 use tfsdk_conventions::{fold, id};
 
 /// The deepest section of a response that is searched.
-const DEEPEST: usize = 2;
+const MAX_DEPTH: usize = 2;
 
 struct Unsent<'a> {
     path: AttributePath,
@@ -24,7 +25,7 @@ impl RestResource {
         let (exchange, content) = (written.exchange, written.content);
         let mut unsent = Vec::new();
         let objects = [content.config, content.prior];
-        first_values(
+        collect_unsent(
             self.declaration.attributes,
             &AttributePath::root(),
             objects,
@@ -69,8 +70,8 @@ impl RestResource {
     }
 }
 
-/// Finds the configured values that the state lacks because responses are not read for them.
-fn first_values<'a>(
+/// Collects the configured values that the prior state lacks because they are declared as not returned.
+fn collect_unsent<'a>(
     attributes: &'static [Attribute],
     parent: &AttributePath,
     [config, prior]: [&'a Value; 2],
@@ -90,7 +91,7 @@ fn first_values<'a>(
         let path = parent.clone().attribute(attribute.name);
         match attribute.kind {
             Kind::Object(members) => {
-                first_values(members, &path, [value, prior], is_returned, found)
+                collect_unsent(members, &path, [value, prior], is_returned, found)
             }
             kind if kind.has(may_be_secret) => {}
             _ => found.push(Unsent {
@@ -102,7 +103,8 @@ fn first_values<'a>(
     }
 }
 
-/// The pointer and the value of a member of that name, unless any such member has the configured value.
+/// The pointer and the value of a property that is named like the argument, unless any such property has the configured
+/// value.
 fn contradiction<'a>(
     attributes: &[Attribute],
     unsent: &Unsent<'_>,
@@ -125,7 +127,8 @@ fn contradiction<'a>(
     namesakes.into_iter().next().filter(|_| !is_shown)
 }
 
-/// Another argument's property is taken, and the `type` or `name` of a nested object is not that of the whole.
+/// Whether the property at `place` can belong to `unsent`: not if another argument owns it, or if it is the `type` or
+/// `name` of a different object.
 fn may_be_at(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool {
     let owner = attributes.iter().filter(|one| !one.inline).find(|one| {
         let rest = place.strip_prefix(&pointer::of_attribute(one));
@@ -150,14 +153,15 @@ fn stem(name: &str) -> String {
         .to_owned()
 }
 
-/// A nested object with an id is another one, so only a reference to it counts, as `role_id` does for `role`.
+/// Collects the properties with one of `names`. A nested object with an id is a different object, so only the reference
+/// to it counts, as `role_id` does for `role`.
 fn search<'a>(json: &'a Json, at: &str, names: &[String; 2], found: &mut Vec<(String, &'a Json)>) {
     for (name, value) in json.as_object().into_iter().flatten() {
         let (own, place) = (stem(name), format!("{at}/{}", pointer::escape(name)));
         let id = id::OF_REFERENCES.iter().find_map(|id| value.get(id));
         if names.contains(&own) || id.is_some() && names.contains(&(own + "id")) {
             found.push((place, value));
-        } else if id.is_none() && place.matches('/').count() < DEEPEST {
+        } else if id.is_none() && place.matches('/').count() < MAX_DEPTH {
             search(value, &place, names, found);
         }
     }
@@ -173,7 +177,7 @@ fn scalars(json: &Json) -> Vec<&Json> {
     }
 }
 
-/// An empty value shows nothing, and a flag nothing about a string or a number.
+/// Whether `shown` can contradict `configured`: not if it is empty, or if only one of them is a boolean.
 fn is_comparable(configured: &Json, shown: &Json) -> bool {
     let is_flag = |json: &Json| matches!(json, Json::Bool(_));
     let is_scalar = configured.scalar_text().is_some();

@@ -1,4 +1,5 @@
-//! Servers that do not agree at once.
+//! Retries reads for eventually consistent APIs, where a new object is not found at once, a deleted one is still found,
+//! or replicas return different values.
 
 use crate::declaration::Operation;
 use crate::exchange::{Exchange, Retries};
@@ -12,12 +13,12 @@ use tfsdk::Value;
 /// How long reads may differ before the last one is taken as it is.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Where an object is looked for.
+/// How to look for an object.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::resource) enum Sought<'a> {
-    /// Where its id says.
+    /// By its id.
     ByItsId,
-    /// Among the elements of a list, apart from one that was there before.
+    /// In `list`, ignoring the object `except`, which existed before.
     In {
         list: &'static Operation,
         except: Option<&'a Value>,
@@ -25,23 +26,24 @@ pub(in crate::resource) enum Sought<'a> {
 }
 
 impl RestResource {
-    /// Whether the answer to a change alone does not tell what the next read finds.
+    /// Whether the mapping requires several equal reads in a row, so that a write's response is not enough.
     pub(in crate::resource) fn reads_must_agree(&self) -> bool {
         let consistency = self.declaration.binding.consistency;
         consistency.is_some_and(|consistency| consistency.alike > 1)
     }
 
-    /// The object that has just been made, which may not be found for a while.
-    pub(in crate::resource) async fn find_made(
+    /// Reads an object that was just created, and retries while it is not found.
+    pub(in crate::resource) async fn fetch_new(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Option<Decoded>, Failure> {
-        self.find_later(exchange, Sought::ByItsId, known).await
+        self.find_with_retries(exchange, Sought::ByItsId, known)
+            .await
     }
 
-    /// The object, as soon as it is found: at once, or when all servers know of it.
-    pub(in crate::resource) async fn find_later(
+    /// Looks for an object, and retries while it is not found.
+    pub(in crate::resource) async fn find_with_retries(
         &self,
         exchange: &Exchange<'_>,
         sought: Sought<'_>,
@@ -103,7 +105,7 @@ impl RestResource {
         self.lag(exchange).checked_sub(created.elapsed().ok()?)
     }
 
-    /// Waits before a new object is read again; false if it is not to be. One that the list has gets more time.
+    /// Pauses before a new object is read again; false if no retry is left. An object that the list has gets more time.
     pub(in crate::resource) async fn pause_for_new(
         &self,
         exchange: &Exchange<'_>,
@@ -116,8 +118,8 @@ impl RestResource {
                 && retries.pause().await
     }
 
-    /// Reads again until enough reads in a row are alike.
-    pub(in crate::resource) async fn agreed(
+    /// Reads until as many responses in a row are equal as the mapping requires.
+    pub(in crate::resource) async fn read_until_stable(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,

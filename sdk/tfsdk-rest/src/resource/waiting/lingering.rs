@@ -19,9 +19,9 @@ use tfsdk::{Diagnostics, Value};
 const MARGIN: Duration = Duration::from_millis(500);
 
 impl RestResource {
-    /// A read for each delete would add half to the requests of a destroy. So unless objects have a status, the first
-    /// one of a type shows whether the others need it.
-    pub(in crate::resource) async fn outwait_lingering(
+    /// Reads the object after its delete, and waits if it is still there. A read for each delete would add half to the
+    /// requests of a destroy, so unless objects have a status, the first of a type shows whether the others need it.
+    pub(in crate::resource) async fn await_lingering(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
@@ -52,7 +52,7 @@ impl RestResource {
         };
         match seen {
             Some(seen) => {
-                Box::pin(self.outwait(exchange, known, &deleted, seen, diagnostics)).await
+                Box::pin(self.poll_until_gone(exchange, known, &deleted, seen, diagnostics)).await
             }
             None => Ok(()),
         }
@@ -65,7 +65,7 @@ impl RestResource {
         self.item_is_read() && self.declaration.attributes.iter().any(is_status)
     }
 
-    /// `None` if the object is gone.
+    /// Reads how far the deletion has come; `None` if the object is gone.
     async fn deletion(
         &self,
         exchange: &Exchange<'_>,
@@ -78,7 +78,7 @@ impl RestResource {
         let limit = self.lag(exchange).min(time_left(exchange));
         let found = tokio::time::timeout(limit, self.fetch_main(exchange, known)).await;
         let object = exchange.writes().object.take();
-        let found = found.map_err(|_| Failure::new("The read timed out.").passing())??;
+        let found = found.map_err(|_| Failure::new("The read timed out.").transient())??;
         let Some(found) = found.filter(|found| !self.is_blank(found)) else {
             return Ok(None);
         };
@@ -105,8 +105,9 @@ impl RestResource {
         read.is_some_and(|read| read.among.is_empty())
     }
 
-    /// An unmarked object may be cached, a setting or soft-deleted, so it only gets as long as reads may lag.
-    async fn outwait(
+    /// Polls until the object is gone. One without a sign of deletion (`Unmarked`) may be cached, a setting or
+    /// soft-deleted, so it only gets as long as reads may lag.
+    async fn poll_until_gone(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
@@ -151,7 +152,7 @@ impl RestResource {
             }
             match self.deletion(exchange, known).await {
                 Ok(Some(next)) => seen = next,
-                Err(failure) if failure.is_passing() || exchange.context.is_cancelled() => {}
+                Err(failure) if failure.is_transient() || exchange.context.is_cancelled() => {}
                 Ok(None) | Err(_) => return Ok(()),
             }
         }
@@ -164,7 +165,8 @@ impl RestResource {
         Ok(())
     }
 
-    /// Without a timeout that the user can raise, an error could block the destroy for good.
+    /// Reports a deletion that is still running. Without a timeout that the user can raise, this is a warning: an error
+    /// could block the destroy for good.
     fn still_deleting(
         &self,
         exchange: &Exchange<'_>,
@@ -182,7 +184,7 @@ impl RestResource {
             return Err(Failure::new(format!(
                 "{late} at the end of the timeout. {STILL_THERE} If it needs more time, raise `timeouts.delete`."
             ))
-            .under("Timed out"));
+            .with_summary("Timed out"));
         }
         diagnostics.warning(
             format!("{} is still being deleted", self.declaration.type_name),

@@ -1,4 +1,6 @@
-//! Waiting for what the API does in its own time: operations, states of objects, objects that go.
+//! Waits after a create, an update or a delete, as the resource's `waits` declare: polls asynchronous operations, then
+//! reads the object until its status is final or it is gone. [`Underway`] lists what is pending, and is saved in the
+//! private state if the wait is interrupted.
 
 mod consistency;
 pub(super) use consistency::Sought;
@@ -9,7 +11,7 @@ use super::RestResource;
 use crate::declaration::{Sign, Step, Wait};
 use crate::exchange::poll::judge::{self, Verdict};
 use crate::exchange::poll::{
-    FAILED, Polled, STANDARD, WaitFailure, addresses, at, track, undeclared, until, waiter,
+    FAILED, Polled, STANDARD, WaitFailure, at, operation_urls, track, undeclared, until, waiter,
 };
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -22,20 +24,20 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// What was waited for is done.
+/// The result of a completed wait.
 #[derive(Debug, Default)]
 pub(super) struct Done {
-    /// The object as it was read last, where it was.
+    /// The object as last read, if the wait read it.
     pub object: Option<Decoded>,
-    /// What the operations that are done tell of the object.
-    pub told: Vec<Json>,
-    /// The last response of each of them.
+    /// The results of the finished operations: each is the object or its URL.
+    pub results: Vec<Json>,
+    /// The last response of each operation.
     pub finished: Vec<Json>,
-    /// Whether an operation was taken for done without saying so.
+    /// Whether an operation was presumed finished without reporting that.
     pub presumed: bool,
 }
 
-/// How long an object that is being made may not be found, where nothing else is declared.
+/// How long a new object may be missing from reads, unless the resource declares a time.
 const NOT_FOUND: Duration = Duration::from_secs(30);
 impl RestResource {
     fn waits(&self, step: Step) -> impl Iterator<Item = (usize, &'static Wait)> + use<> {
@@ -43,8 +45,8 @@ impl RestResource {
         waits.filter(move |(_, wait)| wait.is_after(step))
     }
 
-    /// The call whose server and credentials the operations of a step have.
-    fn call_of(&self, step: Step) -> Option<&'static crate::declaration::Operation> {
+    /// The request of `step`, whose server and credentials are also used for polling.
+    fn request_of(&self, step: Step) -> Option<&'static crate::declaration::Operation> {
         let binding = self.declaration.binding;
         match step {
             Step::Create => binding.create.as_ref(),
@@ -54,7 +56,7 @@ impl RestResource {
         }
     }
 
-    /// The declared ones come first.
+    /// The wait with this index: the declared ones come first, then the built-in ones.
     fn wait_of(&self, index: usize) -> Option<&'static Wait> {
         let waits = self.declaration.binding.waits;
         waits
@@ -64,8 +66,8 @@ impl RestResource {
             .nth(index)
     }
 
-    /// Whether the answer to a create is that of an operation, which alone tells of the object.
-    pub(super) fn is_told_by_operation(&self, underway: &Underway) -> bool {
+    /// Whether the create's response is an asynchronous operation, and only its result identifies the object.
+    pub(super) fn is_identified_by_operation(&self, underway: &Underway) -> bool {
         let waits = self.declaration.binding.waits;
         let mut operations = underway.operations.iter();
         operations.any(|(index, _)| {
@@ -81,7 +83,7 @@ impl RestResource {
         underway.has_operations() || waits.any(|(_, wait)| !wait.is_of_operation())
     }
 
-    /// What an accepted call of `operation` has begun.
+    /// Collects the asynchronous operations that an accepted request has started.
     pub(super) fn underway(
         &self,
         step: Step,
@@ -92,14 +94,14 @@ impl RestResource {
         let json = response::parse_quietly(&accepted.response.body);
         let header = |name: &str| accepted.response.header(name);
         let operations = self.waits(step).flat_map(|(index, wait)| {
-            let found = addresses(wait, header, json.as_ref(), known);
+            let found = operation_urls(wait, header, json.as_ref(), known);
             found.into_iter().map(move |address| (index, address))
         });
         let mut operations: Vec<_> = operations.collect();
         if operations.is_empty() && accepted.response.status == 202 {
             let declared = self.declaration.binding.waits.len();
             let found = STANDARD.iter().enumerate().find_map(|(index, wait)| {
-                let found = addresses(wait, header, None, known);
+                let found = operation_urls(wait, header, None, known);
                 Some((declared + index, found.into_iter().next()?))
             });
             let task = || {
@@ -110,10 +112,10 @@ impl RestResource {
             };
             operations.extend(found.or_else(task));
         }
-        // Addresses may end up in the state.
-        let signing = self.call_of(step).map_or(&[][..], |call| call.signing);
+        // Remove credentials from the URLs, which may be saved in the state.
+        let signing = self.request_of(step).map_or(&[][..], |call| call.signing);
         for (_, address) in &mut operations {
-            *address = exchange.client.unsigned(signing, address);
+            *address = exchange.client.without_credentials(signing, address);
         }
         Underway {
             step,
@@ -123,8 +125,7 @@ impl RestResource {
         }
     }
 
-    /// Waits until all of `underway` is done. `known` leads to the object; `before` is what its
-    /// state was before the step.
+    /// Waits for all of `underway`. `known` identifies the object, and `before` is its state before the step.
     pub(super) async fn wait(
         &self,
         exchange: &Exchange<'_>,
@@ -134,8 +135,8 @@ impl RestResource {
     ) -> Result<Done, WaitFailure> {
         let mut known = known.clone();
         let mut done = self.wait_for_operations(exchange, underway).await?;
-        self.take_told(&mut known, &done.told);
-        // Nothing to read it by: whoever waits finds it in another way, or says so.
+        self.take_ids_from_results(&mut known, &done.results);
+        // Without an id the object cannot be polled. The caller searches for it, or reports an error.
         if underway.has_operations() && !self.missing_identity(&known).is_empty() {
             return Ok(done);
         }
@@ -145,17 +146,19 @@ impl RestResource {
             .filter(|(_, wait)| !wait.is_of_operation())
         {
             let waiter = waiter(
-                self.awaited(wait, underway.step),
+                self.describe_wait(wait, underway.step),
                 wait,
                 exchange,
                 asked.take(),
             );
-            let looks = Looks {
+            let condition = Condition {
                 wait,
                 step: underway.step,
-                before: state_of(wait, before),
+                before: status_of(wait, before),
             };
-            done.object = self.look(exchange, waiter, &looks, &known).await?;
+            done.object = self
+                .poll_object(exchange, waiter, &condition, &known)
+                .await?;
         }
         Ok(done)
     }
@@ -167,7 +170,7 @@ impl RestResource {
     ) -> Result<Done, WaitFailure> {
         let mut done = Done::default();
         let mut asked = underway.retry_after;
-        let Some(call) = self.call_of(underway.step) else {
+        let Some(call) = self.request_of(underway.step) else {
             return Ok(done);
         };
         for (index, address) in &underway.operations {
@@ -181,38 +184,38 @@ impl RestResource {
             let result = last
                 .as_ref()
                 .and_then(|last| at(last, wait.result).into_iter().next());
-            done.told
+            done.results
                 .extend(result.filter(|result| !result.is_null()).cloned());
             done.finished.extend(last);
         }
         Ok(done)
     }
 
-    /// Reads the object until it is as it should be.
-    async fn look(
+    /// Reads the object until `condition` is satisfied.
+    async fn poll_object(
         &self,
         exchange: &Exchange<'_>,
         waiter: tfsdk::wait::Wait,
-        looks: &Looks,
+        condition: &Condition,
         known: &Value,
     ) -> Result<Option<Decoded>, WaitFailure> {
         let started = Instant::now();
         let retry = self.declaration.binding.consistency;
         let retry = retry.map_or(NOT_FOUND, |consistency| consistency.read_retry);
-        let watched = match looks.wait.sign {
+        let watched = match condition.wait.sign {
             Sign::Attribute(name) => name,
             _ => "",
         };
         let ask = || async {
             let decoded = match self.fetch_with(exchange, known, watched).await {
                 Err(failure)
-                    if looks.step == Step::Delete
+                    if condition.step == Step::Delete
                         && Box::pin(self.means_gone(exchange, &failure, known)).await =>
                 {
                     return Polled::Done(None);
                 }
                 Err(failure) => return failure.into(),
-                Ok(None) if looks.step == Step::Delete => return Polled::Done(None),
+                Ok(None) if condition.step == Step::Delete => return Polled::Done(None),
                 Ok(None) if started.elapsed() < retry => {
                     return Polled::Unreadable("the API does not find the object.".to_owned());
                 }
@@ -225,11 +228,11 @@ impl RestResource {
                 }
                 Ok(Some(decoded)) => decoded,
             };
-            match looks.judge(&decoded.value) {
+            match condition.judge(&decoded.value) {
                 Verdict::Done => Polled::Done(Some(decoded)),
                 Verdict::Pending(state) => Polled::Pending(state),
                 Verdict::Failed(state, message) => {
-                    let Sign::Attribute(name) = looks.wait.sign else {
+                    let Sign::Attribute(name) = condition.wait.sign else {
                         return Polled::Pending(state);
                     };
                     let said = message.map(|said| format!(": {}", exchange.shown_text(&said)));
@@ -242,14 +245,14 @@ impl RestResource {
                     let error = WaitFailure::Failed(failure, Some(Box::new(decoded)));
                     Polled::Failed(error)
                 }
-                Verdict::Silent => Polled::Pending("still exists".to_owned()),
+                Verdict::NoStatus => Polled::Pending("still exists".to_owned()),
             }
         };
         until(exchange, waiter, ask).await
     }
 
-    /// In words that go on from "waited for".
-    fn awaited(&self, wait: &Wait, step: Step) -> String {
+    /// Describes the wait for messages, as the continuation of "waited for".
+    fn describe_wait(&self, wait: &Wait, step: Step) -> String {
         let name = self.declaration.type_name;
         match wait.sign {
             Sign::Attribute(attribute) if step != Step::Delete => {
@@ -260,26 +263,26 @@ impl RestResource {
         }
     }
 
-    /// Takes from what operations tell how the object is found: the object, or its address.
-    pub(super) fn take_told(&self, known: &mut Value, told: &[Json]) {
+    /// Fills the missing ids of `known` from the results of operations.
+    pub(super) fn take_ids_from_results(&self, known: &mut Value, results: &[Json]) {
         let binding = self.declaration.binding;
         let attributes = self.declaration.attributes;
-        for told in told {
-            if let Some(address) = told.as_str() {
+        for results in results {
+            if let Some(address) = results.as_str() {
                 let read = binding.read.as_ref().or(binding.delete.as_ref());
                 let found = read.map(|read| location::parameters(read.path, address));
                 for (parameter, text) in found.unwrap_or_default() {
                     let name = parameter_attribute(&parameter, attributes, binding.path_parameters);
                     let attribute = attributes.iter().find(|one| Some(one.name) == name);
-                    if let Some(attribute) = attribute.filter(|one| is_open(known, one.name)) {
+                    if let Some(attribute) = attribute.filter(|one| is_missing(known, one.name)) {
                         put(known, attribute.name, from_text(&attribute.kind, &text));
                     }
                 }
             } else {
-                let object = response::decode(attributes, told, "").value;
+                let object = response::decode(attributes, results, "").value;
                 let identity = self.identity();
                 for name in &identity {
-                    if is_open(known, name) {
+                    if is_missing(known, name) {
                         put(known, name, Value::Null);
                     }
                 }
@@ -289,24 +292,24 @@ impl RestResource {
     }
 }
 
-fn is_open(known: &Value, name: &str) -> bool {
+fn is_missing(known: &Value, name: &str) -> bool {
     look_up(known, name).is_none_or(|value| value.is_null() || value.is_unknown())
 }
 
-/// What to look for in an object.
-struct Looks {
+/// The condition for which an object is polled.
+struct Condition {
     wait: &'static Wait,
     step: Step,
-    /// Its state before the step: a failure of earlier is none of the step's.
+    /// The object's status before the step: a failure from earlier is not a failure of this step.
     before: Option<String>,
 }
 
-impl Looks {
+impl Condition {
     fn judge(&self, object: &Value) -> Verdict {
-        let Some(state) = state_of(self.wait, object) else {
+        let Some(state) = status_of(self.wait, object) else {
             return match self.wait.sign {
                 Sign::Attribute(name) => Verdict::Pending(format!("`{name}` has no value")),
-                _ => Verdict::Silent,
+                _ => Verdict::NoStatus,
             };
         };
         let message = look_up(object, self.wait.message).and_then(argument);
@@ -324,7 +327,7 @@ impl Looks {
     }
 }
 
-fn state_of(wait: &Wait, object: &Value) -> Option<String> {
+fn status_of(wait: &Wait, object: &Value) -> Option<String> {
     match wait.sign {
         Sign::Attribute(name) => look_up(object, name).and_then(argument),
         _ => None,

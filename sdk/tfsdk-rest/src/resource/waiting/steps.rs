@@ -1,6 +1,7 @@
-//! What waiting means for each step of an object's life.
+//! Connects waits to the RPCs: decides what a create, update or delete leaves in the state when its wait fails or is
+//! interrupted, and resumes a saved wait in the next run.
 
-use super::{Done, state_of};
+use super::{Done, status_of};
 use crate::convergence::{Against, compare};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
@@ -8,7 +9,7 @@ use crate::exchange::poll::WaitFailure;
 use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::resource::RestResource;
-use crate::resource::create::LOOK;
+use crate::resource::create::ORPHAN_ADVICE;
 use crate::resource::evidence::Source;
 use crate::schema::timeouts::LIMIT;
 use crate::value::{fill, put};
@@ -27,9 +28,8 @@ pub(super) const STILL_THERE: &str = "The object stays in the state, because it 
                  next apply deletes it again.";
 
 impl RestResource {
-    /// Waits for the operation that makes an object whose id only that operation tells. The object
-    /// is recorded without it when waiting ends early, and the operation with it: the next run
-    /// asks the operation again. Returns the finished operations.
+    /// Waits for a create whose id only the asynchronous operation returns, and returns the finished operations. If the
+    /// wait ends early, saves the object without an id, together with the operation, which the next run polls again.
     pub(in crate::resource) async fn identified_by_operation(
         &self,
         exchange: &Exchange<'_>,
@@ -42,7 +42,7 @@ impl RestResource {
             .await
         {
             Ok(done) => {
-                self.take_told(first, &done.told);
+                self.take_ids_from_results(first, &done.results);
                 underway.operations.clear();
                 underway.has_finished = true;
                 Ok(done.finished)
@@ -64,7 +64,7 @@ impl RestResource {
         }
     }
 
-    /// Records a new object whose wait ended early. A stop is no error: the next run resumes the wait.
+    /// Saves a new object whose wait ended early. An interruption is no error: the next run resumes the wait.
     pub(in crate::resource) fn keep_unfinished(
         &self,
         error: WaitFailure,
@@ -75,7 +75,7 @@ impl RestResource {
         match error {
             WaitFailure::Stopped => {
                 self.private.get().underway = Some(underway.clone());
-                self.warn_of_rest("created", &mut response.diagnostics);
+                self.warn_of_interrupted_wait("created", &mut response.diagnostics);
                 Ok(())
             }
             WaitFailure::Failed(failure, object) => {
@@ -91,8 +91,8 @@ impl RestResource {
         }
     }
 
-    /// Waits until a changed object is as it should be. After an error the state is what the API
-    /// has, as far as that was seen, and else what it was before.
+    /// Waits after an update; `None` if interrupted. After an error, the state is the object as last read, or else the
+    /// prior state.
     pub(in crate::resource) async fn wait_changed(
         &self,
         exchange: &Exchange<'_>,
@@ -109,7 +109,7 @@ impl RestResource {
         let (failure, object) = match error {
             WaitFailure::Stopped => {
                 self.private.get().underway = Some(underway.clone());
-                self.warn_of_rest("updated", &mut response.diagnostics);
+                self.warn_of_interrupted_wait("updated", &mut response.diagnostics);
                 return Ok(None);
             }
             WaitFailure::Failed(failure, object) => (failure, object),
@@ -141,11 +141,11 @@ impl RestResource {
         Err(failure)
     }
 
-    fn earlier_wait(&self) -> Option<Underway> {
+    fn saved_wait(&self) -> Option<Underway> {
         self.private.get().underway.clone()
     }
 
-    fn warn_of_rest(&self, done: &str, diagnostics: &mut Diagnostics) {
+    fn warn_of_interrupted_wait(&self, done: &str, diagnostics: &mut Diagnostics) {
         let name = self.declaration.type_name;
         diagnostics.warning(
             format!("{name} is still being {done}"),
@@ -155,23 +155,23 @@ impl RestResource {
         );
     }
 
-    /// Goes on with what an earlier run has left, before the object is read. What is known of the
-    /// object then; `None` if it was never made.
-    pub(in crate::resource) async fn go_on(
+    /// Before a refresh, resumes the wait that an earlier run has saved. Returns `prior` with the ids learned; `None`
+    /// if the object was never created.
+    pub(in crate::resource) async fn resume_saved_wait(
         &self,
         exchange: &Exchange<'_>,
         prior: &Value,
         response: &mut ReadResponse,
     ) -> Result<Option<Value>, Failure> {
         let mut known = prior.clone();
-        let Some(underway) = self.earlier_wait() else {
+        let Some(underway) = self.saved_wait() else {
             return Ok(Some(known));
         };
         let resumed = self.resume(exchange, &underway, prior).await;
         let failed = matches!(resumed, Err(WaitFailure::Failed(..)));
         match resumed {
             Ok(done) => {
-                self.take_told(&mut known, &done.told);
+                self.take_ids_from_results(&mut known, &done.results);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
             Err(error) if underway.step == Step::Create && error.is_conflict() => {
@@ -184,13 +184,13 @@ impl RestResource {
                 return Ok(None);
             }
             Err(error @ WaitFailure::Stopped) => return Err(error.failure()),
-            // Nobody would know of the object any more.
+            // Without an id, dropping the operation would orphan the object.
             Err(WaitFailure::Late(failure) | WaitFailure::Fault(failure))
                 if !self.missing_identity(&known).is_empty() =>
             {
                 return Err(failure.advise(&format!(
 "Only that operation can return the object's ID. If this error persists, remove the resource \
- with `terraform state rm`. The object may exist: {LOOK}.")));
+ with `terraform state rm`. The object may exist: {ORPHAN_ADVICE}.")));
             }
             Err(error) => {
                 let summary = format!(
@@ -216,13 +216,12 @@ impl RestResource {
         if !is_found && !failed {
             response.diagnostics.warning(format!("{} may exist outside Terraform", self.declaration.type_name), format!(
 "The create operation did not return the object's ID, so Terraform no longer manages the object: \
- {LOOK}."));
+ {ORPHAN_ADVICE}."));
         }
         Ok(is_found.then_some(known))
     }
 
-    /// Goes on with what an earlier run has left. Reading is dropped when its time is up, so this
-    /// ends a little earlier.
+    /// Waits like `wait`, but ends shortly before the read's timeout, at which the RPC would be dropped.
     async fn resume(
         &self,
         exchange: &Exchange<'_>,
@@ -241,7 +240,7 @@ impl RestResource {
         }
     }
 
-    /// Completes an object without an id from whatever its finished operations have.
+    /// Fills in a missing id from any candidate in the responses of the finished operations.
     async fn take_from_finished(&self, exchange: &Exchange<'_>, done: &Done, known: &mut Value) {
         let Some(mut evidence) = self
             .evidence()
@@ -260,13 +259,13 @@ impl RestResource {
         }
     }
 
-    /// Lets what an earlier run has left come to its end, whatever that is, before a change.
-    pub(in crate::resource) async fn finish_earlier(
+    /// Before an update, waits until an operation that an earlier run has saved succeeds or fails.
+    pub(in crate::resource) async fn finish_saved_wait(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<(), Failure> {
-        let Some(underway) = self.earlier_wait() else {
+        let Some(underway) = self.saved_wait() else {
             return Ok(());
         };
         match self.wait(exchange, &underway, known, &Value::Null).await {
@@ -281,8 +280,8 @@ impl RestResource {
         }
     }
 
-    /// What leads to the object that is to be deleted. Only the operation that makes it may know;
-    /// `None` if it was never made.
+    /// The prior state with the ids that the delete needs, which may have to come from an unfinished create operation;
+    /// `None` if that has failed.
     pub(in crate::resource) async fn known_to_delete(
         &self,
         exchange: &Exchange<'_>,
@@ -292,12 +291,12 @@ impl RestResource {
         if self.missing_identity(&known).is_empty() {
             return Ok(Some(known));
         }
-        let Some(underway) = self.earlier_wait() else {
+        let Some(underway) = self.saved_wait() else {
             return Ok(Some(known));
         };
         match self.wait_for_operations(exchange, &underway).await {
             Ok(done) => {
-                self.take_told(&mut known, &done.told);
+                self.take_ids_from_results(&mut known, &done.results);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
             Err(WaitFailure::Failed(..)) => return Ok(None),
@@ -306,18 +305,18 @@ impl RestResource {
         Ok(Some(known))
     }
 
-    /// Whether a deletion that was refused because something is in the way is done all the same.
-    /// Otherwise what was under way has ended, and it may be tried again.
+    /// After a delete was refused with a conflict, waits for the operation that blocks it. Returns true if the object
+    /// is gone by then, and false if the delete can be retried.
     ///
     /// # Errors
-    /// The refusal, if nothing is under way.
-    pub(in crate::resource) async fn out_of_the_way(
+    /// `refusal`, if no operation is in progress.
+    pub(in crate::resource) async fn await_blocking_operation(
         &self,
         exchange: &Exchange<'_>,
         request: &DeleteRequest<'_>,
         refusal: Failure,
     ) -> Result<bool, Failure> {
-        if let Some(underway) = self.earlier_wait() {
+        if let Some(underway) = self.saved_wait() {
             let waited = self
                 .wait(exchange, &underway, request.prior, &Value::Null)
                 .await;
@@ -331,11 +330,11 @@ impl RestResource {
         let Some(wait) = of_object.next() else {
             return Err(refusal);
         };
-        let rests = |state: &str| wait.done.contains(&state) || wait.fail.contains(&state);
+        let is_final = |state: &str| wait.done.contains(&state) || wait.fail.contains(&state);
         let Some(now) = self.fetch(exchange, request.prior).await? else {
             return Ok(true);
         };
-        if state_of(wait, &now.value).is_none_or(|state| rests(&state)) {
+        if state_of(wait, &now.value).is_none_or(|state| is_final(&state)) {
             return Err(refusal);
         }
         let underway = Underway::after(Step::Create);

@@ -7,10 +7,10 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::stamp;
 
-/// The one spelling of all that is equal to `json`. A response that has null is read as no value.
+/// The canonical text of `json`, with sorted keys. JSON null becomes Terraform's null.
 pub(crate) fn canonical(json: Json, equality: Equality) -> Value {
     let json = match (&json, equality) {
-        (Json::String(text), Equality::JsonText) => spelled_out(text).unwrap_or(json),
+        (Json::String(text), Equality::JsonText) => parse_stringified(text).unwrap_or(json),
         _ => json,
     };
     match json {
@@ -19,15 +19,15 @@ pub(crate) fn canonical(json: Json, equality: Equality) -> Value {
     }
 }
 
-/// The array or object that a text is.
-pub(crate) fn within(text: &str) -> Option<Json> {
+/// Parses `text` if it is a JSON array or object.
+pub(crate) fn parse_document(text: &str) -> Option<Json> {
     Json::parse(text)
         .ok()
         .filter(|json| matches!(json, Json::Array(_) | Json::Object(_)))
 }
 
-/// The value of which an API returns the text. Text is itself, and null is no value.
-fn spelled_out(text: &str) -> Option<Json> {
+/// Parses a string in which an API returns another JSON value, such as `"42"`; `None` for a string or null.
+fn parse_stringified(text: &str) -> Option<Json> {
     Json::parse(text)
         .ok()
         .filter(|json| !matches!(json, Json::String(_) | Json::Null))
@@ -47,8 +47,8 @@ fn sorted(json: Json) -> Json {
     }
 }
 
-/// What `response` has of what `stated` has: of objects the members with these names, one by one of
-/// arrays of one length, else all of it. A member that is stated as null may be absent.
+/// Reduces `response` to the members that `stated` has, also inside arrays of equal length. A member that is stated as
+/// null may be absent.
 fn part(stated: &Json, response: Json) -> Json {
     match (stated, response) {
         (Json::Object(stated), Json::Object(members)) => {
@@ -71,7 +71,7 @@ fn part(stated: &Json, response: Json) -> Json {
     }
 }
 
-/// `stored` without what `expected` does not state; `None` unless both are JSON documents.
+/// `stored` without the members that `expected` lacks; `None` unless both are JSON documents.
 pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
     match (kind, expected, stored) {
         (Kind::Json | Kind::String, Value::String(expected), Value::String(stored)) => {
@@ -89,7 +89,7 @@ pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Opti
 /// `stored` without the null members and timestamps that `expected` lacks; `None` if it has none.
 pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
     let document = |value: &Value| match (kind, value) {
-        (Kind::Json, Value::String(text)) => within(text),
+        (Kind::Json, Value::String(text)) => parse_document(text),
         (Kind::Dynamic, Value::Dynamic(_)) => untyped::json(value).ok(),
         _ => None,
     };
@@ -99,7 +99,7 @@ pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value)
         .then(|| decode_quietly(kind, &stored))
 }
 
-/// A document with an `id` is a stored record, and the server's to stamp. Returns whether it had stamps.
+/// Removes the server's timestamps from a document with an `id`, which is a stored record. Returns whether it had any.
 fn drop_stamps(stored: &mut Json, expected: &Json) -> bool {
     let is_record = stored.get("id").is_some();
     let (Json::Object(members), true) = (stored, is_record) else {
@@ -110,7 +110,7 @@ fn drop_stamps(stored: &mut Json, expected: &Json) -> bool {
     members.len() < before
 }
 
-/// Returns whether there were any.
+/// Removes the null members that `expected` lacks. Returns whether there were any.
 fn drop_nulls(stored: &mut Json, expected: &Json) -> bool {
     let mut dropped = false;
     match stored {

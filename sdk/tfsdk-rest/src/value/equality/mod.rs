@@ -16,9 +16,9 @@ pub(crate) mod json_text;
 pub(crate) enum View {
     /// All of it.
     Whole,
-    /// What a user can set: members that only the API sets do not count.
+    /// The members that a user can set.
     Configured,
-    /// What a user can set and a response returns. Null and empty are the same.
+    /// The members that a user can set and a response returns. Null and empty are the same.
     Returned,
 }
 
@@ -47,7 +47,7 @@ pub(crate) fn equal(
     left == right || canonical(kind, equality, left, view) == canonical(kind, equality, right, view)
 }
 
-/// The one spelling of all values that are equal to `value`.
+/// The canonical form of `value`, which all values equal to it share.
 pub(crate) fn canonical(kind: &Kind, equality: Equality, value: &Value, view: View) -> Value {
     let canonical = match (kind, value) {
         (Kind::List(element), Value::List(elements)) => {
@@ -86,7 +86,7 @@ pub(crate) fn canonical(kind: &Kind, equality: Equality, value: &Value, view: Vi
             of_text(kind, equality, text)
         }
         (Kind::Scalar(of), Value::String(text)) => match untyped::scalar(*of, text) {
-            // No text is written as a number here, for it would be one.
+            // This string cannot collide with a number: it would have been parsed as one.
             Ok(Json::String(text)) => Value::String(text),
             Ok(json) => Value::String(json.to_string()),
             Err(_) => value.clone(),
@@ -113,7 +113,7 @@ fn of_members(attributes: &[Attribute], members: &BTreeMap<String, Value>, view:
     }))
 }
 
-/// Texts in a collection follow the collection's rule; the rules about order are its own.
+/// The equality of a collection's elements: rules about strings are inherited, rules about order are not.
 pub(crate) fn of_elements(equality: Equality) -> Equality {
     match equality {
         Equality::CaseInsensitive
@@ -133,7 +133,7 @@ fn of_text(kind: &Kind, equality: Equality, text: &str) -> Value {
             Ok(json) => json_text::canonical(json, equality),
             Err(_) => Value::String(text.to_owned()),
         },
-        (_, Equality::JsonText) => match json_text::within(text) {
+        (_, Equality::JsonText) => match json_text::parse_document(text) {
             Some(json) => json_text::canonical(json, equality),
             None => Value::String(text.to_owned()),
         },
@@ -146,7 +146,7 @@ fn of_text(kind: &Kind, equality: Equality, text: &str) -> Value {
     }
 }
 
-/// What does not have the form means itself only.
+/// A value that is not valid in the format stays as it is.
 fn of_format(equality: Equality, value: &Value) -> Value {
     let canonical = match equality {
         Equality::Form(form) => format::canonical(form, value),
@@ -180,7 +180,7 @@ pub(crate) fn is_empty(value: &Value) -> bool {
     }
 }
 
-/// What identifies an element of `attribute`: its key, or all of it.
+/// The value that identifies an element of `attribute`: its key, or else the whole element.
 pub(crate) fn identifying(attribute: &Attribute, element: &Kind, value: &Value) -> Value {
     let equality = attribute.sameness();
     match (equality, element) {

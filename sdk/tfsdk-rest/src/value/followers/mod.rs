@@ -1,11 +1,12 @@
-//! Recognises a value that the server has derived from an argument, such as a slug or a link, once that argument changes.
+//! Recognises a value that the server has derived from an argument which an update changes, such as the slug `my-shop`
+//! or a link for the old name `My Shop`. Plans and requests must not keep such a value.
 
 use super::{changed, enum_members, member};
 use crate::declaration::{Attribute, Kind, Presence};
 use tfsdk::Value;
 use tfsdk_conventions::id;
 
-/// How a value depends on an old one; the least certain first.
+/// How strongly a value depends on the old value of a changed argument; the least certain first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Tie {
     /// It has the same words, perhaps by chance. That changes neither a plan nor a request.
@@ -19,14 +20,14 @@ pub(crate) enum Tie {
 /// The scalar arguments of a write, outside collections.
 #[derive(Debug, Default)]
 pub(crate) struct Changes {
-    /// The old values of those that it changes.
-    changed: Vec<Old>,
-    /// The letters of the keys that stay. A value that has them comes from these, whatever else it resembles.
+    /// The old values of the arguments that change.
+    changed: Vec<OldValue>,
+    /// The letters of the unchanged keys. A value with these letters comes from them, whatever else it resembles.
     unchanged: Vec<String>,
 }
 
 #[derive(Debug)]
-struct Old {
+struct OldValue {
     attribute: &'static Attribute,
     /// Whether it names this object, and not another one.
     is_own_name: bool,
@@ -63,7 +64,7 @@ impl Changes {
                 let is_key = identifies(attribute) || attribute.replaces;
                 self.unchanged.extend(is_key.then(|| letters(&text)));
             } else if text.contains(char::is_alphanumeric) {
-                self.changed.push(Old {
+                self.changed.push(OldValue {
                     attribute,
                     is_own_name: may_name && is_own_name(attribute.name),
                     text: text.to_lowercase(),
@@ -77,7 +78,7 @@ impl Changes {
         self.changed.is_empty()
     }
 
-    /// The closest tie of `text`, the value of the property `name`.
+    /// The strongest tie of `text`, the value of the property `name`, to any changed argument.
     pub(crate) fn tie(&self, name: &str, text: &str) -> Option<Tie> {
         let ties = self.changed.iter();
         ties.filter_map(|old| self.tie_to(old, name, text)).max()
@@ -90,7 +91,7 @@ impl Changes {
 
     /// Whether `id` is nothing but the old name of the object, which is of `type_name`.
     pub(crate) fn renames(&self, type_name: &str, attribute: &Attribute, id: &Value) -> bool {
-        let names_type = |old: &Old| {
+        let names_type = |old: &OldValue| {
             let stem = old.attribute.name.strip_suffix("_name");
             stem.is_some_and(|stem| type_name.ends_with(&format!("_{stem}")))
         };
@@ -104,7 +105,7 @@ impl Changes {
         self.changed.iter().any(|old| old.has_target(name))
     }
 
-    fn tie_to(&self, old: &Old, name: &str, text: &str) -> Option<Tie> {
+    fn tie_to(&self, old: &OldValue, name: &str, text: &str) -> Option<Tie> {
         if old.has_target(name) {
             return Some(Tie::Link);
         }
@@ -128,7 +129,7 @@ impl Changes {
     }
 
     /// Whether `text`, or the last segment of its path, is the old value in any spelling.
-    fn ends_in(&self, old: &Old, text: &str) -> bool {
+    fn ends_in(&self, old: &OldValue, text: &str) -> bool {
         let own = letters(&old.text);
         let is_last = segments(text)
             .last()
@@ -139,14 +140,14 @@ impl Changes {
     }
 
     /// Whether the path in `text` has the old value as a segment, more often than the other arguments explain.
-    fn has_segment(&self, old: &Old, text: &str) -> bool {
+    fn has_segment(&self, old: &OldValue, text: &str) -> bool {
         let own = letters(&old.text);
         let found = segments(text).filter(|one| letters(one) == own).count();
         found > self.unchanged.iter().filter(|one| **one == own).count()
     }
 }
 
-impl Old {
+impl OldValue {
     fn has_target(&self, name: &str) -> bool {
         let stem = id_stem(self.attribute.name).filter(|stem| !stem.is_empty());
         stem.and_then(|stem| name.strip_prefix(stem))
@@ -168,7 +169,7 @@ fn is_serial(type_name: &str, id: &str) -> bool {
     prefix != all && nouns.any(|noun| noun.starts_with(prefix))
 }
 
-/// The member of an enum is derived from nothing.
+/// The string in `value`, unless the attribute is an enum, whose members are never derived.
 fn free_string<'a>(attribute: &Attribute, value: &'a Value) -> Option<&'a str> {
     let is_free = matches!(attribute.kind, Kind::String) && enum_members(attribute).is_empty();
     value.as_str().filter(|_| is_free)

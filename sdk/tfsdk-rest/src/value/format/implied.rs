@@ -1,4 +1,5 @@
-//! The format that a string's own syntax gives it, where no document or mapping states one.
+//! Compares strings by the format that their own syntax shows (timestamp, UUID, CIDR, PEM and so on), where no document
+//! or mapping states one.
 
 use super::canonical;
 use crate::declaration::{Equality, Form};
@@ -20,7 +21,7 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
     let pair = [left, right];
     let document = |text| {
         Some(json_text::canonical(
-            json_text::within(text)?,
+            json_text::parse_document(text)?,
             Equality::Json,
         ))
     };
@@ -42,7 +43,7 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
 /// The parts in which the syntax gives letter case a meaning: a document, a key, a path, and a URL apart from its
 /// scheme and host.
 pub(crate) fn cased_parts(text: &str) -> Vec<String> {
-    if json_text::within(text).is_some() || text.starts_with("-----BEGIN ") {
+    if json_text::parse_document(text).is_some() || text.starts_with("-----BEGIN ") {
         return vec![text.to_owned()];
     }
     if let Some([_, key]) = public_key(text) {

@@ -14,7 +14,7 @@ mod quantity;
 pub(super) mod slug;
 pub(crate) mod unit;
 
-/// The one value that stands for all that mean the same; `None` if the value has another format.
+/// The canonical spelling of `value`; `None` if it is not valid in the format.
 pub(crate) fn canonical(form: Form, value: &Value) -> Option<Value> {
     match value {
         Value::String(text) => of_text(form, text).map(Value::String),
@@ -42,7 +42,7 @@ fn of_text(form: Form, text: &str) -> Option<String> {
         Form::DnsName => Some(dns_name(text)),
         Form::Quantity => quantity::canonical(text),
         Form::Float32 | Form::Float64 => None,
-        // Numbers of so many bits are often sent as text, which JavaScript can read.
+        // Large integers are often sent as strings, for the sake of JavaScript.
         Form::Int32 | Form::Int64 | Form::Uint32 | Form::Uint64 => {
             let number = of_number(form, &Number::parse(text).ok()?)?;
             Some(number.to_string())
@@ -71,7 +71,7 @@ fn of_number(form: Form, number: &Number) -> Option<Number> {
     }
 }
 
-/// Days that servers keep as points in time come back as midnight.
+/// Also accepts midnight, which servers return for a date that they store as a timestamp.
 fn date(text: &str) -> Option<String> {
     let (day, rest) = text.split_at_checked(10)?;
     TextKind::Timestamp.canonical(&format!("{day}T00:00:00Z"))?;
@@ -102,7 +102,7 @@ fn uuid(text: &str) -> Option<String> {
         .map(|text| text.replace('-', ""))
 }
 
-/// A single address is the range that has only it.
+/// A single address is a range of one.
 fn range(kind: TextKind, text: &str) -> Option<String> {
     let single = |bits| format!("{text}/{bits}");
     kind.canonical(text)
@@ -123,7 +123,7 @@ const LENIENT: GeneralPurposeConfig = GeneralPurposeConfig::new()
     .with_decode_allow_trailing_bits(true);
 const STANDARD: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, LENIENT);
 
-/// Bytes by what they are; lines may be broken, as mail and PEM do.
+/// Accepts either alphabet, and line breaks as in mail and PEM.
 fn base64(text: &str) -> Option<String> {
     let one_line: String = text
         .chars()
@@ -144,26 +144,26 @@ fn dns_name(text: &str) -> String {
     relative.unwrap_or(text).to_lowercase()
 }
 
-/// As browsers write it.
+/// Normalises as browsers do.
 fn url(text: &str) -> Option<String> {
     let url = Url::parse(text).ok()?;
     Some(String::from(url))
 }
 
-/// What values of the format are, with an example.
-pub(crate) fn wanted(form: Form) -> &'static str {
+/// Describes the format for messages, with an example.
+pub(crate) fn describe(form: Form) -> &'static str {
     match form {
-        Form::Timestamp => TextKind::Timestamp.wanted(),
+        Form::Timestamp => TextKind::Timestamp.describe(),
         Form::Date => "a date, such as 2024-05-01",
         Form::Duration => "a duration, such as PT1H30M or 1h30m",
-        Form::Uuid => TextKind::Uuid.wanted(),
-        Form::Ip => TextKind::Ip.wanted(),
-        Form::Ipv4 => TextKind::Ipv4.wanted(),
-        Form::Ipv6 => TextKind::Ipv6.wanted(),
-        Form::Cidr => TextKind::Cidr.wanted(),
-        Form::Ipv4Cidr => TextKind::Ipv4Cidr.wanted(),
-        Form::Ipv6Cidr => TextKind::Ipv6Cidr.wanted(),
-        Form::MacAddress => TextKind::MacAddress.wanted(),
+        Form::Uuid => TextKind::Uuid.describe(),
+        Form::Ip => TextKind::Ip.describe(),
+        Form::Ipv4 => TextKind::Ipv4.describe(),
+        Form::Ipv6 => TextKind::Ipv6.describe(),
+        Form::Cidr => TextKind::Cidr.describe(),
+        Form::Ipv4Cidr => TextKind::Ipv4Cidr.describe(),
+        Form::Ipv6Cidr => TextKind::Ipv6Cidr.describe(),
+        Form::MacAddress => TextKind::MacAddress.describe(),
         Form::Base64 => "a base64 string, such as base64encode returns",
         Form::Decimal => "a decimal number, such as 12.50",
         Form::Url => "a URL, such as https://example.com/",
@@ -178,7 +178,7 @@ pub(crate) fn wanted(form: Form) -> &'static str {
     }
 }
 
-/// Whether a check lets the value pass. Many APIs take an empty text for none.
+/// Whether a validator accepts `value`. The empty string passes, since many APIs use it for "none".
 pub(crate) fn allows(form: Form, value: &Value) -> bool {
     match value {
         Value::String(text) if text.is_empty() => true,

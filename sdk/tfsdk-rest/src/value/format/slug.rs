@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use tfsdk_conventions::fold;
 use unicode_normalization::UnicodeNormalization as _;
 
-/// Servers drop an accent, a letter outside ASCII or `&`, or spell it in so many letters.
+/// Servers drop an accent, a letter outside ASCII or `&`, or spell it in at most this many letters.
 const LONGEST_SPELLING: usize = 3;
 
+/// Whether `slug` may have been made from `title`.
 pub(crate) fn is_of(title: &str, slug: &str) -> bool {
     // `C` is no slug of `C++`, and `example.com` none of `*.example.com`.
     let has_words = title.contains(char::is_whitespace);

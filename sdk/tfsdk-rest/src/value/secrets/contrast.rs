@@ -54,7 +54,7 @@ fn without_credentials(value: &Value) -> Value {
 }
 
 fn document(value: &Value) -> Option<Value> {
-    let json = json_text::within(value.as_str()?)?;
+    let json = json_text::parse_document(value.as_str()?)?;
     Some(decode_quietly(&Kind::Dynamic, &json))
 }
 

@@ -4,12 +4,11 @@ use super::spelled;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
-/// A set of secrets that grows, shared by all who must not show them.
+/// A growing set of secrets. Clones share it.
 #[derive(Clone, Default)]
 pub(crate) struct Learned(Arc<Mutex<BTreeSet<String>>>);
 
 impl Learned {
-    /// From now on `secret` is one.
     pub(crate) fn add(&self, secret: &str) {
         if let Ok(mut texts) = self.0.lock() {
             spelled(secret, &mut texts);

@@ -1,6 +1,6 @@
 //! Recognises the masks that an API returns instead of a secret, such as `********` or `sk-****1234`.
 
-/// Whether `response` is a mask that `secret` may lie under.
+/// Whether `response` can be a mask of `secret`.
 pub(crate) fn covers(response: &str, secret: &str) -> bool {
     if is_word(response) {
         return true;
@@ -24,7 +24,7 @@ pub(crate) fn covers(response: &str, secret: &str) -> bool {
     true
 }
 
-/// Whether `text` only stands for a secret that is not known.
+/// Whether `text` looks like the mask of any secret.
 pub(crate) fn is_mask(text: &str) -> bool {
     let is_cut = text.len() <= 24 && (text.contains("...") || text.contains('\u{2026}'));
     is_word(text) || is_cut || pieces(text).len() > 1
@@ -79,7 +79,7 @@ pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
     hides || covers(shown, secret) || is_word(&format!("<{word}>"))
 }
 
-/// What stands between runs of three signs or more that hide; one piece when there is no such run.
+/// The parts of `text` between runs of three or more mask characters; one part if there is no such run.
 fn pieces(text: &str) -> Vec<&str> {
     const SHORTEST: usize = 3;
     let hides = |c: char| matches!(c, '*' | '\u{2022}' | '\u{25cf}');

@@ -4,10 +4,10 @@ mod contrast;
 mod escapes;
 mod learned;
 pub(crate) mod mask;
-mod sought;
+mod matcher;
 
 pub(crate) use learned::Learned;
-pub(crate) use sought::Ending;
+pub(crate) use matcher::Ending;
 
 use super::plain_text::one_line;
 use crate::declaration::{Attribute, Kind};
@@ -16,8 +16,8 @@ use base64::Engine;
 use base64::prelude::{
     BASE64_STANDARD, BASE64_STANDARD_NO_PAD, BASE64_URL_SAFE, BASE64_URL_SAFE_NO_PAD,
 };
+use matcher::Matcher;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use sought::Sought;
 use std::collections::BTreeSet;
 use std::fmt;
 use tfsdk::Value;
@@ -25,16 +25,16 @@ use tfsdk::value::Walk;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::secret;
 
-/// What stands in for a secret.
+/// The text that replaces a secret.
 pub(crate) const MASK: &str = "(sensitive)";
 
-/// How much more of a text is searched than is shown: markup and white space are left out.
+/// How much more of a text is searched than is shown, since markup and whitespace are dropped.
 pub(crate) const SPACE: usize = 64 << 10;
 
 /// A word of this length in a credential is taken for a key, and not for a name.
 pub(crate) const SHORTEST_KEY: usize = 12;
 
-/// What RFC 3986 leaves as it is.
+/// The characters to percent-encode: all but the unreserved ones of RFC 3986.
 pub(crate) const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
@@ -45,21 +45,20 @@ pub(crate) const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
 #[derive(Clone, Default)]
 pub(crate) struct Secrets {
     texts: BTreeSet<String>,
-    /// Those that come later, too.
+    /// Shared sets that grow later, such as tokens.
     learned: Vec<Learned>,
-    /// What is declared of the objects that the texts are about.
+    /// The declared attributes, by which secrets in responses are recognised.
     attributes: Vec<&'static [Attribute]>,
 }
 
 impl Secrets {
-    /// No secrets yet; those that only a response shows are found by these attributes.
+    /// An empty set that recognises secrets in responses by these attributes.
     pub(crate) fn of(attributes: &'static [Attribute]) -> Self {
         let mut secrets = Self::default();
         secrets.attributes.push(attributes);
         secrets
     }
 
-    /// Further attributes.
     pub(crate) fn add_attributes(&mut self, attributes: &'static [Attribute]) {
         self.attributes.push(attributes);
     }
@@ -78,12 +77,12 @@ impl Secrets {
         })
     }
 
-    /// Makes `secret` unspeakable: as it is, in base 64, and line by line.
+    /// Masks `secret` from now on: as it is, in base64, and line by line.
     pub(crate) fn add(&mut self, secret: &str) {
-        spelled(secret, &mut self.texts);
+        add_spellings(secret, &mut self.texts);
     }
 
-    /// Makes all unspeakable that `learned` will ever have.
+    /// Also masks all present and future secrets of `learned`.
     pub(crate) fn learn(&mut self, learned: &Learned) {
         if !self.learned.iter().any(|known| known.is(learned)) {
             self.learned.push(learned.clone());
@@ -145,13 +144,13 @@ impl Secrets {
         self.mask_all(text, Ending::Whole)
     }
 
-    /// `text` as it may be shown: secrets are masked before anything is left out, and again when
-    /// the words have moved together.
+    /// `text` masked and on one line of at most `limit` characters. It is masked before it is shortened, and again
+    /// after whitespace is collapsed.
     pub(crate) fn shown(&self, text: &str, limit: usize) -> Shown {
         self.shown_until(text, Ending::Whole, limit)
     }
 
-    /// The same for text that may have lost its end.
+    /// Like `shown`, for text that may be truncated.
     pub(crate) fn shown_until(&self, text: &str, ending: Ending, limit: usize) -> Shown {
         let masked = self.mask_start(text, ending, limit.saturating_add(SPACE));
         let line = one_line(&masked, usize::MAX);
@@ -165,7 +164,7 @@ impl Secrets {
         ))
     }
 
-    /// A value as it may be shown.
+    /// `value` masked and shortened, for messages.
     pub(crate) fn shown_value(&self, value: &Value, limit: usize) -> Shown {
         self.shown(&self.masked_value(value).describe(), limit)
     }
@@ -192,12 +191,12 @@ impl Secrets {
     /// The first `most` bytes or so of the masked text. It never ends inside a secret.
     pub(crate) fn mask_start(&self, text: &str, ending: Ending, most: usize) -> String {
         let all = self.all();
-        let sought = Sought::new(&all);
+        let matcher = Matcher::new(&all);
         let mut masked = String::with_capacity(text.len().min(most));
         let mut rest = text;
         let mut before = None;
         while let Some(first) = rest.chars().next().filter(|_| masked.len() < most) {
-            let length = match sought.length_at(rest, before, ending) {
+            let length = match matcher.length_at(rest, before, ending) {
                 Some(length) => {
                     masked.push_str(MASK);
                     length
@@ -215,7 +214,7 @@ impl Secrets {
 }
 
 /// Adds `secret` to `texts`: as it is, in base 64, and line by line.
-fn spelled(secret: &str, texts: &mut BTreeSet<String>) {
+fn add_spellings(secret: &str, texts: &mut BTreeSet<String>) {
     let secret = secret.trim();
     if secret.is_empty() || !texts.insert(secret.to_owned()) {
         return;
@@ -239,8 +238,7 @@ fn spelled(secret: &str, texts: &mut BTreeSet<String>) {
     }
 }
 
-/// Text that has lost its secrets, on one line. Only [`Secrets`] makes it, so what a server says
-/// cannot get into a message in another way.
+/// Masked text on one line. Only [`Secrets`] can construct it, so a server's text cannot reach a message unmasked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Shown(String);
 

@@ -1,12 +1,13 @@
-//! The reasons that an error response has beside its message, recognised by their content and not by their names.
+//! Finds the further reasons that an error response has beside its message, by their content and not by their property
+//! names.
 
 use crate::value::secrets::MASK;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 
-const MOST: usize = 3;
+const MAX_REASONS: usize = 3;
 
-const DEEPEST: usize = 4;
+const MAX_DEPTH: usize = 4;
 
 /// A text of only these words fits any error.
 const VAGUE: &str = "a an bad be been complete completed conflict could entity error errors exception fail failed \
@@ -27,14 +28,14 @@ fn has(list: &str, word: &str) -> bool {
 }
 
 /// The sentences in `body` that `message` lacks. If there are none and the message is vague, its error codes.
-pub(super) fn beside<'a>(message: &str, body: &'a Json) -> Vec<&'a str> {
+pub(super) fn further_reasons<'a>(message: &str, body: &'a Json) -> Vec<&'a str> {
     let mut texts = Vec::new();
     collect(body, 0, &mut texts);
     let mut found: Vec<&str> = Vec::new();
     let mut add = |fits: fn(&str) -> bool| {
         for text in texts.iter().copied().filter(|text| fits(text)) {
             let is_known = message.contains(text) || found.iter().any(|one| one.contains(text));
-            if found.len() < MOST && !is_known && !is_vague(text) {
+            if found.len() < MAX_REASONS && !is_known && !is_vague(text) {
                 found.push(text);
             }
         }
@@ -49,7 +50,7 @@ pub(super) fn beside<'a>(message: &str, body: &'a Json) -> Vec<&'a str> {
 fn collect<'a>(json: &'a Json, depth: usize, texts: &mut Vec<&'a str>) {
     match json {
         Json::String(text) if text != MASK => texts.push(text.trim()),
-        _ if depth == DEEPEST => {}
+        _ if depth == MAX_DEPTH => {}
         Json::Array(all) => all.iter().for_each(|one| collect(one, depth + 1, texts)),
         Json::Object(members) => {
             for (name, member) in members {

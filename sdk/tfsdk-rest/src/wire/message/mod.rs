@@ -18,7 +18,7 @@ const TOTAL_LIMIT: usize = 12_000;
 /// Field errors beyond this number are only counted.
 const MAX_ERRORS: usize = 100;
 
-/// The server's own words; `None` when it has none. Secrets are masked before a part is chosen.
+/// The server's message; `None` if the body has none. Secrets are masked before a part is chosen.
 pub(crate) fn of_server(
     content_type: &str,
     body: &[u8],
@@ -45,7 +45,7 @@ pub(crate) fn of_server(
 }
 
 /// [`of_server`] with the reasons that the response has beside it, for a person to read.
-pub(crate) fn explained(
+pub(crate) fn with_details(
     content_type: &str,
     body: &[u8],
     ending: Ending,
@@ -56,7 +56,7 @@ pub(crate) fn explained(
         Ok(mut json) if in_body(&json).is_some() => {
             mask(&mut json, secrets);
             redaction::mask_by_name(&mut json, secrets);
-            details::beside(said.as_str(), &json).join("; ")
+            details::further_reasons(said.as_str(), &json).join("; ")
         }
         Ok(_) => String::new(),
         Err(_) => {
@@ -88,7 +88,7 @@ fn mask(json: &mut Json, secrets: &Secrets) {
     }
 }
 
-/// Properties that hold a message, the most telling ones first.
+/// Properties that hold a message, the most informative first.
 const MESSAGES: &[&str] = &[
     "message",
     "msg",
@@ -245,7 +245,7 @@ fn place(json: &Json, pointers: &[&str]) -> Option<String> {
     })
 }
 
-/// A page of HTML says little: its title, or its text without tags. Other text: the first line.
+/// The title of an HTML page, or its text without tags; of other text, the first line.
 fn in_text(content_type: &str, text: &str) -> String {
     let start = text.trim_start();
     let is_html = content_type.contains("html")

@@ -64,7 +64,7 @@ fn the_usual_forms_are_understood() {
 fn explained(body: &str) -> String {
     let mut secrets = Secrets::default();
     secrets.add("open sesame");
-    let said = super::explained("", body.as_bytes(), Ending::Whole, &secrets);
+    let said = super::with_details("", body.as_bytes(), Ending::Whole, &secrets);
     said.unwrap().to_string()
 }
 
@@ -221,11 +221,11 @@ mod properties {
                 3 => ("text/html", format!("<html><title>{html}</title>")),
                 _ => ("text/html", format!("<html><p>{html}</p>")),
             };
-            let said = super::super::explained(kind, body.as_bytes(), Ending::Whole, &secrets);
+            let said = super::super::with_details(kind, body.as_bytes(), Ending::Whole, &secrets);
             let said = said.map(|said| said.to_string()).unwrap_or_default();
             prop_assert!(!crate::value::secrets::tests::leaks(&secret, &said), "{said}");
             let half = &body.as_bytes()[..body.len() - after.len().min(body.len())];
-            let said = super::super::explained(kind, half, Ending::Cut, &secrets);
+            let said = super::super::with_details(kind, half, Ending::Cut, &secrets);
             let said = said.map(|said| said.to_string()).unwrap_or_default();
             prop_assert!(!crate::value::secrets::tests::leaks(&secret, &said), "{said}");
         }

@@ -10,8 +10,8 @@ use http::header::{COOKIE, HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The attribute behind a path parameter: the one declared for it, of the same name, or with the
-/// same name in the API.
+/// The attribute that fills a path parameter: the declared one, or else the one with that name in Terraform or in the
+/// API.
 pub(crate) fn parameter_attribute(
     parameter: &str,
     attributes: &'static [Attribute],
@@ -27,7 +27,7 @@ pub(crate) fn parameter_attribute(
     named.or(wired).map(|attribute| attribute.name)
 }
 
-/// The text of a value in a path, query or header: digits, words, JSON for what is nested.
+/// The text of a scalar, as a path, query or header has it; `None` for any other value.
 pub(crate) fn argument(value: &Value) -> Option<String> {
     match value.undynamic() {
         Value::String(text) => Some(text.clone()),
@@ -104,7 +104,7 @@ pub(super) fn headers(
         .iter()
         .map(|(name, text)| format!("{name}={text}"))
         .collect();
-    // What is percent-encoded is always a possible header.
+    // Percent-encoded text is always a valid header value.
     if let Ok(value) = HeaderValue::try_from(cookies.join("; "))
         && !cookies.is_empty()
     {
@@ -113,7 +113,7 @@ pub(super) fn headers(
     Ok(headers)
 }
 
-/// The value of an argument and how it is written; `None` for one that is null or not known.
+/// The value of an argument and its style; `None` if it is null or unknown.
 fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<Style>)>, Failure> {
     let (name, style) = match given {
         Argument::Constant(text) => return Ok(Some((Json::from(*text), None))),

@@ -1,14 +1,12 @@
-//! Request bodies.
+//! Builds the body of a request from the plan. The two main styles are:
 //!
-//! - **Full** (`POST`, `PUT`): the planned value of everything that may be sent, whether it is
-//!   configured, a default, or kept from the state. A server that replaces objects would else
-//!   reset what the plan calls unchanged. What is null or not known yet is left out.
-//! - **Changed** (`PATCH`): attributes whose planned value differs from the prior one. For those
-//!   that were removed an empty array or else null is sent. A changed object is sent whole, except
-//!   as `application/merge-patch+json`, whose rule (and null for arrays, too) is the same at every
-//!   depth. What is sent whole has its planned members, as a full body has. Write-only values are
-//!   sent whenever there are any, because nobody can tell whether they have changed. What the API
-//!   demands of each body (`always`) is sent unchanged.
+//! - **Full** (`POST`, `PUT`): the planned value of every sendable attribute, whether configured, a default, or kept
+//!   from the state. A server that replaces objects would otherwise reset unchanged values. Null and unknown values are
+//!   omitted.
+//! - **Changed** (`PATCH`): the attributes that differ from the prior state, with an empty array or null for removed
+//!   ones. A changed object is sent whole, except in a merge patch (RFC 7396), which has only changes at every depth,
+//!   and null for arrays too. Write-only values, whose changes cannot be detected, and the attributes in `always` are
+//!   always sent.
 
 use super::json_patch::commands;
 use super::wanted::wanted;
@@ -25,25 +23,25 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::has_others;
 
-/// Whether an object is being made or changed.
+/// Whether the request creates or updates an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     Create,
     Update,
 }
 
-/// What a body is made of.
+/// The values from which a body is built.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Content<'a> {
     pub phase: Phase,
     pub config: &'a Value,
     pub plan: &'a Value,
-    /// Null when there is nothing yet.
+    /// Null for a create.
     pub prior: &'a Value,
 }
 
 impl<'a> Content<'a> {
-    /// The `known` values, for a read whose declaration spells out a body.
+    /// The `known` values, for a read that has a declared body.
     fn of_read(operation: &Operation, known: &'a Value) -> Option<Self> {
         matches!(operation.body, Body::Only(_) | Body::Fixed(_)).then_some(Self {
             phase: Phase::Update,
@@ -54,7 +52,7 @@ impl<'a> Content<'a> {
     }
 }
 
-/// What `operation` sends.
+/// The style of the body of `operation`, with the method's default resolved.
 pub(crate) fn kind(operation: &Operation) -> Body {
     match (operation.body, operation.method) {
         (Body::Fixed(text), Method::Patch) if has_others(text) => Body::Changed,
@@ -66,8 +64,8 @@ pub(crate) fn kind(operation: &Operation) -> Body {
     }
 }
 
-/// Whether `operation`, if it is in `then`, returns the attributes in its `always`. They mean nothing else to a
-/// request without a body of attributes.
+/// Whether `operation`, one of a resource's `then` requests, is a further read. Its `always` then lists the attributes
+/// that it returns.
 pub(crate) fn is_further_read(operation: &Operation) -> bool {
     !operation.always.is_empty()
         && (operation.method == Method::Get
@@ -75,7 +73,7 @@ pub(crate) fn is_further_read(operation: &Operation) -> bool {
                 && matches!(kind(operation), Body::Fixed(_) | Body::None))
 }
 
-/// Whether the body of `operation` has the value of `attribute`, when it is to be sent at all.
+/// Whether the body of `operation` can contain `attribute`.
 pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase) -> bool {
     match operation.body {
         Body::Only(names) => names.contains(&attribute.name),
@@ -88,7 +86,10 @@ pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase
 }
 
 /// The attributes that a partial update sends.
-pub(super) fn changing<'a>(attributes: &'a [Attribute], step: Step<'_>) -> Vec<&'a Attribute> {
+pub(super) fn changing<'a>(
+    attributes: &'a [Attribute],
+    step: Transition<'_>,
+) -> Vec<&'a Attribute> {
     let changing = attributes.iter().filter(|attribute| {
         let part = step.of(attribute.name);
         let secret = attribute.write_only && !part.wanted.is_null();
@@ -99,8 +100,8 @@ pub(super) fn changing<'a>(attributes: &'a [Attribute], step: Step<'_>) -> Vec<&
     changing.collect()
 }
 
-/// What a partial body has although it does not change: what the API demands, and what is in one
-/// object with a change, since only patches of RFC 6902 and 7396 take objects apart.
+/// The attributes that a partial body has although they are unchanged: those in `always`, and those that share a nested
+/// JSON object with a changed one. Only JSON Patch and merge patch can change a part of an object.
 pub(crate) fn sent_unchanged(
     operation: &Operation,
     attributes: &[Attribute],
@@ -108,8 +109,8 @@ pub(crate) fn sent_unchanged(
 ) -> Vec<&'static str> {
     let mut names = operation.always.to_vec();
     let is_patch = matches!(
-        Form::of(operation.media_type),
-        Form::MergePatch | Form::JsonPatch
+        Encoding::of(operation.media_type),
+        Encoding::MergePatch | Encoding::JsonPatch
     );
     if is_patch || kind(operation) != Body::Changed {
         return names;
@@ -118,7 +119,7 @@ pub(crate) fn sent_unchanged(
         let place = pointer::in_request(attribute);
         Some(place.strip_prefix('/')?.split_once('/')?.0.to_owned())
     };
-    let step = Step {
+    let step = Transition {
         phase: content.phase,
         wanted: &wanted(attributes, content.config, content.plan),
         prior: content.prior,
@@ -135,17 +136,17 @@ pub(crate) fn sent_unchanged(
     names
 }
 
-/// Whether a member that a body lacks stays, and one that is null goes (RFC 7396).
+/// Whether the body is a merge patch (RFC 7396): an omitted member stays, and a null one is removed.
 pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
-    Form::of(operation.media_type) == Form::MergePatch
+    Encoding::of(operation.media_type) == Encoding::MergePatch
 }
 
 /// Whether the body is the object as JSON, and not a form, a JSON Patch or a single value.
 pub(crate) fn is_json_object(operation: &Operation) -> bool {
     matches!(kind(operation), Body::Full | Body::Changed)
         && matches!(
-            Form::of(operation.media_type),
-            Form::Json | Form::MergePatch
+            Encoding::of(operation.media_type),
+            Encoding::Json | Encoding::MergePatch
         )
         && operation.content.is_none()
 }
@@ -154,14 +155,14 @@ pub(crate) fn is_json_object(operation: &Operation) -> bool {
 pub(crate) fn may_be_merged(operation: &Operation) -> bool {
     kind(operation) == Body::Changed
         && matches!(
-            Form::of(operation.media_type),
-            Form::Json | Form::UrlEncoded
+            Encoding::of(operation.media_type),
+            Encoding::Json | Encoding::UrlEncoded
         )
 }
 
-/// How a body is written.
+/// The encoding of a body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Form {
+enum Encoding {
     Json,
     MergePatch,
     JsonPatch,
@@ -169,15 +170,15 @@ enum Form {
     Multipart,
 }
 
-impl Form {
+impl Encoding {
     fn of(media_type: &str) -> Self {
         let essence = media_type.split(';').next().unwrap_or("").trim();
         match essence.to_ascii_lowercase().as_str() {
-            "application/merge-patch+json" => Form::MergePatch,
-            "application/json-patch+json" => Form::JsonPatch,
-            "application/x-www-form-urlencoded" => Form::UrlEncoded,
-            "multipart/form-data" => Form::Multipart,
-            _ => Form::Json,
+            "application/merge-patch+json" => Encoding::MergePatch,
+            "application/json-patch+json" => Encoding::JsonPatch,
+            "application/x-www-form-urlencoded" => Encoding::UrlEncoded,
+            "multipart/form-data" => Encoding::Multipart,
+            _ => Encoding::Json,
         }
     }
 }
@@ -194,14 +195,14 @@ pub(super) fn build(
     let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) else {
         return Ok(None);
     };
-    let form = Form::of(operation.media_type);
+    let form = Encoding::of(operation.media_type);
     let wanted = wanted(attributes, content.config, content.plan);
     if let (Some(whole), false) = (operation.content, kind(operation) == Body::None) {
         let value = wanted.attribute(whole.attribute()).unwrap_or(&Value::Null);
         let body = whole::bytes(whole, value)?;
         return Ok(Some((body, operation.media_type.to_owned())));
     }
-    let step = Step {
+    let step = Transition {
         phase: content.phase,
         wanted: &wanted,
         prior: content.prior,
@@ -224,7 +225,7 @@ pub(super) fn build(
         Body::Only(names) => stated::only(names, attributes, step, operation.method)?,
         Body::Fixed(text) => stated::filled(text, all, step, operation.method, None)?,
         Body::JsonPatch => commands(attributes, step, "")?,
-        Body::Changed if form == Form::JsonPatch => {
+        Body::Changed if form == Encoding::JsonPatch => {
             let around = pointer::of(operation.wraps);
             let mut commands = commands(attributes, step, &around)?;
             version::put(&mut commands, operation, attributes, content, &around)?;
@@ -235,7 +236,7 @@ pub(super) fn build(
         }
         Body::Changed => {
             let depth = match form {
-                Form::MergePatch => Depth::Every,
+                Encoding::MergePatch => Depth::Every,
                 _ => Depth::Top,
             };
             let mut json = changes(attributes, step, depth)?;
@@ -271,24 +272,24 @@ pub(super) fn build(
         media_type => media_type,
     };
     let (bytes, media_type) = match form {
-        Form::UrlEncoded => (
+        Encoding::UrlEncoded => (
             form::url_encoded(&body, operation.brackets).into(),
             stated.to_owned(),
         ),
-        Form::Multipart => multipart::write(&body, operation.parts)?,
+        Encoding::Multipart => multipart::write(&body, operation.parts)?,
         _ => (body.to_string().into(), stated.to_owned()),
     };
     Ok(Some((bytes, media_type)))
 }
 
-/// An element of a parent: a new one, or what it is `current`ly with what changes.
+/// The JSON of an object that is an element of a parent: a new one, or `current` with the changes applied.
 pub(crate) fn element_body(
     attributes: &[Attribute],
     content: Content<'_>,
     current: Option<&Json>,
 ) -> Result<Json, Failure> {
     let wanted = wanted(attributes, content.config, content.plan);
-    let step = Step {
+    let step = Transition {
         phase: content.phase,
         wanted: &wanted,
         prior: content.prior,
@@ -307,24 +308,24 @@ pub(crate) fn element_body(
     }
 }
 
-/// How far a change is taken apart.
+/// Whether only top-level attributes are compared, or also their members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Depth {
     Top,
     Every,
 }
 
-/// From what to what a value changes.
+/// The wanted and the prior value of an object or attribute.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Step<'a> {
+pub(super) struct Transition<'a> {
     pub phase: Phase,
     pub wanted: &'a Value,
     pub prior: &'a Value,
 }
 
-fn changes(attributes: &[Attribute], step: Step<'_>, depth: Depth) -> Result<Json, Failure> {
-    // What a form had that is no longer the object's goes first: the new one may have it too.
-    let mut json = left(attributes, step);
+fn changes(attributes: &[Attribute], step: Transition<'_>, depth: Depth) -> Result<Json, Failure> {
+    // Clear the former variant first: the new one may have the same properties.
+    let mut json = cleared_variants(attributes, step);
     for (attribute, value) in changed_members(attributes, step, depth)? {
         if let Some(value) = value.or_else(|| cleared::partial(attribute)) {
             encode::put(&mut json, attribute, value);
@@ -333,13 +334,13 @@ fn changes(attributes: &[Attribute], step: Step<'_>, depth: Depth) -> Result<Jso
     Ok(json)
 }
 
-/// Null for all that forms have which are no longer the object's.
-fn left(attributes: &[Attribute], step: Step<'_>) -> Json {
+/// A body with null for each property of the variants that the plan drops.
+fn cleared_variants(attributes: &[Attribute], step: Transition<'_>) -> Json {
     let mut json = Json::object();
     for form in attributes.iter().filter(|attribute| attribute.is_form()) {
         let part = step.of(form.name);
         if part.wanted.is_null() && !part.prior.is_null() {
-            leave(form, step.phase, &mut json);
+            clear_variant(form, step.phase, &mut json);
         }
     }
     json
@@ -348,7 +349,7 @@ fn left(attributes: &[Attribute], step: Step<'_>) -> Json {
 /// The attributes that change, with what is sent for each; `None` for one that was removed.
 pub(super) fn changed_members<'a>(
     attributes: &'a [Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
     depth: Depth,
 ) -> Result<Vec<(&'a Attribute, Option<Json>)>, Failure> {
     let mut members = Vec::new();
@@ -387,8 +388,8 @@ pub(super) fn changed_members<'a>(
     Ok(members)
 }
 
-/// Sends null for all that a form has.
-fn leave(form: &Attribute, phase: Phase, json: &mut Json) {
+/// Adds a clearing value to `json` for each property of the variant `form`.
+fn clear_variant(form: &Attribute, phase: Phase, json: &mut Json) {
     let Kind::Object(members) = form.kind else {
         return;
     };
@@ -401,7 +402,7 @@ fn leave(form: &Attribute, phase: Phase, json: &mut Json) {
 }
 
 /// The merge patch (RFC 7396) that turns the prior value into the wanted one.
-fn merge(kind: &Kind, equality: Equality, step: Step<'_>) -> Result<Json, Failure> {
+fn merge(kind: &Kind, equality: Equality, step: Transition<'_>) -> Result<Json, Failure> {
     match (kind, step.wanted, step.prior) {
         (Kind::Object(attributes), Value::Object(_), Value::Object(_)) => {
             changes(attributes, step, Depth::Every)
@@ -412,7 +413,7 @@ fn merge(kind: &Kind, equality: Equality, step: Step<'_>) -> Result<Json, Failur
             for (key, value) in wanted {
                 let before = prior.get(key).unwrap_or(&Value::Null);
                 if value_changed(element, Equality::Exact, value, before) {
-                    let part = Step {
+                    let part = Transition {
                         wanted: value,
                         prior: before,
                         ..step
@@ -432,10 +433,10 @@ fn merge(kind: &Kind, equality: Equality, step: Step<'_>) -> Result<Json, Failur
     }
 }
 
-impl<'a> Step<'a> {
-    pub(super) fn of(&self, name: &str) -> Step<'a> {
+impl<'a> Transition<'a> {
+    pub(super) fn of(&self, name: &str) -> Transition<'a> {
         const NULL: &Value = &Value::Null;
-        Step {
+        Transition {
             phase: self.phase,
             wanted: self.wanted.attribute(name).unwrap_or(NULL),
             prior: self.prior.attribute(name).unwrap_or(NULL),

@@ -1,15 +1,14 @@
-//! What a body has for an attribute that was removed from the configuration.
+//! Chooses the JSON that a body has for an attribute that was removed from the configuration.
 
-use super::body::Step;
+use super::body::Transition;
 use super::encode;
 use crate::declaration::{Attribute, Clear, Kind, Validator};
 use crate::value::pair;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// What a partial body has for an attribute that was removed; `None` for nothing at all. Hardly any
-/// document lets an array be null, and all let it be empty; unless they say that it must have
-/// elements.
+/// The value in a partial body; `None` omits it. An array is cleared with `[]`, since few documents allow null, unless
+/// it must have elements.
 pub(super) fn partial(attribute: &Attribute) -> Option<Json> {
     let needs_elements = attribute
         .validators
@@ -24,7 +23,7 @@ pub(super) fn partial(attribute: &Attribute) -> Option<Json> {
     }
 }
 
-/// The same for a full body, where leaving it out says enough unless the declaration says otherwise.
+/// The value in a full body, which omits the attribute unless the declaration says otherwise.
 pub(super) fn full(attribute: &Attribute) -> Option<Json> {
     match (attribute.clear, &attribute.kind) {
         (Clear::ByBody | Clear::Omit, _) => None,
@@ -41,8 +40,8 @@ pub(crate) fn is_silent(attribute: &Attribute, wanted: &Value) -> bool {
     wanted.is_null() && attribute.clear == Clear::Omit
 }
 
-/// Adds to the full `object` what its removed attributes are to be sent as, at every depth.
-pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Step<'_>) {
+/// Adds the clearing values of removed attributes to the full body `object`, at every depth.
+pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Transition<'_>) {
     for attribute in attributes {
         let part = step.of(attribute.name);
         if !encode::is_sendable(attribute, step.phase) || part.prior.is_null() {
@@ -60,8 +59,8 @@ pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Step<'
     }
 }
 
-/// The same for the objects in a value that is sent whole.
-pub(super) fn complete_inside(json: &mut Json, kind: &Kind, step: Step<'_>) {
+/// Like [`complete`], for the objects inside a value that is sent whole.
+pub(super) fn complete_inside(json: &mut Json, kind: &Kind, step: Transition<'_>) {
     match (kind, json, step.wanted, step.prior) {
         (_, _, wanted, prior) if wanted == prior => {}
         (Kind::Object(members), json @ Json::Object(_), Value::Object(_), _) => {
@@ -73,7 +72,7 @@ pub(super) fn complete_inside(json: &mut Json, kind: &Kind, step: Step<'_>) {
                     complete_inside(
                         entry,
                         element,
-                        Step {
+                        Transition {
                             wanted,
                             prior,
                             ..step
@@ -93,7 +92,7 @@ pub(super) fn complete_inside(json: &mut Json, kind: &Kind, step: Step<'_>) {
                     complete_inside(
                         json,
                         element,
-                        Step {
+                        Transition {
                             wanted,
                             prior: &prior[at],
                             ..step

@@ -1,7 +1,7 @@
 //! Builds a body from the object that the API returned, with the plan's changes. Properties that Terraform does not
 //! manage are sent back unchanged.
 
-use super::body::Step;
+use super::body::Transition;
 use super::{cleared, encode};
 use crate::declaration::{Attribute, Kind, Wire};
 use crate::failure::Failure;
@@ -9,13 +9,13 @@ use crate::value::{changed, configured, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Brings the changes of `step` into `object`.
+/// Applies the changes of `step` to `object`.
 pub(super) fn merge(
     object: &mut Json,
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
 ) -> Result<(), Failure> {
-    // What a form had that is no longer the object's goes first: the new one may have it too.
+    // Remove the former variant first: the new one may have the same properties.
     for form in attributes.iter().filter(|attribute| attribute.is_form()) {
         if let (Kind::Object(members), true) = (&form.kind, step.of(form.name).wanted.is_null()) {
             for member in members
@@ -26,7 +26,7 @@ pub(super) fn merge(
             }
         }
     }
-    // All go before any is put back: the place of one in responses may be another's in requests.
+    // Remove all before any is put back: one attribute's response property may be another's request property.
     for attribute in attributes
         .iter()
         .filter(|a| encode::is_sendable(a, step.phase))

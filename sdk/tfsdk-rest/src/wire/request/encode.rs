@@ -1,4 +1,4 @@
-//! Terraform's values as the JSON of request bodies.
+//! Encodes Terraform values as the JSON of request bodies.
 
 use super::Phase;
 use crate::declaration::{Attribute, Clear, Kind, Presence, Sent};
@@ -8,7 +8,7 @@ use crate::value::{configured, pointer, projection, untyped};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Whether `attribute` may be sent in a body. What only the API sets never does.
+/// Whether `attribute` may be sent in a body in this phase. Computed attributes never are.
 pub(crate) fn is_sendable(attribute: &Attribute, phase: Phase) -> bool {
     attribute.presence != Presence::Computed
         && match attribute.sent {
@@ -33,7 +33,7 @@ pub(super) fn write_only_inside(kind: &Kind) -> bool {
     kind.has(|one| one.write_only)
 }
 
-/// The members that `wanted` has, at their places in an object.
+/// The JSON object with the sendable attributes of `wanted`.
 pub(super) fn object(
     attributes: &[Attribute],
     wanted: &Value,
@@ -49,7 +49,7 @@ pub(super) fn object(
     Ok(json)
 }
 
-/// Puts the JSON of `attribute` into that of the object that has it.
+/// Inserts `member`, the JSON of `attribute`, into that of its parent object.
 pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
     match member {
         Json::Object(members) if attribute.inline && !attribute.whole => {
@@ -76,7 +76,7 @@ pub(super) fn member(
         return Ok(Some(Json::Null));
     }
     if value.is_null() || value.is_unknown() {
-        // In an update, null would clear what only the API knows.
+        // In an update, null would clear a value that only the API knows.
         let kept = phase == Phase::Update && (value.is_unknown() || attribute.write_only);
         return Ok((attribute.clear == Clear::AlwaysNull && !kept).then_some(Json::Null));
     }

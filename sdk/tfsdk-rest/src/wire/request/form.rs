@@ -4,12 +4,11 @@ use super::path::encode;
 use crate::declaration::Part;
 use tfsdk::value::json::Json;
 
-/// `a=1&b=x%20y`: the members of `json`.
+/// Encodes the members of `json`, as in `a=1&b=x%20y`.
 ///
-/// With `brackets`, members of objects and elements of arrays have names of their own,
-/// `address[city]` and `tags[0]`. Without, an array of plain values repeats its name, and what is
-/// nested otherwise is sent as JSON text, as OpenAPI says for properties without an encoding.
-/// Null and what is empty is an empty text: a form has no other way to say it.
+/// With `brackets`, nested values get names such as `address[city]` and `tags[0]`. Without, an array of scalars repeats
+/// its name, and other nested values are sent as JSON, as OpenAPI specifies. Null and empty collections become the
+/// empty string, since a form cannot express them.
 pub(super) fn url_encoded(json: &Json, brackets: bool) -> String {
     let mut pairs = Vec::new();
     for (name, value) in members(json) {
@@ -22,7 +21,7 @@ pub(super) fn url_encoded(json: &Json, brackets: bool) -> String {
     pairs.join("&")
 }
 
-/// Makes one text of each nested field that `parts` declare as one.
+/// Joins each nested field into one string, where `parts` declare that.
 pub(super) fn flatten(json: &mut Json, parts: &[(&str, Part)]) {
     for (name, part) in parts {
         let Some(field) = json.pointer_mut(&crate::value::pointer::of(name)) else {
@@ -66,7 +65,7 @@ fn add(name: String, value: &Json, brackets: bool, pairs: &mut Vec<(String, Stri
     }
 }
 
-/// What a form shows of a value: its text, or JSON for what is nested.
+/// The text of a form field: a scalar as it is, and a nested value as JSON.
 pub(super) fn text(value: &Json) -> String {
     match value {
         Json::Null => String::new(),

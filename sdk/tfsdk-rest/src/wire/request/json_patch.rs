@@ -1,6 +1,6 @@
 //! Updates as JSON Patch (RFC 6902).
 
-use super::body::{Depth, Step, changed_members};
+use super::body::{Depth, Transition, changed_members};
 use super::{cleared, encode};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
@@ -11,19 +11,19 @@ use tfsdk::value::json::Json;
 /// The JSON Patch that turns the prior object into the planned one. `add` replaces what is there.
 pub(super) fn commands(
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
     around: &str,
 ) -> Result<Json, Failure> {
     let mut commands = Vec::new();
     for form in attributes.iter().filter(|attribute| attribute.is_form()) {
         let part = step.of(form.name);
         if part.wanted.is_null() {
-            take_away(form, part, around, &mut commands);
+            remove_variant(form, part, around, &mut commands);
         }
     }
     for (attribute, value) in changed_members(attributes, step, Depth::Top)? {
         match (attribute.inline, value) {
-            // The members of a form are the object's own.
+            // The members of a variant are properties of the object itself.
             (true, Some(Json::Object(members))) => {
                 for (name, member) in members {
                     let path = format!("{around}{}", pointer::of(&name));
@@ -44,8 +44,8 @@ pub(super) fn commands(
     Ok(Json::Array(commands))
 }
 
-/// Removes what a form had: `remove` fails where there is nothing (RFC 6902).
-fn take_away(form: &Attribute, step: Step<'_>, around: &str, commands: &mut Vec<Json>) {
+/// Removes the properties of the variant `form` that had a value: `remove` fails on a missing one (RFC 6902).
+fn remove_variant(form: &Attribute, step: Transition<'_>, around: &str, commands: &mut Vec<Json>) {
     let Kind::Object(members) = form.kind else {
         return;
     };
@@ -53,7 +53,7 @@ fn take_away(form: &Attribute, step: Step<'_>, around: &str, commands: &mut Vec<
         let part = step.of(member.name);
         let there = !part.prior.is_null() && member.is_shown();
         if member.is_form() {
-            take_away(member, part, around, commands);
+            remove_variant(member, part, around, commands);
         } else if let (true, Value::Map(others)) = (member.inline, part.prior) {
             let paths = others
                 .keys()

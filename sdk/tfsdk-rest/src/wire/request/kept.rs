@@ -1,5 +1,5 @@
-//! The members of an object that a body would erase although Terraform never set them: undocumented ones, those that
-//! the provider cannot read, and arguments that have a value on the server alone.
+//! Finds the properties of an object that a write would erase although Terraform never set them, and adds them to the
+//! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
 use super::{Content, Phase, Request, encode};
 use crate::declaration::{Attribute, Kind, Operation, Presence, Validator};
@@ -15,7 +15,7 @@ use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::{id, secret};
 
-/// A member of the object, as a request has it.
+/// A property to send back, with its pointer and value in the request.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Kept {
     pub pointer: String,
@@ -25,6 +25,7 @@ pub(crate) struct Kept {
     pub reason: Reason,
 }
 
+/// Why a property is sent back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
     /// The body lacks it.
@@ -123,13 +124,14 @@ impl Finder {
                 && one.returned
                 && !one.inline
                 && encode::is_sendable(one, phase)
-                && !has_rivals(one)
+                && !conflicts_with_others(one)
         });
         for attribute in sendable {
             let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
-            // An update has the nested values of the server from the memory, and leaves out zeros on purpose.
+            // In an update, the server's nested values come from the memory (private state), and zeros are omitted on
+            // purpose.
             let has_value = if is_create {
                 !is_empty(stored)
             } else {
@@ -273,7 +275,7 @@ fn has_unknown_variant(attributes: &[Attribute], json: &Json, [plan, _]: [&Value
         && variant::matching(attributes, json).is_empty()
 }
 
-fn has_rivals(attribute: &Attribute) -> bool {
+fn conflicts_with_others(attribute: &Attribute) -> bool {
     let is_exclusive = |rule: &Validator| {
         matches!(
             rule,
@@ -288,7 +290,7 @@ fn changes_variant(attributes: &[Attribute], [plan, prior]: [&Value; 2]) -> bool
     variants.any(|one| member(plan, one.name).is_null() != member(prior, one.name).is_null())
 }
 
-/// Whether the plan removes a nested object, or makes it stand for something else.
+/// Whether the plan removes a nested object, or changes its key or type.
 fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
     let mut keys = members
         .iter()

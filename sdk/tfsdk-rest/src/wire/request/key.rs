@@ -5,8 +5,7 @@ use crate::failure::Failure;
 use http::header::{HeaderName, HeaderValue};
 use ring::rand::{SecureRandom, SystemRandom};
 
-/// The header that has the key of a request, if the API takes one. The key is the same for all
-/// repetitions of the request.
+/// The idempotency key header, if the API takes one. All retries of the request use the same key.
 pub(super) fn header(operation: &Operation) -> Result<Option<(HeaderName, HeaderValue)>, Failure> {
     if operation.idempotency_key.is_empty() {
         return Ok(None);

@@ -1,14 +1,14 @@
 //! Update masks: the names of the properties that an update changes.
 
 use super::Content;
-use super::body::{self, Step};
+use super::body::{self, Transition};
 use super::styled::{self, Pairs};
 use super::wanted::wanted;
 use crate::declaration::{Attribute, Mask, Operation, Style};
 use crate::value::pointer;
 use tfsdk::value::json::Json;
 
-/// The parameters of the query that are the mask.
+/// The query parameters of the mask.
 pub(super) fn query(
     operation: &Operation,
     attributes: &[Attribute],
@@ -23,7 +23,7 @@ pub(super) fn query(
         return Vec::new();
     };
     let wanted = wanted(attributes, content.config, content.plan);
-    let step = Step {
+    let step = Transition {
         phase: content.phase,
         wanted: &wanted,
         prior: content.prior,
@@ -37,7 +37,7 @@ pub(super) fn put(
     body: &mut Json,
     operation: &Operation,
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
 ) {
     if let Some(Mask::Body(property)) = operation.mask {
         let names = names(attributes, step).join(",");
@@ -45,8 +45,8 @@ pub(super) fn put(
     }
 }
 
-/// `name` and `owner.email`: the properties that change, from the object on.
-fn names(attributes: &[Attribute], step: Step<'_>) -> Vec<String> {
+/// The dotted paths of the changed properties, such as `name` and `owner.email`.
+fn names(attributes: &[Attribute], step: Transition<'_>) -> Vec<String> {
     let mut names = Vec::new();
     for attribute in body::changing(attributes, step) {
         let place = pointer::in_request(attribute);

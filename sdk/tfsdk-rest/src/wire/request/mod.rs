@@ -55,32 +55,32 @@ pub(crate) struct Request {
     pub body: Option<Bytes>,
     /// Of the body.
     pub media_type: HeaderValue,
-    /// The provider's attribute that says where it goes; empty for `endpoint`.
+    /// The provider argument with the server's URL; empty for `endpoint`.
     pub server: &'static str,
     /// Whether it is sent without credentials.
     pub anonymous: bool,
     /// What the path starts from.
     pub from: From,
-    /// Other ways to authenticate than for most requests; empty for those.
+    /// The operation's own security requirement; empty for the default one.
     pub signing: Signing,
-    /// Responses that say that the object does not exist.
+    /// The responses that mean that the object does not exist.
     pub gone: &'static [Gone],
-    /// Whether it may arrive twice.
+    /// Whether it is safe to retry.
     pub repeatable: bool,
     /// The members of its response whose names are values.
     pub keyed: Keyed,
 }
 
-/// What the path of a request starts from.
+/// The base of a request's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum From {
-    /// The address of the API.
+    /// The endpoint, with its base path.
     Endpoint,
-    /// Its host alone: the path is one that a response gave.
+    /// The endpoint's host alone, for a link in a response.
     Host,
 }
 
-/// What the parts of a request are taken from.
+/// The declarations and values from which a request is built.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Source<'a> {
     pub attributes: &'static [Attribute],
@@ -90,7 +90,7 @@ pub(crate) struct Source<'a> {
 }
 
 impl Request {
-    /// The request for `operation`. `content` is what a body is made of.
+    /// Builds the request for `operation`. `content` has the values for its body.
     pub(crate) fn build(
         operation: &'static Operation,
         source: Source<'_>,
@@ -99,7 +99,7 @@ impl Request {
         Self::build_onto(operation, source, content, None)
     }
 
-    /// The same for an object that the API has as `current`.
+    /// Like `build`, with a body on top of `current`, the object as the API returns it.
     pub(crate) fn build_onto(
         operation: &'static Operation,
         source: Source<'_>,
@@ -171,7 +171,7 @@ impl Request {
         }
     }
 
-    /// Puts `value` in the query, in the place of what has that name.
+    /// Sets a query parameter, replacing an existing value.
     pub(crate) fn set_query(&mut self, name: &str, value: &str) {
         let pair = (path::encode(name), path::encode(value));
         let known = self.query.iter_mut().find(|(known, _)| *known == pair.0);
@@ -193,7 +193,7 @@ impl Request {
         self.body = Some(body.to_string().into());
     }
 
-    /// The provider's attribute that says where it goes.
+    /// The provider argument with this request's base URL, for messages.
     pub(crate) fn address(&self) -> &'static str {
         match self.server {
             "" => "endpoint",

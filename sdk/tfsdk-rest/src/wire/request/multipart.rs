@@ -1,4 +1,4 @@
-//! Request bodies of several parts (RFC 7578): texts, JSON, and files.
+//! Builds `multipart/form-data` bodies (RFC 7578) of text, JSON and files.
 
 use super::form::{members, text};
 use super::whole;
@@ -65,7 +65,7 @@ fn part(name: &str, value: &Json, declared: Option<Part>) -> Result<Vec<u8>, Fai
     Ok([head.into_bytes(), content].concat())
 }
 
-/// A text that no part has, the same for the same parts.
+/// A boundary that occurs in no part. It is deterministic.
 fn boundary(parts: &[Vec<u8>]) -> String {
     let mut number = 0_usize;
     loop {

@@ -21,10 +21,10 @@ pub(super) fn split<'a>(attributes: &[Attribute], path: &'a str) -> Option<(&'a 
     }
 }
 
-/// What `steps` select in the `value` of `attribute`; `None` where something on the way is null or not known.
+/// The JSON that `steps` select in the `value` of `attribute`; `None` if a value on the way is null or unknown.
 ///
 /// # Errors
-/// If the value lacks an element or a key: a request without it could address another object, or none.
+/// The value lacks an element or a key: a request without it could address another object, or none.
 pub(super) fn select(
     attribute: &Attribute,
     value: &Value,

@@ -37,7 +37,7 @@ pub(crate) fn expand(
                 && template.trim_start_matches('/') == segment
                 && is_link(&text)
                 && text.ends_with('/');
-            Ok(below(&path, &text, is_catch_all).unwrap_or(text))
+            Ok(strip_repeated_prefix(&path, &text, is_catch_all).unwrap_or(text))
         })?;
         path.push('/');
         path.push_str(&expanded);
@@ -56,7 +56,7 @@ pub(crate) fn is_link(text: &str) -> bool {
 }
 
 /// For an id that is the object's whole path or URL, the part after `prefix`. Its host is never used.
-fn below(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
+fn strip_repeated_prefix(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
     let url = id.strip_prefix("https://").or(id.strip_prefix("http://"));
     let path = match url {
         Some(url) => url[url.find('/')?..].split(['?', '#']).next()?,
@@ -104,7 +104,7 @@ fn expand_segment(
         }
         expanded.push_str(&match name == parameter {
             true => encode(&text),
-            false => several(name, &text)?,
+            false => encode_segments(name, &text)?,
         });
         rest = after;
     }
@@ -123,8 +123,8 @@ fn name(parameter: &str) -> &str {
     parameter.strip_suffix('+').unwrap_or(parameter)
 }
 
-/// A value that is several segments.
-fn several(name: &str, text: &str) -> Result<String, Failure> {
+/// Encodes a value that may span several segments.
+fn encode_segments(name: &str, text: &str) -> Result<String, Failure> {
     let segments: Vec<&str> = text.trim_matches('/').split('/').collect();
     if segments
         .iter()

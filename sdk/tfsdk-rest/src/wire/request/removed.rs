@@ -1,4 +1,5 @@
-//! Keys removed from a map or from free-form JSON, which a server that merges needs as nulls.
+//! Adds an explicit null for each key that was removed from a map or from free-form JSON. A server that merges updates
+//! would otherwise keep the key.
 
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind};
@@ -54,7 +55,7 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
     }
 }
 
-/// Returns whether any was added.
+/// Adds null to `planned` for each key that only `prior` and `stored` have. Returns whether there was any.
 pub(super) fn add_nulls(planned: &mut Json, prior: &Json, stored: &Json) -> bool {
     let (Json::Object(planned), Json::Object(prior)) = (planned, prior) else {
         return false;

@@ -1,4 +1,4 @@
-//! Whether a request had the value of an attribute.
+//! Determines which attributes the body of a request contains, for the comparison after a write.
 
 use super::Content;
 use super::body::{carries, kind, sent_unchanged};
@@ -8,7 +8,7 @@ use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::value::{changed, declared, member};
 use tfsdk::{AttributePath, Step};
 
-/// A request for an object, or none.
+/// The inputs of a request's body. `operation` is `None` if no request is sent.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Sending<'a> {
     pub operation: Option<&'static Operation>,
@@ -23,7 +23,8 @@ impl Sending<'_> {
             return false;
         };
         declared(self.attributes, name).is_some_and(|attribute| {
-            self.names().contains(&attribute.name) && self.goes(&attribute.kind, inside)
+            self.names().contains(&attribute.name)
+                && self.is_sendable_along(&attribute.kind, inside)
         })
     }
 
@@ -56,18 +57,19 @@ impl Sending<'_> {
             .is_some_and(|operation| carries(operation, attribute, self.content.phase))
     }
 
-    /// Whether everything on the way into a value may be sent.
-    fn goes(&self, kind: &Kind, steps: &[Step]) -> bool {
+    /// Whether every attribute along `steps` may be sent.
+    fn is_sendable_along(&self, kind: &Kind, steps: &[Step]) -> bool {
         let Some((step, rest)) = steps.split_first() else {
             return true;
         };
         match (kind, step) {
             (Kind::Object(attributes), Step::Attribute(name)) => declared(attributes, name)
                 .is_some_and(|attribute| {
-                    is_sendable(attribute, self.content.phase) && self.goes(&attribute.kind, rest)
+                    is_sendable(attribute, self.content.phase)
+                        && self.is_sendable_along(&attribute.kind, rest)
                 }),
             (Kind::List(element) | Kind::Set(element) | Kind::Map(element), _) => {
-                self.goes(element, rest)
+                self.is_sendable_along(element, rest)
             }
             _ => true,
         }

@@ -1,6 +1,7 @@
-//! Bodies that the declaration spells out: a list of attributes, or fixed JSON.
+//! Builds the bodies that a declaration spells out: a list of attributes ([`Body::Only`]), or a JSON template with
+//! placeholders ([`Body::Fixed`]).
 
-use super::body::Step;
+use super::body::Transition;
 use super::{cleared, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
 use crate::failure::Failure;
@@ -11,11 +12,11 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
-/// The attributes `names`, whichever bodies have them otherwise.
+/// A body of exactly the attributes `names`.
 pub(super) fn only(
     names: &[&str],
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
     method: Method,
 ) -> Result<Json, Failure> {
     let mut json = Json::object();
@@ -33,8 +34,8 @@ pub(super) fn only(
     Ok(json)
 }
 
-/// What is sent for an attribute without a value, if it had one.
-fn removed(attribute: &Attribute, part: Step<'_>, method: Method) -> Option<Json> {
+/// The clearing value of an attribute that had a value and now has none.
+fn removed(attribute: &Attribute, part: Transition<'_>, method: Method) -> Option<Json> {
     if !changed(attribute, part.wanted, part.prior) {
         return None;
     }
@@ -49,7 +50,7 @@ pub(super) fn complete(
     json: &mut Json,
     names: &[&str],
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
 ) -> Result<(), Failure> {
     for attribute in attributes.iter().filter(|a| names.contains(&a.name)) {
         let part = step.of(attribute.name);
@@ -86,7 +87,7 @@ pub(super) fn others(text: &str, attributes: &[Attribute]) -> Vec<Attribute> {
 pub(super) fn filled(
     text: &str,
     attributes: &[Attribute],
-    step: Step<'_>,
+    step: Transition<'_>,
     method: Method,
     others: Option<&Json>,
 ) -> Result<Json, Failure> {
@@ -105,10 +106,10 @@ pub(super) fn filled(
     Ok(values.fill(json)?.unwrap_or(Json::Null))
 }
 
-/// What fills a template.
+/// The values that fill a template.
 struct Values<'a> {
     attributes: &'a [Attribute],
-    step: Step<'a>,
+    step: Transition<'a>,
     method: Method,
     others: Option<&'a Json>,
 }
@@ -183,8 +184,8 @@ impl Values<'_> {
     }
 }
 
-/// What is not shown has but one value, which no plan has.
-fn to_send<'a>(attribute: &Attribute, part: Step<'a>) -> Cow<'a, Value> {
+/// The value to send. A constant is in no plan, so it comes from the declaration.
+fn to_send<'a>(attribute: &Attribute, part: Transition<'a>) -> Cow<'a, Value> {
     match attribute.is_shown() {
         true => Cow::Borrowed(known(part)),
         false => configured(attribute, part.wanted),
@@ -192,7 +193,7 @@ fn to_send<'a>(attribute: &Attribute, part: Step<'a>) -> Cow<'a, Value> {
 }
 
 /// The value to send. One that the API will recompute is still the prior one.
-fn known<'a>(part: Step<'a>) -> &'a Value {
+fn known<'a>(part: Transition<'a>) -> &'a Value {
     match part.wanted.is_unknown() {
         true => part.prior,
         false => part.wanted,
@@ -203,8 +204,8 @@ fn known<'a>(part: Step<'a>) -> &'a Value {
 fn named<'a>(
     address: &str,
     attributes: &'a [Attribute],
-    step: Step<'a>,
-) -> Option<(&'a Attribute, Step<'a>)> {
+    step: Transition<'a>,
+) -> Option<(&'a Attribute, Transition<'a>)> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let attribute = attributes.iter().find(|one| one.name == name)?;
     let part = step.of(name);
@@ -213,7 +214,7 @@ fn named<'a>(
         (_, Kind::Object(members)) => named(
             rest,
             members,
-            Step {
+            Transition {
                 wanted: known(part),
                 ..part
             },
@@ -222,7 +223,7 @@ fn named<'a>(
     }
 }
 
-/// The set for whose element `{name.added}` or `{name.removed}` stands.
+/// The set that a placeholder `{name.added}` or `{name.removed}` refers to.
 fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> {
     let (name, edit) = text.strip_prefix('{')?.split_once('.')?;
     let set = attributes.iter().find(|attribute| attribute.name == name);

@@ -5,8 +5,8 @@ use crate::declaration::Style;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use tfsdk::value::json::Json;
 
-/// What would end a value of a query, or mean something else in it, although reserved characters
-/// are allowed.
+/// The characters that are encoded even with `allowReserved`, because they would end a query value or change its
+/// meaning.
 const ENDS_A_VALUE: &AsciiSet = &CONTROLS
     .add(b' ')
     .add(b'"')
@@ -27,7 +27,7 @@ const ENDS_A_VALUE: &AsciiSet = &CONTROLS
 /// Pairs of name and value, both percent-encoded.
 pub(super) type Pairs = Vec<(String, String)>;
 
-/// A query parameter. Null and what has no elements is left out.
+/// The pairs of a query parameter. Null and empty collections are omitted.
 pub(super) fn query(name: &str, json: &Json, style: Option<Style>) -> Pairs {
     let encoded = |text: &str| match style {
         Some(Style::Reserved) => utf8_percent_encode(text, ENDS_A_VALUE).to_string(),
@@ -54,7 +54,7 @@ pub(super) fn query(name: &str, json: &Json, style: Option<Style>) -> Pairs {
     vec![(encoded(name), texts.join(separator))]
 }
 
-/// The value of a header, not encoded; `None` for null and what has no elements.
+/// The value of a header, not encoded; `None` for null and empty collections.
 pub(super) fn header(json: &Json, style: Option<Style>) -> Option<String> {
     let texts = match (style, json) {
         (Some(Style::Json), json) => vec![json.to_string()],
@@ -132,7 +132,7 @@ fn flat(json: &Json) -> Vec<String> {
     }
 }
 
-/// The text of a single value; JSON for what is nested where no style reaches.
+/// The text of a scalar, or JSON for a value that is nested deeper than any style covers.
 fn text(json: &Json) -> String {
     json.scalar_text().unwrap_or_else(|| json.to_string())
 }

@@ -7,8 +7,8 @@ use crate::failure::Failure;
 use crate::value::{look_up, pointer};
 use tfsdk::value::json::Json;
 
-/// Puts the version into a body that changes an object; into a JSON Patch, whose paths start with
-/// `around`, as a test (RFC 6902, 4.6). What has none in the state sends none.
+/// Puts the prior version into the body of an update, if the state has one. A JSON Patch, whose paths start with
+/// `around`, gets it as a `test` (RFC 6902, 4.6).
 pub(super) fn put(
     json: &mut Json,
     operation: &Operation,
@@ -42,7 +42,7 @@ pub(super) fn put(
     Ok(())
 }
 
-/// The attribute `name`, which may lead into objects, and its place in the JSON.
+/// The attribute at the dotted address `name`, and its pointer in the request.
 fn placed<'a>(attributes: &'a [Attribute], name: &str) -> Option<(&'a Attribute, String)> {
     let (first, rest) = match name.split_once('.') {
         Some((first, rest)) => (first, Some(rest)),

@@ -6,10 +6,8 @@ use crate::value::configured;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
-/// The planned object, with write-only values, which plans never have, from the configuration.
-///
-/// The plan has what is configured, its defaults, and what an attribute that the configuration
-/// leaves out keeps from the state. What is still to be decided is unknown.
+/// The planned object with the write-only values, which plans never have, from the configuration. Values that the API
+/// is still to decide stay unknown.
 pub(crate) fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
     Value::object(attributes.iter().map(|attribute| {
         let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);

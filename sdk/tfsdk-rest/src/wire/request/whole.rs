@@ -15,7 +15,7 @@ const LENIENT: GeneralPurpose = GeneralPurpose::new(
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
-/// The body that `value` is; none at all for null.
+/// The body for `value`; empty for null.
 pub(super) fn bytes(whole: Whole, value: &Value) -> Result<Bytes, Failure> {
     let text = value.as_str().unwrap_or_default();
     match whole {
@@ -24,7 +24,7 @@ pub(super) fn bytes(whole: Whole, value: &Value) -> Result<Bytes, Failure> {
     }
 }
 
-/// The bytes that `text`, the value of `name`, has in base 64.
+/// Decodes `text`, the base64 value of `name`.
 pub(super) fn decoded(name: &str, text: &str) -> Result<Vec<u8>, Failure> {
     let text: String = text.split_ascii_whitespace().collect();
     LENIENT.decode(text).map_err(|_| {
@@ -35,10 +35,10 @@ pub(super) fn decoded(name: &str, text: &str) -> Result<Vec<u8>, Failure> {
     })
 }
 
-/// The text that stands for the body of a response.
+/// The attribute value for a raw response body.
 ///
 /// # Errors
-/// Says what is there instead of text.
+/// The body should be text, but is not UTF-8.
 pub(crate) fn text(whole: Whole, body: &[u8]) -> Result<String, &'static str> {
     match whole {
         Whole::Text(_) => match std::str::from_utf8(body) {

@@ -1,17 +1,18 @@
-//! What an object that can still be read shows of its deletion.
+//! Recognises the progress of a deletion in an object that can still be read, by properties such as `status: deleting`.
 
 use super::gone::{deletion_mark, is_unset};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 use tfsdk_conventions::status::{State, of_object};
 
-/// Each variant has the status, or the name of the flag.
+/// The progress of a deletion. A string is the status value, or the name of the flag.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Deletion {
     Running(String),
     Failed(String),
     /// The object is kept as deleted, or for a grace period that may be days.
     Recorded,
+    /// The object shows no sign of a deletion.
     Unmarked,
 }
 

@@ -25,7 +25,7 @@ pub(crate) fn is_empty_for_null(known: &[Gone], response: &Response) -> bool {
     response.body.is_empty() && response.cut_off.is_none() && known.iter().any(expects_null)
 }
 
-/// Whether `response` to a read has what the `body` of an entry of `gone` asks for.
+/// Whether the `response` to a read matches `wanted`, the `body` of an entry of `gone`.
 pub(crate) fn read_has(wanted: &str, response: &Response) -> bool {
     let omits = || match [wanted.as_bytes(), &response.body].map(Json::parse_bytes) {
         [Ok(wanted), Ok(json)] => !super::reports_error(&json) && has_or_omits(&json, &wanted),
@@ -34,14 +34,14 @@ pub(crate) fn read_has(wanted: &str, response: &Response) -> bool {
     wanted.is_empty() || body_has(wanted, response) || response.is_success() && omits()
 }
 
-/// Whether a successful response to `read` can show that there is no object, by what it lacks.
+/// Whether a successful response to `read` can mean that there is no object.
 pub(crate) fn may_lack_object(read: &Operation) -> bool {
     read.unwraps.split('/').skip(1).any(selects)
         || read.gone.iter().any(|gone| gone.status / 100 == 2)
 }
 
-/// Whether it does: the list or map that would hold the object lacks it or is omitted, or a property is omitted that
-/// `gone` expects to be null. The response to a write may lack anything.
+/// Whether this successful response means that there is no object: its list or map lacks the object or is omitted, or
+/// it omits a property that `gone` expects to be null. Not for writes, whose responses may lack anything.
 pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
     let is_omitted = |gone: &Gone| {
         gone.status == status
@@ -126,8 +126,8 @@ fn mentions(json: &Json, part: &str) -> bool {
     }
 }
 
-/// Whether `json` has all that `wanted` has. Only an empty object has what an empty one has:
-/// anything would.
+/// Whether `json` contains everything in `wanted`. An empty `wanted` object matches only an empty one, or it would
+/// match anything.
 fn has(json: &Json, wanted: &Json) -> bool {
     match (json, wanted) {
         (Json::Object(json), Json::Object(wanted)) if wanted.is_empty() => json.is_empty(),

@@ -23,12 +23,12 @@ use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::envelope::is_generic;
 
-/// An object of a response. Attributes that do not fit are null and listed.
+/// An object decoded from a response. Values of the wrong type are null, and listed in `misfits`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Decoded {
     pub value: Value,
     pub misfits: Vec<Misfit>,
-    /// Attributes of the read schema that the response does not have at all.
+    /// The attributes that responses should have, and that this one omits.
     pub lacks: Vec<&'static str>,
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn reports_error(json: &Json) -> bool {
 }
 
 /// Whether `body` has an error and none of the attributes that were `decoded` from it.
-pub(crate) fn is_disguised(attributes: &[Attribute], decoded: &Decoded, body: &[u8]) -> bool {
+pub(crate) fn is_error_body(attributes: &[Attribute], decoded: &Decoded, body: &[u8]) -> bool {
     let mut named = attributes
         .iter()
         .filter(|one| one.returned && !one.write_only && one.is_shown() && !one.inline);
@@ -159,7 +159,7 @@ pub(crate) fn undocumented_envelope<'a>(
     (is_clear && arguments > 0).then_some((name, object))
 }
 
-/// Whether an object is not one that a lookup or a list is about: deleted, or of another variant.
+/// Whether a lookup or a list must skip the object, because it is soft-deleted or of another variant.
 pub(crate) fn is_excluded(
     attributes: &[Attribute],
     deleted: Option<&crate::declaration::SoftDelete>,
@@ -177,7 +177,7 @@ fn differs(constant: &Attribute, json: &Json) -> bool {
     found.is_some_and(|found| !found.is_null()) && !variant::has_value(constant, json)
 }
 
-/// The values of all `attributes` in `json`, which stands at the pointer `base` of the body.
+/// Decodes `attributes` from `json`, which is at the pointer `base` of the body.
 pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) -> Decoded {
     let mut misfits = Vec::new();
     let root = AttributePath::root();

@@ -1,4 +1,4 @@
-//! Finds authenticates a response that a list has more pages.
+//! Finds the signs in a response that a list has more pages: links, cursors, flags and totals, under their usual names.
 
 use super::Response;
 use crate::declaration::Paging;
@@ -90,7 +90,7 @@ const PAGE_COUNT_HEADERS: &[&str] = &[
     "x-pagination-page-count",
 ];
 
-/// Objects in which they stand.
+/// Objects that hold these properties.
 const HOLDERS: &[&str] = &[
     "meta",
     "metadata",
@@ -106,7 +106,7 @@ const HOLDERS: &[&str] = &[
     "cursors",
 ];
 
-/// How deep holders are in holders.
+/// How deep holders may be nested.
 const DEPTH: usize = 3;
 
 /// The pagination metadata of one response, whether the document describes it or not.
@@ -139,7 +139,7 @@ impl Metadata {
                 .and_then(is_true)
                 .or_else(|| Some(find(json, MORE, &is_true, DEPTH)?.1)),
             has_next: link(response)
-                .or_else(|| property(json, POINTERS, leads_on))
+                .or_else(|| property(json, POINTERS, points_to_page))
                 .is_some(),
             total: declared(total)
                 .and_then(number)
@@ -151,8 +151,7 @@ impl Metadata {
     }
 }
 
-/// What in a response of which `read` elements were read says that there are more, in words; `None`
-/// when nothing does.
+/// Describes a sign that the list has more than the `read` elements; `None` if the response has none.
 pub(crate) fn sign_of_more(response: &Response, json: &Json, read: usize) -> Option<String> {
     if link(response).is_some() {
         return Some("a Link header for the next page".to_owned());
@@ -163,7 +162,7 @@ pub(crate) fn sign_of_more(response: &Response, json: &Json, read: usize) -> Opt
             "an X-Total-Count header that exceeds the number of objects returned".to_owned(),
         );
     }
-    property(json, POINTERS, leads_on)
+    property(json, POINTERS, points_to_page)
         .or_else(|| property(json, MORE, |flag| is_true(flag) == Some(true)))
         .or_else(|| property(json, TOTALS, |total| number(total) > Some(read as u64)))
         .map(|path| format!("`{path}`"))
@@ -193,7 +192,7 @@ fn find<T>(
     })
 }
 
-fn leads_on(json: &Json) -> bool {
+fn points_to_page(json: &Json) -> bool {
     match json {
         Json::String(text) => !text.is_empty(),
         Json::Number(_) => number(json) > Some(0),
@@ -203,7 +202,7 @@ fn leads_on(json: &Json) -> bool {
     }
 }
 
-/// The address that a `Link` header with the relation `next` has.
+/// The URL of the `Link` header with the relation `next`.
 pub(super) fn link(response: &Response) -> Option<String> {
     response.links.iter().find_map(|header| link_in(header))
 }
@@ -213,7 +212,7 @@ fn link_in(header: &str) -> Option<String> {
     let mut rest = header;
     loop {
         let (target, after) = rest.split_once('<')?.1.split_once('>')?;
-        // Parameters go on to the next comma that is in no quotes.
+        // The parameters extend to the next comma outside quotes.
         let mut quoted = false;
         let end = after.find(|c: char| {
             quoted ^= c == '"';
@@ -239,13 +238,13 @@ fn link_in(header: &str) -> Option<String> {
     }
 }
 
-/// The address of the next page at a place for it: text, or a link object.
+/// The URL in a string or a link object.
 pub(super) fn next_address(json: &Json) -> Option<String> {
     let text = json.as_str().or_else(|| json.get("href")?.as_str())?;
     (!text.trim().is_empty()).then(|| text.trim().to_owned())
 }
 
-/// An address of a next page where responses usually have one.
+/// The URL of the next page in one of the usual properties.
 pub(super) fn address_in(json: &Json) -> Option<String> {
     let is_address = |text: &String| {
         ["/", "?", "https://", "http://"]
@@ -263,7 +262,7 @@ pub(super) fn address_in(json: &Json) -> Option<String> {
     )
 }
 
-/// What says whether something is so: a truth value, or its name.
+/// Parses a boolean, or the string `true` or `false`.
 pub(super) fn is_true(json: &Json) -> Option<bool> {
     match json {
         Json::Bool(value) => Some(*value),
@@ -276,7 +275,7 @@ pub(super) fn is_true(json: &Json) -> Option<bool> {
     }
 }
 
-/// A count.
+/// Parses a count.
 pub(super) fn number(json: &Json) -> Option<u64> {
     json.scalar_text()?.parse().ok()
 }

@@ -6,7 +6,6 @@ use http::HeaderMap;
 use http::header::{self, AsHeaderName};
 use std::time::Duration;
 
-/// A response of whatever status.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Response {
     pub status: u16,
@@ -14,16 +13,16 @@ pub(crate) struct Response {
     pub location: Option<String>,
     pub retry_after: Option<String>,
     pub links: Vec<String>,
-    /// All of them.
+    /// All headers.
     pub headers: HeaderMap,
     pub body: Vec<u8>,
-    /// How many elements a list has elsewhere, too.
+    /// The `X-Total-Count` header.
     pub total: Option<String>,
-    /// Why the body ended before its end. Then that of an accepted change is empty.
+    /// Why the body is truncated. The truncated body of a successful write is dropped.
     pub cut_off: Option<Shown>,
-    /// Whether an earlier attempt of the same request may have been carried out.
+    /// Whether an earlier attempt of the same request may have been applied.
     pub doubtful: bool,
-    /// Why the request was not sent again although the server says when to, in a sentence.
+    /// A sentence on why the request was not retried although the server named a time.
     pub late: Option<String>,
 }
 
@@ -70,7 +69,7 @@ impl Response {
         text(&self.headers, name)
     }
 
-    /// When the server wants to be asked again.
+    /// The pause that `Retry-After` asks for.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
         rate_limit::retry_after(
             self.retry_after.as_deref()?,
@@ -100,14 +99,14 @@ impl Response {
         }
     }
 
-    /// What the server itself says about an error response.
+    /// The server's message in an error response.
     pub(crate) fn message(&self, secrets: &Secrets) -> Option<Shown> {
         crate::wire::message::of_server(&self.content_type, &self.body, self.ending(), secrets)
     }
 
-    /// The message with the reasons beside it. Errors show this, and the message alone decides what a response means.
+    /// The message with its details. Errors show this, but only the message decides what a response means.
     pub(crate) fn explanation(&self, secrets: &Secrets) -> Option<Shown> {
-        crate::wire::message::explained(&self.content_type, &self.body, self.ending(), secrets)
+        crate::wire::message::with_details(&self.content_type, &self.body, self.ending(), secrets)
     }
 
     fn ending(&self) -> Ending {
@@ -117,7 +116,7 @@ impl Response {
         }
     }
 
-    /// Whether a write may have happened although it was refused: the server failed on the way.
+    /// Whether a write may have been applied despite this error status.
     pub(crate) fn may_have_happened(&self) -> bool {
         let turned_away = self.status == 503 && self.retry_after.is_some();
         self.status >= 500 && self.status != 501 && !turned_away

@@ -8,12 +8,13 @@ use percent_encoding::utf8_percent_encode;
 use std::time::Duration;
 use tfsdk::value::json::Json;
 
-/// What is known when a token is asked for.
+/// The configured values for a token request. Depending on the flow, `first` and `second` are a client id and secret, a
+/// username and password, or a refresh token.
 #[derive(Clone, Copy)]
-pub(super) struct Known<'a> {
+pub(super) struct Inputs<'a> {
     pub first: &'a str,
     pub second: &'a str,
-    /// The client's id and secret, where they stand beside a user or a refresh token.
+    /// The client's id and secret, if they are sent in addition to a username or a refresh token.
     pub client: Option<(&'a str, &'a str)>,
     /// The refresh token of an earlier response.
     pub refresh: Option<&'a str>,
@@ -31,35 +32,35 @@ pub(super) struct TokenRequest {
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct TokenResponse {
     pub token: String,
-    pub lasts: Option<Duration>,
+    pub lifetime: Option<Duration>,
     pub refresh: Option<String>,
 }
 
-/// The request that asks for a token.
-pub(super) fn request(grant: &Grant, known: Known<'_>) -> TokenRequest {
+/// Builds the token request of `grant`.
+pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     if grant.flow == Flow::Login {
-        return login(grant, known);
+        return login(grant, inputs);
     }
     let mut members: Vec<(&str, &str)> = Vec::new();
-    let mut client = known.client;
-    match (grant.flow, known.refresh) {
+    let mut client = inputs.client;
+    match (grant.flow, inputs.refresh) {
         (_, Some(refresh)) => {
             members.extend([("grant_type", "refresh_token"), ("refresh_token", refresh)]);
         }
         (Flow::RefreshToken, None) => {
             members.extend([
                 ("grant_type", "refresh_token"),
-                ("refresh_token", known.first),
+                ("refresh_token", inputs.first),
             ]);
         }
         (Flow::Password, None) => members.extend([
             ("grant_type", "password"),
-            ("username", known.first),
-            ("password", known.second),
+            ("username", inputs.first),
+            ("password", inputs.second),
         ]),
         _ => {
             members.push(("grant_type", "client_credentials"));
-            client = client.or(Some((known.first, known.second)));
+            client = client.or(Some((inputs.first, inputs.second)));
         }
     }
     let scopes = grant.scopes.join(" ");
@@ -69,7 +70,7 @@ pub(super) fn request(grant: &Grant, known: Known<'_>) -> TokenRequest {
     members.extend(grant.fields);
     let mut authorization = None;
     match client {
-        // A client without a secret only says who it is.
+        // A public client sends only its id.
         Some((id, "")) => members.push(("client_id", id)),
         Some((id, secret)) if grant.client_in_body => {
             members.extend([("client_id", id), ("client_secret", secret)]);
@@ -84,8 +85,11 @@ pub(super) fn request(grant: &Grant, known: Known<'_>) -> TokenRequest {
     }
 }
 
-fn login(grant: &Grant, known: Known<'_>) -> TokenRequest {
-    let mut members = vec![(grant.names.0, known.first), (grant.names.1, known.second)];
+fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
+    let mut members = vec![
+        (grant.names.0, inputs.first),
+        (grant.names.1, inputs.second),
+    ];
     members.extend(grant.fields);
     if grant.form {
         return TokenRequest {
@@ -122,7 +126,7 @@ fn encoded(text: &str) -> String {
     utf8_percent_encode(text, UNRESERVED).to_string()
 }
 
-/// The token in a response of success.
+/// The token in a successful response.
 ///
 /// # Errors
 /// What the response has instead, as the end of a sentence.
@@ -141,7 +145,7 @@ pub(super) fn token(
         let text = json.get(name).and_then(Json::as_str);
         text.map(str::to_owned)
     };
-    let lasts = json.get("expires_in").and_then(|json| {
+    let lifetime = json.get("expires_in").and_then(|json| {
         let digits = match json {
             Json::String(text) => text.trim().to_owned(),
             other => other.to_string(),
@@ -151,7 +155,7 @@ pub(super) fn token(
     });
     Ok(TokenResponse {
         token: found,
-        lasts,
+        lifetime,
         refresh: text("refresh_token").filter(|_| grant.flow != Flow::Login),
     })
 }
@@ -162,7 +166,7 @@ fn in_header(name: &str, headers: &HeaderMap) -> Result<String, String> {
     let Some(value) = value else {
         return Err(format!("has no token in the header `{name}`"));
     };
-    // As requests have it.
+    // The header may have the prefix that requests use.
     let bare = value
         .get(..7)
         .filter(|word| word.eq_ignore_ascii_case("bearer "));
@@ -203,9 +207,9 @@ pub(super) fn refusal(content_type: &str, body: &[u8], secrets: &Secrets) -> Opt
     }
 }
 
-/// When a token that lasts so long is renewed: before its end, by a minute at most.
-pub(super) fn renewed_after(lasts: Duration) -> Duration {
-    lasts - (lasts / 5).min(Duration::from_secs(60))
+/// How long a token with this lifetime is used: it is renewed early, by a minute at most.
+pub(super) fn renewed_after(lifetime: Duration) -> Duration {
+    lifetime - (lifetime / 5).min(Duration::from_secs(60))
 }
 
 #[cfg(test)]

@@ -8,8 +8,9 @@ const GRANT: Grant = client_credentials(("id", "ID"), ("secret", "SECRET"));
 
 #[test]
 fn answers_hold_tokens() {
-    let token =
-        |text: &str| token(&GRANT, &HeaderMap::new(), text.as_bytes()).map(|a| (a.token, a.lasts));
+    let token = |text: &str| {
+        token(&GRANT, &HeaderMap::new(), text.as_bytes()).map(|a| (a.token, a.lifetime))
+    };
     let seconds = |seconds| Some(Duration::from_secs(seconds));
     for (text, expected) in [
         (r#"{"access_token":" t "}"#, Ok(("t".to_owned(), None))),
@@ -51,7 +52,7 @@ fn headers_hold_tokens() {
     let token = |value: Option<&'static str>, body: &str| {
         let value = value.map(|value| ("x-subject-token".parse().unwrap(), value.parse().unwrap()));
         let headers: HeaderMap = value.into_iter().collect();
-        super::token(&grant, &headers, body.as_bytes()).map(|a| (a.token, a.lasts))
+        super::token(&grant, &headers, body.as_bytes()).map(|a| (a.token, a.lifetime))
     };
     let hour = Some(Duration::from_secs(3600));
     assert_eq!(token(Some("t"), ""), Ok(("t".to_owned(), None)));
@@ -66,22 +67,22 @@ fn headers_hold_tokens() {
 
 #[test]
 fn renewal_comes_before_the_end() {
-    for (lasts, renewed) in [(0, 0), (10, 8), (300, 240), (3600, 3540)] {
+    for (lifetime, renewed) in [(0, 0), (10, 8), (300, 240), (3600, 3540)] {
         let renewed = Duration::from_secs(renewed);
-        assert_eq!(renewed_after(Duration::from_secs(lasts)), renewed);
+        assert_eq!(renewed_after(Duration::from_secs(lifetime)), renewed);
     }
 }
 
 proptest! {
     #[test]
-    fn no_answer_does_harm(text in ".{0,80}", lasts in any::<f64>()) {
+    fn no_answer_does_harm(text in ".{0,80}", lifetime in any::<f64>()) {
         let _ = token(&GRANT, &HeaderMap::new(), text.as_bytes());
         let _ = token(&GRANT, &HeaderMap::new(), format!(r#"{{"access_token":"t","expires_in":{lasts}}}"#).as_bytes());
     }
 
     #[test]
     fn members_of_a_form_stay_what_they_are(id in ".{1,20}", secret in ".{1,20}") {
-        let known = Known { first: &id, second: &secret, client: None, refresh: None };
+        let known = Inputs { first: &id, second: &secret, client: None, refresh: None };
         let token_request = request(&GRANT.client_in_body(), known);
         let url = reqwest::Url::parse(&format!("http://h/?{}", token_request.body)).unwrap();
         let pairs: Vec<_> = url.query_pairs().collect();

@@ -30,7 +30,7 @@ async fn a_place_that_is_down_does_not_end_a_wait() {
     let mock = Mock::start(|_| answer(503, r#"{"error": "temporarily_unavailable"}"#)).await;
     let failure = called(&client(&mock, CLIENT, &pair())).await.unwrap_err();
     assert!(
-        failure.is_passing() && !failure.to_string().contains("still valid"),
+        failure.is_transient() && !failure.to_string().contains("still valid"),
         "{failure}"
     );
 }

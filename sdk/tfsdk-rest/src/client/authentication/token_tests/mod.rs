@@ -444,8 +444,8 @@ async fn a_token_that_names_its_own_end_is_renewed_before_it() {
             return answer(200, "{}");
         }
         let now = std::time::SystemTime::UNIX_EPOCH.elapsed().unwrap();
-        let lasts = [2, 600][call.before.min(1)];
-        let claims = format!(r#"{{"exp":{}}}"#, now.as_secs() + lasts);
+        let lifetime = [2, 600][call.before.min(1)];
+        let claims = format!(r#"{{"exp":{}}}"#, now.as_secs() + lifetime);
         let claims = base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(claims);
         let token = format!(r#"{{"data":{{"jwt":"e30.{claims}.c2ln"}}}}"#);
         answer(200, token)

@@ -11,16 +11,16 @@ use std::collections::HashSet;
 use tfsdk::Number;
 use tfsdk::value::json::Json;
 
-/// More pages are not read: a list that goes on like this does not end.
+/// A list with more pages than this counts as endless.
 const MOST_PAGES: u64 = 100_000;
 
 /// A filter may leave some pages empty, but not so many in a row.
 const MOST_EMPTY_PAGES: u64 = 1_000;
 
-/// Reads a list to its end. Keeps digests, and no page.
+/// The progress through one paginated list. Keeps digests of the elements, and no page.
 ///
-/// A short page proves nothing, because servers cap the page size. Without metadata that marks the
-/// end, a list ends at a page that has nothing new.
+/// A short page proves nothing, because servers cap the page size. Without metadata that marks the end, a list ends at
+/// a page that has nothing new.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Walk {
     paging: Option<&'static Paging>,
@@ -35,7 +35,7 @@ pub(crate) struct Walk {
     pages: u64,
     /// Pages since the last one that had an element.
     empty_pages: u64,
-    /// Elements without and with repetitions.
+    /// The number of distinct elements; `received` includes repetitions.
     read: u64,
     received: u64,
     /// The lengths of the first and the latest page.
@@ -53,17 +53,17 @@ pub(crate) struct Walk {
 /// Where the next page is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Next {
-    /// The same call with this query parameter.
+    /// The same request with this pagination parameter.
     Query(&'static str, Json),
-    /// At this address.
+    /// At this URL.
     Address(String),
-    /// At this address, as far as one can see: the API's document says nothing of pages.
+    /// Probably at this URL, which the declaration does not mention.
     Perhaps(String),
     /// There is none.
     End,
 }
 
-/// A list that does not get on, in words that follow the request.
+/// Why pagination makes no progress, as the rest of a sentence about the request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Stuck(pub String);
 
@@ -85,27 +85,26 @@ impl Walk {
         self.pages
     }
 
-    /// How many elements they had.
+    /// How many distinct elements have been read.
     pub(crate) fn read(&self) -> u64 {
         self.read
     }
 
-    /// Whether a page that is not there means that the one before was the last: some APIs say of
-    /// a number that is too great that there is no such page.
+    /// Whether a missing page means the end of the list: some APIs return 404 for a page number that is too high.
     pub(crate) fn may_overrun(&self) -> bool {
         let counts =
             |paging: &Paging| matches!(paging.pages, Pages::Number { .. } | Pages::Offset { .. });
         self.has_begun() && self.paging.is_some_and(counts)
     }
 
-    /// Whether several pages were read by their position, or by addresses that may stand for one.
+    /// Whether elements may have moved between pages: several were read, and not by a cursor.
     pub(crate) fn may_have_shifted(&self) -> bool {
         let anchored =
             |paging: &Paging| matches!(paging.pages, Pages::Cursor { .. } | Pages::Last { .. });
         self.pages > 1 && !self.paging.is_some_and(anchored)
     }
 
-    /// What is asked for on the first page, and on all others that have no address.
+    /// The pagination parameters of the first page.
     pub(crate) fn first(&self) -> Vec<(&'static str, Json)> {
         let Some(paging) = self.paging else {
             return Vec::new();
@@ -392,7 +391,7 @@ impl Walk {
     }
 }
 
-/// What can stand for a place in a list.
+/// The cursor in a property; `None` for an empty string or zero.
 fn cursor_in(json: &Json) -> Option<Json> {
     match json {
         Json::String(text) if !text.is_empty() => Some(json.clone()),
@@ -401,7 +400,7 @@ fn cursor_in(json: &Json) -> Option<Json> {
     }
 }
 
-/// The same in a header, where zero is text.
+/// The cursor in a header; `None` for an empty one or `0`.
 fn cursor_of(header: &HeaderValue) -> Option<Json> {
     let text = header.to_str().ok()?.trim();
     (!matches!(text, "" | "0")).then(|| Json::String(text.to_owned()))

@@ -3,11 +3,11 @@
 use super::escapes::spellings;
 use std::collections::BTreeMap;
 
-/// Whether a text is known to go on where it ends.
+/// Whether a text is complete or truncated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Ending {
     Whole,
-    /// The beginning of a secret may stand there.
+    /// The text may end in the beginning of a secret.
     Cut,
 }
 
@@ -15,11 +15,11 @@ pub(crate) enum Ending {
 /// readable.
 const SHORT: usize = 4;
 
-/// Secrets by their first character.
+/// The secrets to search for, by their first character.
 #[derive(Debug)]
-pub(super) struct Sought<'a>(BTreeMap<char, Vec<&'a str>>);
+pub(super) struct Matcher<'a>(BTreeMap<char, Vec<&'a str>>);
 
-impl<'a> Sought<'a> {
+impl<'a> Matcher<'a> {
     pub(super) fn new(secrets: impl IntoIterator<Item = &'a String>) -> Self {
         let mut all = BTreeMap::<_, Vec<_>>::new();
         for secret in secrets {
@@ -67,7 +67,7 @@ fn length_at(secret: &str, text: &str, before: Option<char>, ending: Ending) -> 
         }
         let mut next = Vec::new();
         for end in ends {
-            after(character, &text[end..], end, &mut next);
+            push_ends(character, &text[end..], end, &mut next);
         }
         next.sort_unstable();
         next.dedup();
@@ -84,8 +84,9 @@ fn length_at(secret: &str, text: &str, before: Option<char>, ending: Ending) -> 
     (characters(secret).count() >= SHORT || is_alone()).then_some(end)
 }
 
-/// Where `text`, which starts at `start`, goes on after `character`.
-fn after(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
+/// Adds to `ends` the offsets after each spelling of `character` at the start of `text`, which is at the offset
+/// `start`.
+fn push_ends(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
     if character != ' ' {
         ends.extend(
             spellings(text)
@@ -102,7 +103,7 @@ fn after(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
     }
 }
 
-/// A byte that is no UTF-8 has lost what it was.
+/// A replacement character matches any character outside ASCII, since invalid UTF-8 has lost its value.
 fn is_same(wanted: char, found: char) -> bool {
     wanted == found || found == char::REPLACEMENT_CHARACTER && !wanted.is_ascii()
 }

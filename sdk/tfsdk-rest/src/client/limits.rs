@@ -1,10 +1,9 @@
-//! The client's timeouts, pauses and sizes.
+//! The client's timeouts, retry pauses and size limits.
 
 use super::{Client, RetryPolicy};
 use std::time::Duration;
 use tfsdk::Context;
 
-/// How patient the client is.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Limits {
     pub connect: Duration,
@@ -13,17 +12,17 @@ pub(crate) struct Limits {
     pub offers_timeout: bool,
     /// Whether users can set `requests_per_second` and `max_retries`.
     pub offers_pace: bool,
-    /// How long a change in flight may take to answer after Terraform has asked to stop. Giving
-    /// up at once would lose objects that the API makes all the same.
+    /// How long a write in flight may still take after Terraform has asked to stop. Giving up at once would lose
+    /// objects that the API creates anyway.
     pub grace: Duration,
-    /// The pause before the first repetition; doubled before each further one.
+    /// The pause before the first retry; doubled before each further one.
     pub pause: Duration,
-    /// The longest pause before a repetition, unless the server asks for another.
+    /// The longest pause before a retry, unless the server asks for another.
     pub longest_pause: Duration,
     /// The longest pause that a server may ask for where the operation has no limit of its own.
     pub longest_asked: Duration,
     pub response_bytes: usize,
-    /// How much of the lists that reads share is kept; 0 if they share none.
+    /// How many bytes of shared lists are cached; 0 turns that off.
     pub list_bytes: usize,
     pub retry: RetryPolicy,
 }
@@ -47,7 +46,7 @@ impl Default for Limits {
 }
 
 impl Client {
-    /// The pause before the first repetition.
+    /// The pause before the first retry.
     pub(crate) fn first_pause(&self) -> Duration {
         self.settings.limits.pause
     }
@@ -57,7 +56,7 @@ impl Client {
         self.settings.limits.grace * 2 / 5
     }
 
-    /// Waits, but not longer than Terraform lets it.
+    /// Sleeps for `pause`, or until the RPC is cancelled.
     pub(crate) async fn pause_for(&self, context: &Context, pause: Duration) {
         tokio::select! {
             () = context.cancelled() => {}

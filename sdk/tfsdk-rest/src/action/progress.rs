@@ -1,14 +1,18 @@
-//! What a practitioner is told of the answer to an action. Pure, no IO.
+//! Formats the progress message that reports the result of an action. No IO.
 
 use crate::exchange::poll::at;
 use crate::exchange::{Accepted, Exchange};
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
-/// One line: the call, what the answer has at `places`, and what the server says itself.
-pub(super) fn answer(places: &[&str], exchange: &Exchange<'_>, accepted: &Accepted) -> String {
+/// One line with the request, its status, and the values at the paths `places` of the response.
+pub(super) fn result_message(
+    places: &[&str],
+    exchange: &Exchange<'_>,
+    accepted: &Accepted,
+) -> String {
     let json = response::parse_quietly(&accepted.response.body);
-    let found = told(places, json.as_ref());
+    let found = scalars_at(places, json.as_ref());
     let parts: Vec<String> = found
         .iter()
         .map(|(place, text)| format!("{place} = {}", exchange.shown_text(text)))
@@ -20,8 +24,8 @@ pub(super) fn answer(places: &[&str], exchange: &Exchange<'_>, accepted: &Accept
     }
 }
 
-/// The single values at `places`.
-fn told<'a>(places: &[&'a str], json: Option<&Json>) -> Vec<(&'a str, String)> {
+/// The scalars at `places`.
+fn scalars_at<'a>(places: &[&'a str], json: Option<&Json>) -> Vec<(&'a str, String)> {
     let value = |place: &&'a str| {
         let found = at(json?, place).into_iter().find_map(Json::scalar_text)?;
         (!found.is_empty()).then_some((*place, found))
@@ -36,8 +40,8 @@ mod tests {
     #[test]
     fn single_values_are_told() {
         let json = Json::parse(r#"{"a": 1, "b": {"c": "x"}, "d": null, "e": [], "f": ""}"#).ok();
-        let found = told(&["a", "b", "b.c", "d", "e", "f", "g"], json.as_ref());
+        let found = scalars_at(&["a", "b", "b.c", "d", "e", "f", "g"], json.as_ref());
         assert_eq!(found, [("a", "1".to_owned()), ("b.c", "x".to_owned())]);
-        assert_eq!(told(&["a"], None), []);
+        assert_eq!(scalars_at(&["a"], None), []);
     }
 }

@@ -1,4 +1,4 @@
-//! The identity that Terraform keeps beside the state: the parts of the import id. Pure, no IO.
+//! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. No IO.
 
 use super::import::names_in;
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
@@ -10,23 +10,22 @@ use tfsdk::identity::{IdentityAttribute, IdentitySchema};
 /// One attribute of an identity.
 #[derive(Clone, Debug)]
 struct Part {
-    /// What the identity calls it: names with dots are none there.
+    /// Its name in the identity, which cannot contain dots.
     own: Cow<'static, str>,
-    /// What the import id calls it: `metadata.name`.
-    place: &'static str,
+    /// Its address in the state, such as `metadata.name`.
+    address: &'static str,
     attribute: &'static Attribute,
 }
 
-/// The parts of the import id. None where there is a single object, and where a part is no value that
-/// may be shown.
+/// The attributes of the identity; `None` for a singleton, or if one is a secret or not a scalar.
 fn parts(resource: &Resource) -> Option<Vec<Part>> {
     let mut parts = Vec::<Part>::new();
-    let places = match resource.binding.identity {
+    let addresses = match resource.binding.identity {
         [] => names_in(resource.binding.import_id).collect(),
         stated => stated.to_vec(),
     };
-    for place in places {
-        let attribute = declared(resource.attributes, place)?;
+    for address in addresses {
+        let attribute = declared(resource.attributes, address)?;
         let single = matches!(
             attribute.kind,
             Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
@@ -34,25 +33,25 @@ fn parts(resource: &Resource) -> Option<Vec<Part>> {
         if !single || attribute.sensitive || attribute.write_only {
             return None;
         }
-        let last = place.rsplit('.').next().unwrap_or(place);
+        let last = address.rsplit('.').next().unwrap_or(address);
         let is_taken = |name: &str| {
             let mut known = resource.attributes.iter();
             known.any(|known| known.name == name) || parts.iter().any(|part| part.own == name)
         };
-        let own = match place.contains('.') && is_taken(last) {
-            true => Cow::Owned(place.replace('.', "_")),
+        let own = match address.contains('.') && is_taken(last) {
+            true => Cow::Owned(address.replace('.', "_")),
             false => Cow::Borrowed(last),
         };
         parts.push(Part {
             own,
-            place,
+            address,
             attribute,
         });
     }
     (!parts.is_empty()).then_some(parts)
 }
 
-/// Whether an update may give the object another value there.
+/// Whether an update may change `attribute`.
 fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
     match attribute.presence {
         Presence::Computed => {
@@ -63,7 +62,7 @@ fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
     }
 }
 
-/// What identifies an object of `resource` in imports, lists and beside its state.
+/// The identity schema of `resource`, if it has an identity.
 pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
     let mut schema = IdentitySchema::new().version(resource.schema_version);
     if resource.schema_version > 0 {
@@ -77,8 +76,8 @@ pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
             _ => IdentityAttribute::string(),
         };
         let mut provided = resource.binding.from_provider.iter();
-        let needed = names_in(resource.binding.import_id).any(|name| name == part.place);
-        let own = match !needed || provided.any(|(name, _)| *name == part.place) {
+        let needed = names_in(resource.binding.import_id).any(|name| name == part.address);
+        let own = match !needed || provided.any(|(name, _)| *name == part.address) {
             true => own.optional_for_import(),
             false => own,
         };
@@ -90,10 +89,10 @@ pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
     Some(schema)
 }
 
-/// The identity of the object with `state`; null where the state does not tell it.
+/// The identity of the object with `state`; null if the state lacks a part.
 pub(super) fn of_state(resource: &Resource, state: &Value) -> Value {
     let known = |part: Part| {
-        let value = look_up(state, part.place).filter(|value| value.is_wholly_known());
+        let value = look_up(state, part.address).filter(|value| value.is_wholly_known());
         let value = value.filter(|value| !value.is_null())?;
         Some((part.own.into_owned(), value.clone()))
     };
@@ -104,14 +103,14 @@ pub(super) fn of_state(resource: &Resource, state: &Value) -> Value {
     members.map_or(Value::Null, Value::object)
 }
 
-/// Begins a state with what `identity` tells.
-pub(super) fn begin(resource: &Resource, identity: &Value, state: &mut Value) {
+/// Copies the values of `identity` into `state`, for an import.
+pub(super) fn copy_to_state(resource: &Resource, identity: &Value, state: &mut Value) {
     for part in parts(resource).unwrap_or_default() {
         let value = identity
             .attribute(&part.own)
             .filter(|value| !value.is_null());
         if let Some(value) = value.cloned() {
-            put_into(resource.attributes, state, part.place, value);
+            put_into(resource.attributes, state, part.address, value);
         }
     }
 }
@@ -153,7 +152,7 @@ mod tests {
         ];
         assert_eq!(identity, Value::object(wanted));
         let mut begun = Value::object(ATTRIBUTES.iter().map(|one| (one.name, Value::Null)));
-        begin(&RESOURCE, &identity, &mut begun);
+        copy_to_state(&RESOURCE, &identity, &mut begun);
         assert_eq!(begun, state);
         assert_eq!(of_state(&RESOURCE, &Value::Null), Value::Null);
     }

@@ -1,4 +1,4 @@
-//! Declared equality as the framework's.
+//! Adapts an attribute's declared equality, such as case-insensitive or JSON, to the framework's semantic equality.
 
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, equal};
@@ -6,14 +6,14 @@ use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::schema::{self, AttributeKind};
 
-/// The equality of an attribute, where that is more than being alike. Nested attributes have their
-/// own; objects of plain types have none, so that the whole attribute's speaks for them.
+/// `None` if values must be identical. Nested attributes each have their own equality. Members of a plain object type
+/// cannot, so the enclosing attribute's covers them.
 pub(super) fn of(
     attribute: &'static Attribute,
     kind: &AttributeKind,
 ) -> Option<Arc<dyn schema::Equality>> {
-    // Terraform compares the objects of a nested list with the configuration one by one, and takes
-    // no other order, not even the prior one. Answers are brought into order by the comparison.
+    // Terraform compares the objects of a nested list with the configuration by position, and accepts no other order,
+    // not even the prior one. `convergence` reorders responses instead.
     let own = match attribute.sameness() {
         Equality::Exact | Equality::MatchedBy(_) => false,
         Equality::Unordered | Equality::KeyedBy(_) => matches!(kind, AttributeKind::Type(_)),

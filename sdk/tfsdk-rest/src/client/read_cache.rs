@@ -1,4 +1,4 @@
-//! Keeps what reads share until the next write.
+//! A cache for results that reads share, such as the pages of a list. Every write empties it.
 
 use std::any::Any;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -7,12 +7,12 @@ type Shared = Option<Arc<dyn Any + Send + Sync>>;
 
 /// One value, whose type belongs to a higher layer.
 #[derive(Debug, Default)]
-pub(crate) struct Unwritten(Mutex<Shared>);
+pub(crate) struct ReadCache(Mutex<Shared>);
 
-/// A write under way. What was read during it is discarded too, also if it is cancelled.
-pub(super) struct Writing<'a>(&'a Unwritten);
+/// Guards a write in progress. Dropping it empties the cache again, also if the write is cancelled.
+pub(super) struct Writing<'a>(&'a ReadCache);
 
-impl Unwritten {
+impl ReadCache {
     pub(crate) fn get<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
         let mut shared = self.lock();
         let known = shared.clone().and_then(|one| one.downcast().ok());

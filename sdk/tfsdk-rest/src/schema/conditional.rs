@@ -1,4 +1,5 @@
-//! Checks by the value of a neighbour.
+//! Validators that allow or require an attribute depending on the value of a sibling, such as "`port` only when `type`
+//! is `tcp`".
 
 use crate::declaration::Validator;
 use std::fmt::Write as _;
@@ -6,14 +7,14 @@ use std::sync::Arc;
 use tfsdk::schema::Validation;
 use tfsdk::{Diagnostics, PathExpression, Value, schema};
 
-/// The check that `validator` declares, if it is one of these.
+/// The validator for `OnlyWith` or `NeededWith`; `None` for any other.
 pub(super) fn of(validator: &Validator) -> Option<Arc<dyn schema::Validator>> {
     let (name, values, rule) = match validator {
         Validator::OnlyWith(name, values) => (*name, *values, Rule::Only),
         Validator::NeededWith(name, values) => (*name, *values, Rule::Needed),
         _ => return None,
     };
-    Some(Arc::new(Beside { name, values, rule }))
+    Some(Arc::new(DependsOnSibling { name, values, rule }))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,13 +24,13 @@ enum Rule {
 }
 
 #[derive(Debug)]
-struct Beside {
+struct DependsOnSibling {
     name: &'static str,
     values: &'static [&'static str],
     rule: Rule,
 }
 
-impl schema::Validator for Beside {
+impl schema::Validator for DependsOnSibling {
     fn describe(&self) -> String {
         let mut values = String::new();
         for (index, value) in self.values.iter().enumerate() {
@@ -52,8 +53,8 @@ impl schema::Validator for Beside {
         let Some(neighbour) = place.and_then(|place| validation.config.get(&place)) else {
             return;
         };
-        // What is not known yet may still turn out right; where nothing is said, the API decides.
-        let Some(listed) = self.lists(neighbour) else {
+        // An unknown sibling may still turn out valid. For a null one, the API decides.
+        let Some(listed) = self.has_listed_value(neighbour) else {
             return;
         };
         let path = validation.path.clone();
@@ -73,9 +74,9 @@ impl schema::Validator for Beside {
     }
 }
 
-impl Beside {
-    /// Whether the neighbour has one of the values.
-    fn lists(&self, neighbour: &Value) -> Option<bool> {
+impl DependsOnSibling {
+    /// Whether the sibling has one of the values; `None` if it is null or unknown.
+    fn has_listed_value(&self, neighbour: &Value) -> Option<bool> {
         let text = match neighbour {
             Value::String(text) => text.clone(),
             Value::Number(number) => number.to_string(),
