@@ -1,5 +1,4 @@
-//! Implements Terraform actions: API operations that a user invokes and that have no state, such as `POST
-//! /lamps/{id}/restart`.
+//! Implements Terraform actions: API operations without state, such as `POST /lamps/{id}/restart`.
 
 mod progress;
 #[cfg(test)]
@@ -13,7 +12,7 @@ use crate::failure::Failure;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
 use crate::value::with_defaults;
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::Content;
 use crate::wire::response;
 use async_trait::async_trait;
 use std::borrow::Cow;
@@ -119,12 +118,7 @@ impl RestAction {
             declaration.path_parameters,
             &[&arguments],
         );
-        let content = Content {
-            phase: Phase::Create,
-            config: &arguments,
-            plan: &arguments,
-            prior: &Value::Null,
-        };
+        let content = Content::of_arguments(&arguments);
         let call = exchange.request(&declaration.call, &arguments, Some(content))?;
         let name = exchange.describe(&call);
         request.progress.send(format!("Calling {name}")).await;
@@ -139,7 +133,7 @@ impl RestAction {
         self.wait(&exchange, &accepted, &arguments, request.progress)
             .await
             .map_err(|failure| failure.and(ACCEPTED))?;
-        let said = progress::answer(declaration.tells, &exchange, &accepted);
+        let said = progress::result_message(declaration.tells, &exchange, &accepted);
         request.progress.send(said).await;
         Ok(())
     }

@@ -47,12 +47,7 @@ impl Codec {
     /// Why there is no such request.
     pub fn create(self, config: &str) -> Result<HttpRequest, String> {
         let config = self.values(config)?;
-        let content = Content {
-            phase: Phase::Create,
-            config: &config,
-            plan: &config,
-            prior: &Value::Null,
-        };
+        let content = Content::of_arguments(&config);
         self.request(self.0.binding.create.as_ref(), &config, content, None)
     }
 

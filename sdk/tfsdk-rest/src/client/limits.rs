@@ -1,6 +1,6 @@
 //! The client's timeouts, retry pauses and size limits.
 
-use super::{Client, RetryPolicy};
+use super::Client;
 use std::time::Duration;
 use tfsdk::Context;
 
@@ -12,8 +12,7 @@ pub(crate) struct Limits {
     pub offers_timeout: bool,
     /// Whether users can set `requests_per_second` and `max_retries`.
     pub offers_pace: bool,
-    /// How long a write in flight may still take after Terraform has asked to stop. Giving up at once would lose
-    /// objects that the API creates anyway.
+    /// How long a write in flight may still take after Ctrl-C. Giving up at once would lose a created object.
     pub grace: Duration,
     /// The pause before the first retry; doubled before each further one.
     pub pause: Duration,
@@ -41,6 +40,22 @@ impl Default for Limits {
             response_bytes: 64 << 20,
             list_bytes: 32 << 20,
             retry: RetryPolicy::default(),
+        }
+    }
+}
+
+/// The maximum number of retries, and the status codes that cause one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct RetryPolicy {
+    pub most: u32,
+    pub codes: &'static [u16],
+}
+
+impl Default for RetryPolicy {
+    fn default() -> Self {
+        Self {
+            most: 3,
+            codes: &[408, 429, 502, 503, 504],
         }
     }
 }

@@ -27,7 +27,6 @@ pub(crate) mod transport;
 
 pub(crate) use limit::Limit;
 pub(crate) use limits::Limits;
-pub(crate) use retry::RetryPolicy;
 
 use crate::client::authentication::{Authenticator, Choice, Credentials};
 use crate::client::connection::Connections;
@@ -82,11 +81,11 @@ pub struct Client {
     pub(crate) deletions: deletions::Deletions,
     pub(crate) provider: Option<&'static crate::declaration::Provider>,
     /// A cache that lasts until the next request that is not a `GET`.
-    pub(crate) until_write: read_cache::Unwritten,
+    pub(crate) until_write: read_cache::ReadCache,
     /// The provider block's `default_NAME`, by the address of each attribute that takes it.
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
     /// A cache that lasts until the next create, update or delete.
-    pub(crate) until_change: read_cache::Unwritten,
+    pub(crate) until_change: read_cache::ReadCache,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -111,9 +110,9 @@ impl Client {
             recent: recent::Recent::default(),
             deletions: deletions::Deletions::default(),
             provider: None,
-            until_write: read_cache::Unwritten::default(),
+            until_write: read_cache::ReadCache::default(),
             default_values: BTreeMap::new(),
-            until_change: read_cache::Unwritten::default(),
+            until_change: read_cache::ReadCache::default(),
             observer: None,
         }
     }

@@ -37,7 +37,7 @@ impl Response {
             if response.body.len() + chunk.len() > most {
                 let most = most >> 20;
                 if response.is_success() && request.method == Method::Get {
-                    return Err(SendError::lasting(Failure::new(format!(
+                    return Err(SendError::permanent(Failure::new(format!(
                         "{} returned more than {most} MiB, which exceeds the provider's limit. \
                          Narrow the request, or report this to the provider's maintainer.",
                         request.describe(secrets),

@@ -50,7 +50,7 @@ pub(super) fn follow(
         false => String::new(),
     };
     let refuse = |place: &str, why: &str| {
-        SendError::lasting(Failure::new(format!(
+        SendError::permanent(Failure::new(format!(
             "{} was redirected to {place}. The provider did not follow the redirect because \
              {why}. Check the provider's `{}`.{doubt}",
             request.describe(secrets),

@@ -1,26 +1,11 @@
 //! Decides whether a failed request is retried, and how long to pause first.
 
-use super::{Limits, SendError};
+use super::SendError;
+use super::limits::{Limits, RetryPolicy};
 use crate::value::secrets::{Secrets, Shown};
 use crate::wire::response::Response;
 use ring::rand::{SecureRandom, SystemRandom};
 use std::time::Duration;
-
-/// The maximum number of retries, and the status codes that cause one.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct RetryPolicy {
-    pub most: u32,
-    pub codes: &'static [u16],
-}
-
-impl Default for RetryPolicy {
-    fn default() -> Self {
-        Self {
-            most: 3,
-            codes: &[408, 429, 502, 503, 504],
-        }
-    }
-}
 
 /// The pause before the next retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -240,7 +225,7 @@ mod tests {
             Some(Next::After(PAUSE)),
             "it has not arrived"
         );
-        let hopeless = Err(SendError::lasting(Failure::new("")));
+        let hopeless = Err(SendError::permanent(Failure::new("")));
         assert_eq!(
             next(RetryPolicy::default(), true, &hopeless, 0, PAUSE),
             None

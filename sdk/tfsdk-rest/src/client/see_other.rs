@@ -33,7 +33,7 @@ impl Client {
             return Ok(response);
         };
         // Never a retryable error: that would repeat the write.
-        let unconfirmed = || SendError::lasting(unconfirmed(write, location, log.secrets));
+        let unconfirmed = || SendError::permanent(unconfirmed(write, location, log.secrets));
         let mut read = self
             .next(write, location, log.secrets)
             .map_err(|_| unconfirmed())?;

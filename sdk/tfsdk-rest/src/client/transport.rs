@@ -37,8 +37,7 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
     })
 }
 
-/// The TLS configuration. The system's CA certificates are loaded only for `https`: a small container that uses plain
-/// `http` may have none.
+/// Loads the system's CA certificates only for `https`: a small container that uses plain `http` may have none.
 fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
     let certificates = &settings
         .connections
@@ -108,7 +107,7 @@ pub(super) fn explain(
         _ => Failure::new(text).or_advise(RETRY),
     };
     if error.is_builder() {
-        SendError::lasting(failure)
+        SendError::permanent(failure)
     } else if timed_out && !error.is_connect() {
         too_slow(failure)
     } else {
@@ -144,7 +143,7 @@ pub(super) fn cut_off(
 
 /// A timeout is not retried at once, but a poll may try again at its next turn.
 fn too_slow(failure: Failure) -> SendError {
-    SendError::lasting(failure.transient())
+    SendError::permanent(failure.transient())
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

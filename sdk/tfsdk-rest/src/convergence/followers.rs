@@ -37,8 +37,7 @@ impl<'a> Followers<'a> {
         }
     }
 
-    /// The names of the top-level arguments that are followers, including those whose value is only in the memory
-    /// (private state).
+    /// The top-level arguments that are followers, also those whose value is only in the memory (private state).
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         let unconfigured = self.attributes.iter().filter(|one| {
             !self.changes.is_empty() && one.is_argument() && member(self.config, one.name).is_null()

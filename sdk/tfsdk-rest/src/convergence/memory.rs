@@ -1,6 +1,5 @@
-//! Defines [`Memory`]: the facts that writes have shown about how the server treats one object's values, such as "`Tea
-//! ` is stored as `Tea`" or "this list has no order". It is saved in the private state, so that later reads and plans
-//! do not take those rewrites for drift.
+//! [`Memory`] records how the server treats one object's values, such as "`Tea ` is stored as `Tea`" or "this list has
+//! no order". Writes save it in the private state, so that reads and plans do not take those rewrites for drift.
 
 use crate::declaration::{Equality, Kind};
 use crate::value::{View, canonical, decode_quietly, digest, untyped};
@@ -179,8 +178,7 @@ impl Memory {
         }
     }
 
-    /// The recorded sent value, if the server still has the recorded stored one. For a secret, that is `state` if the
-    /// digest matches.
+    /// The sent value, if the server still has its recorded form. For a secret, `state` if the digest matches.
     pub(super) fn sent(
         &self,
         key: &str,

@@ -157,8 +157,7 @@ impl<'a> Case<'a> {
             })
     }
 
-    /// Recognises a number that was rounded to a float without losing digits that a person wrote, or an enum member
-    /// with other separators.
+    /// Recognises a number rounded to a float without losing written digits, or an enum member with other separators.
     fn respelled(&self, [planned, returned]: [&Value; 2]) -> Option<Trait> {
         let attribute = *self.chain().last()?;
         if let Value::Number(number) = planned {

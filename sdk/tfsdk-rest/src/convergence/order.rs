@@ -1,6 +1,5 @@
-//! Detects lists that the server returns in another order with each read, and records that in the memory (private
-//! state), so that their order is no drift. One read cannot distinguish this from a new order that someone has set, but
-//! two reads can.
+//! Detects lists that the server returns in another order with each read, and records in the memory (private state)
+//! that their order is no drift. One read cannot distinguish this from an order that someone has set; two can.
 
 use super::compare_read;
 use super::memory::{Fact, Memory};

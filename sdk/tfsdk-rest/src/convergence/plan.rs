@@ -1,6 +1,5 @@
-//! Adjusts the plan of an update: resets removed arguments to their defaults, and makes the computed values unknown
-//! that the update will change. Uses the prior state and the *memory*, the facts about the server that earlier writes
-//! saved in the private state.
+//! Adjusts the plan of an update: resets removed arguments to their defaults, and makes outdated computed values
+//! unknown. Uses the *memory*, the facts about the server that earlier writes saved in the private state.
 
 use super::is_respelled;
 use super::memory::{Fact, Memory};
@@ -52,8 +51,7 @@ pub(crate) fn reset_removed(
     );
 }
 
-/// The value to plan for an unconfigured argument; `None` keeps the prior one, and unknown leaves the choice to the
-/// server.
+/// The value to plan for an unconfigured argument. `None` keeps the prior one; unknown lets the server choose.
 fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Option<Value> {
     let was_configured = memory.has(&peers.key, Fact::Configured);
     if !was_configured && !attribute.is_enforced() {
@@ -211,12 +209,12 @@ pub(crate) fn predict_computed(
 fn predict_identity(resource: &Resource, changes: &Changes, prior: &Value, plan: &mut Value) {
     let identity = identity(resource);
     for name in (identity.iter()).filter(|_| resource.binding.update.is_some()) {
-        let follows_changes = |one: &Attribute| match Some(name) == identity.last() {
+        let follows = |one: &Attribute| match Some(name) == identity.last() {
             true => changes.renames(resource.type_name, one, at(prior, name)),
             false => changes.retargets(one.name),
         };
         if declared(resource.attributes, name).is_some_and(|one| {
-            one.presence == Presence::Computed && one.may_follow_name() && follows_changes(one)
+            one.presence == Presence::Computed && one.may_follow_name() && follows(one)
         }) {
             put(plan, name, Value::unknown());
         }

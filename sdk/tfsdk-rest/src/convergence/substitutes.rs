@@ -1,6 +1,5 @@
 //! Tracks *substitutes*: values that the server stored in place of a configured create-only argument. A replacement
-//! would end the same way, so the state keeps the configured value, the memory (private state) records the server's,
-//! and every plan warns.
+//! would end the same way, so the state keeps the configured value, the memory records the server's, and plans warn.
 
 use super::memory::{Fact, Memory};
 use super::visit::{Peers, attribute_key};

@@ -6,8 +6,7 @@ use crate::value::member;
 use crate::wire::request::argument;
 use tfsdk::Value;
 
-/// Sets the unconfigured attributes of other variants to null in `plan`. They would otherwise keep their prior values,
-/// and be sent.
+/// Nulls the unconfigured attributes of other variants in `plan`, which would keep their prior values and be sent.
 pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan: &mut Value) {
     let others: Vec<&str> = attributes
         .iter()

@@ -119,8 +119,8 @@ impl Call {
     /// A message for the user if the request fails or the API returns an error status other than
     /// 404 or 410.
     pub async fn send(self, client: &Client, context: &Context) -> Result<Reply, String> {
-        let try_send = self.try_send(client, context).await;
-        try_send.map_err(|failure| failure.to_string())
+        let sent = self.try_send(client, context).await;
+        sent.map_err(|failure| failure.to_string())
     }
 
     async fn try_send(self, client: &Client, context: &Context) -> Result<Reply, Failure> {

@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::Content;
 use crate::wire::response::{is_error_body, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
@@ -167,12 +167,7 @@ impl RestDataSource {
             Owner::DataSource(declaration),
             Known::nothing().config(&arguments),
         );
-        let content = Content {
-            phase: Phase::Create,
-            config: &arguments,
-            plan: &arguments,
-            prior: &Value::Null,
-        };
+        let content = Content::of_arguments(&arguments);
         let may_be_missing = self.reports_missing && missing::is_ignored(request.config);
         let mut exists = true;
         let state = match declaration.lookup {

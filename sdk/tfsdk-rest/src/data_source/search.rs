@@ -1,6 +1,6 @@
 //! Finds the one object of a data source by searching a list for its arguments, such as a name.
 
-use super::{RestDataSource, no_such};
+use super::{RestDataSource, not_found_failure};
 use crate::declaration::{Operation, Search};
 use crate::exchange::elements::{Elements, Found};
 use crate::exchange::{Exchange, check_types};
@@ -42,7 +42,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(no_such(failure)),
+                Found::Gone(failure) => return Err(not_found_failure(failure)),
                 Found::End => break,
             };
             if crate::wire::response::is_excluded(

@@ -1,5 +1,4 @@
-//! The compact form in which an attribute stores its [`Equality`]: four bytes, since a provider may have tens of
-//! thousands of attributes.
+//! Stores an attribute's [`Equality`] in four bytes, since a provider may have tens of thousands of attributes.
 
 use super::{Attribute, Equality, Form, Kind};
 

@@ -10,8 +10,7 @@ use tfsdk::Value;
 /// The longest time by which a renewal precedes the expiry.
 const MARGIN: Duration = Duration::from_secs(5 * 60);
 
-/// When to renew: with a quarter of the lifetime left, but at most five minutes early. `None` if the expiry is unknown
-/// or past.
+/// Renews with a quarter of the lifetime left, at most five minutes early. `None` if the expiry is unknown or past.
 pub(super) fn renew_at(expires: Expires, answer: &Value, now: SystemTime) -> Option<SystemTime> {
     let left = end(expires, answer, now)?.duration_since(now).ok()?;
     now.checked_add(left - (left / 4).min(MARGIN))

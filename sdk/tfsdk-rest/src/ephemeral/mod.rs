@@ -12,7 +12,7 @@ use crate::failure::Failure;
 use crate::private_state::Record;
 use crate::schema;
 use crate::value::{computed_object, pointer, with_defaults};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::Content;
 use crate::wire::response::{decode, unwrap};
 use async_trait::async_trait;
 use std::sync::Arc;
@@ -242,12 +242,7 @@ async fn call(
     operation: &'static Operation,
     known: &Value,
 ) -> Result<Reply, Failure> {
-    let content = Content {
-        phase: Phase::Create,
-        config: known,
-        plan: known,
-        prior: &Value::Null,
-    };
+    let content = Content::of_arguments(known);
     exchange.call(operation, known, Some(content)).await
 }
 

@@ -1,5 +1,4 @@
-//! Keeps the values of an open ephemeral resource in its private data: those that `renew` and `close` send, and no
-//! others.
+//! Keeps the values that `renew` and `close` send, and no others, in an ephemeral resource's private data.
 
 use crate::declaration::{self, Attribute, Body, Expires, Operation};
 use crate::private_state::Record;

@@ -1,5 +1,4 @@
-//! Suggests a `gone` entry for the mapping when a read fails with a response that seems to mean a deleted object, such
-//! as a 400 with "pet not found".
+//! Suggests a `gone` entry for the mapping when a failed read seems to mean a deleted object: 400 "pet not found".
 
 use super::{Exchange, Reply};
 use crate::declaration::{Gone, Operation};
@@ -36,8 +35,7 @@ const REMOVE: &str =
     "If the object was deleted outside Terraform, remove it with `terraform state rm`.";
 
 impl Exchange<'_> {
-    /// The suggestion for an error which says that the object at `path` is missing, and not its tenant, a token or a
-    /// backend.
+    /// For an error which says that the object at `path` is missing, and not its tenant, a token or a backend.
     pub(super) fn gone_by_error(
         &self,
         read: &Operation,
@@ -136,8 +134,7 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     })
 }
 
-/// The `gone` list of `read` with one more response. It repeats the known ones, because a list in the mapping replaces
-/// the default.
+/// The `gone` list of `read` with one more response. A list in the mapping replaces the known ones, so it has all.
 pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
     let entry = |status: u16, body| match body {
         Some(body) => Value::object([("status", status.into()), ("body", body)]),

@@ -14,8 +14,7 @@ impl Exchange<'_> {
         self.after_write.get().unwrap_or(self.context)
     }
 
-    /// A copy whose requests all get that grace period: for reads of any method, and for waits that the next run could
-    /// not resume.
+    /// A copy whose requests all get the grace period: for reads of any method, and waits that cannot be resumed.
     pub(crate) fn confirming(&self) -> Box<Exchange<'_>> {
         Box::new(Exchange {
             context: self.read_context(),

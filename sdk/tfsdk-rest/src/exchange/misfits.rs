@@ -35,8 +35,7 @@ impl Exchange<'_> {
         }
     }
 
-    /// Calls `choose` with the context that explains the value at `path`: `objects` (configuration, prior state, plan)
-    /// and the last response.
+    /// Calls `choose` with the value at `path` in `objects` (configuration, prior state, plan) and the last response.
     pub(crate) fn case<T>(
         &self,
         resource: &Resource,

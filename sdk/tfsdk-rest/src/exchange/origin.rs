@@ -1,5 +1,4 @@
-//! Judges whether a 404 came from the API or from a proxy in front of it, by its wording and by the responses of nearby
-//! paths.
+//! Judges whether a 404 came from the API or from a proxy, by its wording and by the responses of nearby paths.
 
 use super::Exchange;
 use crate::wire::request::Request;

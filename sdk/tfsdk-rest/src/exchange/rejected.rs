@@ -1,5 +1,4 @@
-//! Maps the field errors in a 400 or 422 response to arguments, so that Terraform can point to the line in the
-//! configuration.
+//! Maps the field errors in a 400 or 422 response to arguments, so that Terraform can point to their lines.
 
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;

@@ -41,8 +41,7 @@ impl Reply {
         }
     }
 
-    /// Like `accepted`, for a request that leaves no object to read. The failure says if it may have been applied
-    /// anyway.
+    /// Like `accepted`, for a request without an object to read. The failure says if it may have been applied.
     pub(crate) fn accepted_action(self) -> Result<Accepted, Failure> {
         match self {
             Self::Refused(failure, Refusal::Fault) => Err(failure.and(

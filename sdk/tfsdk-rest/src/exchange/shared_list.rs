@@ -126,8 +126,7 @@ impl<'a> SharedList<'a> {
         }
     }
 
-    /// Whether an element equals the object's own read. The first caller finds that out with `compare`; the others
-    /// wait.
+    /// Whether an element equals the object's own read. The first caller runs `compare`; the others wait.
     pub(crate) async fn equals_reads(&self, compare: impl Future<Output = bool>) -> bool {
         *self.of_type.equals_reads.get_or_init(|| compare).await
     }
@@ -137,8 +136,7 @@ impl<'a> SharedList<'a> {
         self.list.saved.fetch_add(1, Relaxed);
     }
 
-    /// How many reads come before the list is used. It does not pay for one object, nor for a few if it is unpaginated
-    /// and may have any size.
+    /// A list does not pay for one object, nor for a few if it is unpaginated and may have any size.
     fn reads_before_listing(&self) -> usize {
         match self.operation.pages.map(|paging| paging.pages) {
             None | Some(crate::declaration::Pages::Whole) => ADVANCE,

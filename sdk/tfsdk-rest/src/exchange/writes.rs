@@ -107,8 +107,7 @@ impl Exchange<'_> {
         }
     }
 
-    /// Sends a request, and repeats a write after a 404 for as long as `patience` says. Such a write has changed
-    /// nothing.
+    /// Sends a request. A write that gets a 404 has changed nothing, and is repeated as long as `patience` says.
     pub(super) async fn send_retrying_not_found(
         &self,
         operation: &Operation,

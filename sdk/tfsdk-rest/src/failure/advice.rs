@@ -227,8 +227,7 @@ fn one(key: &str, value: impl Into<Value>) -> Value {
 }
 
 impl Place {
-    /// Adds `undocumented: true` for `step` to `line` if the document lacks this place, so that the generator accepts
-    /// it.
+    /// Adds `undocumented: true` for `step` to `line` if the document lacks this place, as the generator requires.
     fn with_undocumented(&self, line: Suggestion, step: &str) -> Suggestion {
         let Some(call) = self.undocumented_in.as_deref() else {
             return line;

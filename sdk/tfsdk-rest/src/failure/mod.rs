@@ -1,5 +1,4 @@
-//! [`Failure`], the error type of this crate: what went wrong, and what the user and the provider's maintainer can do
-//! about it.
+//! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 
 mod advice;
 
@@ -23,7 +22,7 @@ pub(crate) const FOR_MAINTAINER: &str = "For the provider's maintainer:";
 
 /// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
 /// secret: text that may contain one is masked before it gets here.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Failure {
     text: String,
     /// Applies unless a caller that knows the operation gives better advice.
@@ -54,18 +53,7 @@ impl Failure {
     pub(crate) fn new(text: impl Into<String>) -> Self {
         Self {
             text: text.into(),
-            default_advice: None,
-            for_maintainer: None,
-            attribute: None,
-            status: None,
-            empty_status: None,
-            describes_state: false,
-            transient: false,
-            is_unanswered: false,
-            is_conflict: false,
-            is_missing: false,
-            is_in_use: false,
-            summary: None,
+            ..Self::default()
         }
     }
 
@@ -231,8 +219,7 @@ impl Failure {
         self
     }
 
-    /// Names the mapping keys to look at, where no exact line can be suggested. Exact lines go through
-    /// [`Self::suggest`].
+    /// Names the mapping keys to look at, where [`Self::suggest`] has no exact line.
     #[must_use]
     pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
         self.for_maintainer = Some(fix.into());

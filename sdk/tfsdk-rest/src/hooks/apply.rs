@@ -166,9 +166,7 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
 fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     let attribute = attributes.iter().find(|one| one.name == name)?;
     Some(
-        match crate::value::projection::split(
-            crate::value::wire_form::split(attribute.wire.in_response()).0,
-        ) {
+        match pointer::split_projection(pointer::split_wire_form(attribute.wire.in_response()).0) {
             (_, "") => pointer::of_attribute(attribute),
             (array, _) => array.to_owned(),
         },

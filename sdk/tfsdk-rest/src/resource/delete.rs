@@ -1,5 +1,4 @@
-//! Destroys a resource as `on_destroy` says: deletes the object, resets it to given values, only removes it from the
-//! state, or refuses.
+//! Destroys a resource as `on_destroy` says: deletes the object, resets its values, forgets it, or refuses.
 
 use super::RestResource;
 use super::etag::Write;
@@ -14,8 +13,7 @@ use crate::wire::request::{Content, Phase};
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 
-/// Advice for a delete that fails because the object is in use. Terraform destroys a resource before it updates those
-/// that referred to it.
+/// Advice for an object in use. Terraform destroys a resource before it updates those that referred to it.
 const IN_USE_ADVICE: &str = "If another resource refers to it, remove that reference in a separate apply first, for example \
     with `-target`. To do both in one apply, or to replace the object, first apply `lifecycle { create_before_destroy \
     = true }` to this resource. If an object outside Terraform uses it, detach or delete that one. To keep the \

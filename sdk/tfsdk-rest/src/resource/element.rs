@@ -95,8 +95,7 @@ impl RestResource {
         }
     }
 
-    /// Applies `intent` to the element in `parent`. Returns `Some` not-found failure if the element to update or remove
-    /// is missing.
+    /// Applies `intent` to the element in `parent`. Returns `Some` failure if the element is missing.
     fn change_element(
         &self,
         exchange: &Exchange<'_>,
@@ -216,8 +215,7 @@ impl RestResource {
 }
 
 impl Request {
-    /// Sets `parent` as the body, and its ETag `version` as `If-Match`. A weak ETag cannot be used there (RFC 9110,
-    /// 13.1.1).
+    /// Sets `parent` as the body, and its ETag `version` as `If-Match` unless that is weak (RFC 9110, 13.1.1).
     fn write(&mut self, operation: &Operation, parent: Json, version: Option<String>) {
         let mut body = Json::Null;
         body.insert(&pointer::of(operation.wraps), parent);

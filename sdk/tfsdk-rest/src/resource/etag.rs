@@ -257,7 +257,7 @@ impl RestResource {
         let mut current = current.clone();
         self.take_foreign(expected, &mut current);
         let current = compare(attributes, expected, &current, Against::State).value;
-        let drifted_attributes = |one: &&Attribute| {
+        let differs = |one: &&Attribute| {
             // `expected` may have a value as configured, or as the server filled it in.
             [&current, &recalled]
                 .iter()
@@ -265,7 +265,7 @@ impl RestResource {
         };
         attributes
             .iter()
-            .filter(drifted_attributes)
+            .filter(differs)
             .map(|one| one.name)
             .collect()
     }

@@ -144,8 +144,7 @@ impl Evidence {
         }
     }
 
-    /// Adds the candidates in a response body, which has the object at `unwraps`. A top-level `id` gets the rank
-    /// `root`.
+    /// Adds the candidates in a body, which has the object at `unwraps`. A top-level `id` gets the rank `root`.
     pub(super) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
         // Of a list, only a single element is sure to be the object.
         let unwraps = unwraps.split("/0").next().unwrap_or_default();
@@ -259,8 +258,7 @@ pub(super) struct Likeness {
 }
 
 impl Likeness {
-    /// Compares the scalar arguments, except the attribute named `id`. Booleans and attributes with defaults are left
-    /// out, as many objects share them.
+    /// Compares the scalar arguments but `id`, without booleans and defaults, which many objects share.
     pub(super) fn of(attributes: &[Attribute], id: &str, expected: &Value, found: &Value) -> Self {
         let mut likeness = Self::default();
         let arguments = attributes.iter().filter(|one| {

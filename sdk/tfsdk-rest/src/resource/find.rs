@@ -163,18 +163,18 @@ impl RestResource {
         (found, count): (&[Element], usize),
         criteria: &[Criterion<'_>],
     ) -> Failure {
-        let mut describe_element: Vec<_> = found
+        let mut named: Vec<_> = found
             .iter()
             .map(|element| self.describe_element(exchange, element))
             .collect();
         if count > found.len() {
-            describe_element.push(format!("{} more", count - found.len()));
+            named.push(format!("{} more", count - found.len()));
         }
         Failure::new(format!(
             "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
              Rename or delete the duplicates in the API.",
             describe_criteria(exchange, criteria),
-            describe_element.join("; ")
+            named.join("; ")
         ))
     }
 
@@ -182,18 +182,8 @@ impl RestResource {
     fn describe_element(&self, exchange: &Exchange<'_>, element: &Element) -> String {
         let attributes = self.declaration.attributes;
         let decoded = response::decode(attributes, &element.json, &element.at);
-        let ids: Vec<_> = self
-            .identity()
-            .into_iter()
-            .filter_map(|name| {
-                let value = look_up(&decoded.value, name).filter(|value| !value.is_null())?;
-                Some(format!("`{name}` = {}", exchange.shown(value)))
-            })
-            .collect();
-        match ids.is_empty() {
-            true => format!("the object at {}", element.at),
-            false => ids.join(" and "),
-        }
+        let ids = self.describe_ids(exchange, &decoded.value);
+        ids.unwrap_or_else(|| format!("the object at {}", element.at))
     }
 }
 

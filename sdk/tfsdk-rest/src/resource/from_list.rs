@@ -30,8 +30,7 @@ impl RestResource {
         }
     }
 
-    /// The list operation, if it can replace reads: not if they involve hooks, ETags or further reads, or follow an
-    /// import.
+    /// The list operation, unless reads involve hooks, ETags or further reads, or follow an import.
     fn list_for_reads(&self, exchange: &Exchange<'_>) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
         let is_plain = self.refreshes_from_list

@@ -2,6 +2,7 @@
 //! `/stands/{stand}/drinks/{id}`. Terraform's resource identity is in `identity_schema`.
 
 use super::RestResource;
+use crate::exchange::Exchange;
 use crate::value::{look_up, put};
 use crate::wire::identity;
 use tfsdk::Value;
@@ -37,6 +38,21 @@ impl RestResource {
                 put(found, name, value.clone());
             }
         }
+    }
+
+    /// Formats the ids of `object` for messages, such as `id` = 7; `None` if it has none.
+    pub(super) fn describe_ids(&self, exchange: &Exchange<'_>, object: &Value) -> Option<String> {
+        let ids = self.identity().into_iter().filter_map(|name| {
+            let value = look_up(object, name).filter(|value| !value.is_null())?;
+            Some(format!("`{name}` = {}", exchange.shown(value)))
+        });
+        Some(Vec::from_iter(ids).join(" and ")).filter(|ids| !ids.is_empty())
+    }
+
+    /// The ids in parentheses after a space, or else nothing.
+    pub(super) fn shown_ids(&self, exchange: &Exchange<'_>, object: &Value) -> String {
+        let ids = self.describe_ids(exchange, object);
+        ids.map_or_else(String::new, |ids| format!(" ({ids})"))
     }
 
     /// Whether two objects of one collection have the same id.

@@ -1,11 +1,19 @@
 //! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. No IO.
 
-use super::import::names_in;
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::value::{declared, look_up, put_into};
+use crate::wire::request::path::next_parameter;
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::identity::{IdentityAttribute, IdentitySchema};
+
+/// The attributes that a template names.
+pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(next_parameter(template), |(_, _, rest)| {
+        next_parameter(rest)
+    })
+    .map(|(_, name, _)| name)
+}
 
 /// One attribute of an identity.
 #[derive(Clone, Debug)]

@@ -2,6 +2,7 @@
 //! attributes that the following read needs.
 
 use super::RestResource;
+use super::identity_schema::{copy_to_state, names_in};
 use crate::client::parameters;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Presence, Resource};
@@ -25,7 +26,7 @@ impl RestResource {
         response: &mut ImportResponse,
     ) -> Result<(), Failure> {
         if let Some(identity) = request.identity {
-            super::identity_schema::copy_to_state(self.declaration, identity, &mut response.state);
+            copy_to_state(self.declaration, identity, &mut response.state);
             return self.provided(&mut response.state);
         }
         let values = self.parse_import_id(request.id)?;
@@ -172,14 +173,6 @@ impl RestResource {
         }
         parameters::fill(self.client()?, self.declaration.attributes, from, state)
     }
-}
-
-/// The attributes that a template names.
-pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(next_parameter(template), |(_, _, rest)| {
-        next_parameter(rest)
-    })
-    .map(|(_, name, _)| name)
 }
 
 /// Tries the formats with most fixed text first, because `{id}` alone would fit any id.

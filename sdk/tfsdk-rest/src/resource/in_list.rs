@@ -70,8 +70,7 @@ impl RestResource {
             .chain(provided)
     }
 
-    /// Whether the list has the object that `known` identifies. `Unknown` if the resource's read is itself a search of
-    /// the list.
+    /// Whether the list has the object that `known` identifies. `Unknown` if the read itself searches the list.
     pub(super) async fn listed(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
         self.walk_list(exchange, known, &mut None, |_| {}).await.0
     }
@@ -86,8 +85,7 @@ impl RestResource {
         Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
     }
 
-    /// Like `listed`, and also returns how much of the list was read. Stores the object's element in `found`, and calls
-    /// `see` with each id.
+    /// Like `listed`, with how much was read. `found` gets the object's element, and `see` each id.
     pub(super) async fn walk_list(
         &self,
         exchange: &Exchange<'_>,

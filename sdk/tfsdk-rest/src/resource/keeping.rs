@@ -12,8 +12,7 @@ use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Reads the object and stores the properties to send back in `exchange`, if `write` could erase any. Returns the
-    /// object if it was read.
+    /// If `write` could erase properties, reads and returns the object, and stores them in `exchange`.
     pub(super) async fn read_before_write(
         &self,
         exchange: &Exchange<'_>,
@@ -130,8 +129,7 @@ impl RestResource {
     }
 }
 
-/// Whether a changed property was reset by the write. Counters, times, ETags and values derived from an argument change
-/// with every write, and do not count.
+/// Whether the write has reset a property. Counters, times, ETags and derived values change with every write.
 fn is_erased(before: &Kept, after: &Json, is_derived: bool) -> bool {
     let is_unset = |json| is_zero(&decode_quietly(&Kind::Dynamic, json));
     match (&before.value, after) {

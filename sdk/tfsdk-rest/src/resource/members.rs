@@ -1,5 +1,4 @@
-//! Updates sets whose elements are added and removed by one request each, such as a team's members with `PUT` and
-//! `DELETE /teams/{id}/members/{user}`.
+//! Updates sets whose elements are added and removed by one request each, as in `PUT /teams/{id}/members/{user}`.
 
 use super::RestResource;
 use crate::convergence::is_respelled;

@@ -1,5 +1,4 @@
-//! Checks whether an id is in use, before a create and after a delete. A successful read is not enough: some APIs
-//! return a placeholder for any id.
+//! Checks whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
 
 use super::RestResource;
 use crate::declaration::Validator;

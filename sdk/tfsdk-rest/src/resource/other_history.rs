@@ -1,6 +1,5 @@
-//! Upgrades or refuses a state that was written by a provider built from another source branch. Two branches may reach
-//! the same schema version by different migration steps, so the version alone does not show which steps a state has
-//! had.
+//! Upgrades or refuses a state from a provider that was built from another source branch. Two branches may reach the
+//! same schema version by different migration steps, so the version does not show which steps a state has had.
 
 use super::upgrade::{apply, path_of};
 use crate::declaration::{Attribute, Kind, Migration, Resource};
@@ -80,8 +79,7 @@ impl Differences {
         }
     }
 
-    /// A missing attribute that no read can restore, if the state shows signs of having it under another name, and is
-    /// not just older than the attribute.
+    /// A missing attribute that no read restores, if the state seems to have it under another name.
     fn lost(&self, resource: &Resource, version: i64) -> Option<&String> {
         let outer = |address: &str| address.rfind('.').map(|dot| address[..dot].to_owned());
         // No step is derived for what the provider adds to the API's properties.

@@ -51,8 +51,7 @@ impl RestResource {
         }
     }
 
-    /// Reads the foreign elements that the update must send back; `None` if it sends no shared collection, or the
-    /// object is gone.
+    /// Reads the foreign elements to send back; `None` if the update has no shared collection, or the object is gone.
     pub(super) async fn with_foreign(
         &self,
         exchange: &Exchange<'_>,

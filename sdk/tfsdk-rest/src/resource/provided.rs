@@ -1,5 +1,4 @@
-//! Plans the attributes that default to an argument of the provider block, such as `project`. A change of the
-//! provider's value replaces the object.
+//! Plans the attributes that default to a provider argument, such as `project`. A new value replaces the object.
 
 use super::RestResource;
 use crate::failure::Failure;
@@ -8,8 +7,7 @@ use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
-    /// Plans the provider's value for each such attribute that is not configured. If the provider no longer has one,
-    /// the prior value stays.
+    /// Plans the provider's value for the unconfigured ones. If it no longer has one, the prior value stays.
     pub(super) fn plan_provided(
         &self,
         request: &ModifyPlanRequest<'_>,

@@ -2,7 +2,6 @@
 //! object may need *further reads* after the main one, for attributes that have an endpoint of their own.
 
 use super::RestResource;
-use super::absence::Existence;
 use crate::convergence::{compare_read, order, substitutes};
 use crate::declaration::Method;
 use crate::exchange::{Exchange, Reply, check_types, further_reads, warn_of_misfits};
@@ -29,6 +28,14 @@ pub(super) enum Lookup {
     NotFound,
     /// The response was a 403 that the mapping lists under `gone`.
     Denied(Failure),
+}
+
+/// The result of a refresh.
+pub(super) enum Existence {
+    Read(Decoded),
+    /// The read does not find the object, but the list has it.
+    Listed,
+    Gone,
 }
 
 impl Lookup {

@@ -111,8 +111,7 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
     }
 }
 
-/// Whether the attribute at `path` really changes. Collections are compared as a whole, because their elements may have
-/// moved.
+/// Whether the attribute at `path` changes. Collections are compared whole, since elements may have moved.
 fn changes_at(
     attributes: &[Attribute],
     path: &[Step],

@@ -8,6 +8,7 @@ use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
     keep_secrets, observations, substitutes,
 };
+use crate::declaration::Attribute;
 use crate::exchange::Exchange;
 use crate::failure::paragraph;
 use crate::value::{fill, is_zero, member, put};
@@ -66,8 +67,7 @@ impl RestResource {
         )
     }
 
-    /// Prepares `stored` for comparison: restores the secrets that were returned only once, and removes the elements
-    /// that Terraform does not manage.
+    /// `stored` with the secrets that were returned only once, and without the elements that are not Terraform's.
     pub(super) fn managed_part(&self, prior: &Value, mut stored: Value) -> Value {
         keep_secrets(self.declaration.attributes, prior, &mut stored);
         self.take_foreign(prior, &mut stored);
@@ -173,8 +173,7 @@ impl RestResource {
         );
     }
 
-    /// Accepts the unconfigured values of unknown origin that the write could not remove as set by the server, and
-    /// warns once.
+    /// Accepts the values of unknown origin that the write could not remove as the server's, and warns once.
     fn accept_survivors(
         &self,
         written: Written<'_>,
@@ -243,25 +242,24 @@ impl RestResource {
         compare_read(attributes, learned, plan, &observed.stored)
     }
 
-    /// The removed arguments that still have their old value, although the plan (unknown) expected the server to reset
-    /// them.
+    /// The removed arguments that still have their value, although the plan expected the server to reset them.
     fn not_reset(&self, written: Written<'_>, observed: &Observed) -> Vec<Difference> {
         let content = written.content;
         let plan = self.with_removals(content);
         if plan == *content.plan {
             return Vec::new();
         }
-        let as_refreshed = self.as_refreshed(content.plan, observed);
+        let refreshed = self.as_refreshed(content.plan, observed);
         let mut kept = compare(
             self.declaration.attributes,
             &plan,
-            &as_refreshed,
+            &refreshed,
             Against::Plan,
         )
         .differences;
         let theirs = written.exchange.writes().theirs.clone();
         kept.retain(|one| {
-            let stored = as_refreshed.get(&one.path);
+            let stored = refreshed.get(&one.path);
             let is_kept = |before: &Value| {
                 let before = before.get(&one.path);
                 stored == before
@@ -333,7 +331,7 @@ impl RestResource {
                 " The request did not include the value, so the API or someone else has set it.",
             ),
         };
-        let describe_contrast = describe_contrast(&planned, &returned);
+        let contrast = describe_contrast(&planned, &returned);
         let action = match (config, is_removed) {
             _ if is_similar => {
                 "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
@@ -350,7 +348,7 @@ impl RestResource {
             (None, false) => "Run `terraform apply -refresh-only` to record the API's value.",
         };
         let detail = format!(
-            "`{}` {describe_contrast}.{cause} {action}{}",
+            "`{}` {contrast}.{cause} {action}{}",
             exchange.shown_text(&path.to_string()),
             paragraph(self.declaration.type_name, observation.as_ref())
         );
@@ -379,5 +377,29 @@ fn describe_contrast(planned: &str, returned: &str) -> String {
     match (planned, returned) {
         (_, "null") => format!("was planned as {planned}, but the API returns no value for it"),
         _ => format!("was planned as {planned}, but the API returns {returned}"),
+    }
+}
+
+/// The plan, with prior values in place of unknown ones.
+pub(super) fn plan_or_prior(
+    attributes: &'static [Attribute],
+    plan: &Value,
+    prior: &Value,
+) -> Value {
+    let mut state = plan.clone();
+    fill_unknown(&mut state, prior);
+    let answer = state.clone();
+    compare(attributes, &state, &answer, Against::Plan).value
+}
+
+pub(super) fn fill_unknown(object: &mut Value, known: &Value) {
+    let Some(members) = object.as_object_mut() else {
+        return;
+    };
+    for (name, member) in members {
+        let value = known.attribute(name).unwrap_or(&Value::Null);
+        if member.is_unknown() && !value.is_null() {
+            *member = value.clone();
+        }
     }
 }

@@ -7,8 +7,7 @@ use crate::failure::{Failure, Observation};
 use std::sync::{Arc, PoisonError};
 
 impl RestResource {
-    /// Discards the cached lists, and registers this RPC's write; `None` if the resource declares a lock, which
-    /// prevents overlaps.
+    /// Discards cached lists and registers this RPC's write; `None` if a declared lock prevents overlaps.
     pub(super) fn begin_write(&self) -> Option<Arc<Writing>> {
         let (binding, client) = (self.declaration.binding, self.client().ok()?);
         client.until_change.discard();

@@ -13,8 +13,7 @@ use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Records how the server rewrote the values in `seen`, the last response for a new object. Otherwise the next plan
-    /// would show them as changes.
+    /// Records the server's rewrites in `seen`, the last response for a new object, or the next plan would show them.
     pub(super) fn learn_unconfirmed(
         &self,
         content: Content<'_>,
@@ -99,8 +98,7 @@ impl RestResource {
         ))
     }
 
-    /// Fails if requests were still to follow the update, and resets the attributes that they set to their prior
-    /// values.
+    /// Fails if requests were still to follow the update, and keeps the prior values of their attributes.
     pub(super) fn stopped_update(
         &self,
         content: Content<'_>,

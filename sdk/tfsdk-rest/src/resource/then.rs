@@ -1,8 +1,7 @@
-//! Sends the follow-up requests that the mapping declares under `then`: after a create or an update, and before or
-//! after a delete. They set attributes that have an endpoint of their own, or complete a step, as `POST
-//! /pets/{id}/activate` does.
+//! Sends the follow-up requests that the mapping declares under `then`, around a create, update or delete. They set
+//! attributes that have an endpoint of their own, or complete a step, as `POST /pets/{id}/activate` does.
 
-use super::update::plan_or_prior;
+use super::settle::plan_or_prior;
 use super::{RestResource, members};
 use crate::declaration::{Attribute, Step, Then, When};
 use crate::exchange::poll::WaitFailure;
@@ -71,11 +70,11 @@ impl RestResource {
     ) -> Result<bool, Failure> {
         let mut followed = false;
         for then in self.follow_ups(When::Create) {
-            let mut sent_by = self.sent_by(then).peekable();
-            let always = sent_by.peek().is_none();
+            let mut sent = self.sent_by(then).peekable();
+            let always = sent.peek().is_none();
             let mut prior = created.clone();
             let mut given = Vec::new();
-            for attribute in sent_by {
+            for attribute in sent {
                 put(&mut prior, attribute.name, Value::Null);
                 if !configured(attribute, content.config).is_null() {
                     given.push(attribute.name);
@@ -123,15 +122,15 @@ impl RestResource {
         let due: Vec<_> = self
             .follow_ups(When::Update)
             .map(|then| (then, self.changes_sent_by(then, content)))
-            .filter(|(then, changes_sent_by)| {
+            .filter(|(then, changed_names)| {
                 let always = self.sent_by(then).next().is_none();
-                !changes_sent_by.is_empty() || always && main == Main::Called
+                !changed_names.is_empty() || always && main == Main::Called
             })
             .collect();
         // The main request may have changed the object's id.
         let accepted = state.clone();
         let state_after = |done: usize| {
-            let mut state = settled(self.declaration.attributes, content.plan, &accepted);
+            let mut state = plan_or_prior(self.declaration.attributes, content.plan, &accepted);
             for (_, names) in &due[done..] {
                 for name in names {
                     let prior = content.prior.attribute(name).cloned();
@@ -237,7 +236,7 @@ impl RestResource {
         then: &'static Then,
         content: Content<'_>,
     ) -> Vec<&'static str> {
-        let changes_sent_by = self.sent_by(then).filter(|attribute| {
+        let changed_names = self.sent_by(then).filter(|attribute| {
             let plan = content.plan.attribute(attribute.name);
             let plan = plan.unwrap_or(&Value::Null);
             let prior = content.prior.attribute(attribute.name);
@@ -246,7 +245,7 @@ impl RestResource {
                 || changed(attribute, plan, prior.unwrap_or(&Value::Null))
                     && !is_silent(attribute, member(content.plan, attribute.name))
         });
-        changes_sent_by.map(|attribute| attribute.name).collect()
+        changed_names.map(|attribute| attribute.name).collect()
     }
 }
 

@@ -1,6 +1,5 @@
-//! Decides whether a create must be recorded in the private state, for the sake of attributes that no response
-//! contains. Null in such an attribute means "not set" if Terraform created the object, but "unknown" if it was
-//! imported.
+//! Decides whether the private state must record that Terraform created the object. Null in an attribute that no
+//! response contains means "not set" after a create, but "unknown" after an import.
 
 use crate::declaration::Resource;
 use tfsdk::Value;

@@ -1,5 +1,4 @@
-//! Applies the declared migration steps to a stored state, for the RPCs that upgrade a state or move it from another
-//! resource type. No IO.
+//! Applies the declared migration steps when a state is upgraded, or moved from another resource type. No IO.
 
 use crate::declaration::{Migration, Resource};
 use tfsdk::resource::{MoveStateRequest, MoveStateResponse};

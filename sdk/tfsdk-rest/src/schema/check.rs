@@ -1,5 +1,4 @@
-//! Implements the declared validators (length, range, pattern, enum and so on) for the framework, which runs them when
-//! it validates a configuration.
+//! Implements the declared validators (length, range, pattern, enum and so on) for the framework.
 
 use super::conditional;
 use crate::declaration::{Attribute, Equality, Kind, Scalar, Validator};
@@ -15,8 +14,7 @@ use tfsdk::{AttributePath, Diagnostics, Number, Value, schema};
 
 /// Longer strings are not matched against patterns: many patterns take quadratic time, and the API checks them anyway.
 const LONGEST_MATCHED: u64 = 10_000;
-/// Strings up to this length are always matched. The generator declares slow patterns only where the length is limited
-/// to this.
+/// Strings up to this length are always matched. Slow patterns are declared only with such a length limit.
 const ALWAYS_MATCHED: u64 = 1_000;
 
 /// The validators of `attribute`, and those that its type implies.
@@ -31,7 +29,7 @@ pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
         });
     let longest = limits.fold(LONGEST_MATCHED, u64::min);
     let declared = attribute.validators.iter().map(|validator| {
-        if let Some(rule) = beside::of(validator).or_else(|| relation_to_siblings(validator)) {
+        if let Some(rule) = conditional::of(validator).or_else(|| relation_to_siblings(validator)) {
             return rule;
         }
         let check = Check {
@@ -51,7 +49,7 @@ pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
 pub(crate) fn is_valid(attribute: &Attribute, value: &Value) -> bool {
     let mut diagnostics = Diagnostics::new();
     for (declared, check) in attribute.validators.iter().zip(of(attribute)) {
-        if beside::of(declared)
+        if conditional::of(declared)
             .or_else(|| relation_to_siblings(declared))
             .is_none()
         {

@@ -1,5 +1,4 @@
-//! Validators that allow or require an attribute depending on the value of a sibling, such as "`port` only when `type`
-//! is `tcp`".
+//! Validators that allow or require an attribute by a sibling's value: "`port` only when `type` is `tcp`".
 
 use crate::declaration::Validator;
 use std::fmt::Write as _;

@@ -1,5 +1,4 @@
-//! Converts static declarations to the framework's schemas, with their validators, plan rules and equality. Runs when
-//! Terraform asks for a schema.
+//! Builds the framework's schemas from static declarations, with their validators, plan rules and equality.
 
 mod check;
 mod conditional;

@@ -1,5 +1,4 @@
-//! Implements conditional replacement: only some changes of an attribute replace the object, such as a disk that
-//! shrinks.
+//! Conditional replacement: only some changes of an attribute replace the object, such as a disk that shrinks.
 
 use super::Attributes;
 use crate::declaration::{Attribute, Change, Kind};

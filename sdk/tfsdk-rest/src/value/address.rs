@@ -5,17 +5,13 @@ use tfsdk::Value;
 
 /// The declaration of `name`, which may lead into objects.
 pub(crate) fn declared(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
-    let (first, rest) = match name.split_once('.') {
-        Some((first, rest)) => (first, Some(rest)),
-        None => (name, None),
+    let named = |name| attributes.iter().find(|attribute| attribute.name == name);
+    let Some((first, rest)) = name.split_once('.') else {
+        return named(name);
     };
-    let found = attributes
-        .iter()
-        .find(|attribute| attribute.name == first)?;
-    match (rest, &found.kind) {
-        (None, _) => Some(found),
-        (Some(rest), Kind::Object(members)) => declared(members, rest),
-        (Some(_), _) => None,
+    match named(first)?.kind {
+        Kind::Object(members) => declared(members, rest),
+        _ => None,
     }
 }
 
@@ -91,19 +87,15 @@ pub(crate) fn put_into(
 
 /// Puts `value` at `name`, which may lead into objects that exist.
 pub(crate) fn put(object: &mut Value, name: &str, value: Value) {
-    let (first, rest) = match name.split_once('.') {
-        Some((first, rest)) => (first, Some(rest)),
-        None => (name, None),
-    };
     let Some(members) = object.as_object_mut() else {
         return;
     };
-    match (rest, members.get_mut(first)) {
-        (Some(rest), Some(member)) => put(member, rest, value),
-        (Some(_), None) => {}
-        (None, _) => {
-            members.insert(first.to_owned(), value);
-        }
+    let Some((first, rest)) = name.split_once('.') else {
+        members.insert(name.to_owned(), value);
+        return;
+    };
+    if let Some(member) = members.get_mut(first) {
+        put(member, rest, value);
     }
 }
 

@@ -111,8 +111,7 @@ pub(crate) fn decode_exactly(kind: &Kind, json: &Json) -> Option<Value> {
     misfits.is_empty().then_some(value)
 }
 
-/// Decodes a union (`oneOf`). An unknown variant becomes null and is reported: the API may have added one since the
-/// provider was generated.
+/// Decodes a union (`oneOf`). An unknown variant, which the API may have added, becomes null and is reported.
 fn variant(
     attributes: &[Attribute],
     json: &Json,

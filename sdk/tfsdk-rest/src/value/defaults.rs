@@ -25,8 +25,7 @@ pub(crate) fn literal_value(kind: &Kind, literal: &Literal) -> Option<Value> {
     decode_exactly(kind, &json)
 }
 
-/// The configured value of `attribute`, or else the provider's default. A value that is left to the API is null here,
-/// whatever the plan has.
+/// The configured value or the provider's default; null if it is left to the API, whatever the plan has.
 pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a, Value> {
     let value = config.attribute(attribute.name).unwrap_or(&Value::Null);
     match attribute.provider_default() {

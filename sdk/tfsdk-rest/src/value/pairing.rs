@@ -11,8 +11,7 @@ use tfsdk::value::correlate;
 /// A value that more elements share distinguishes none, and would make pairing quadratic.
 const MOST_SHARING: usize = 32;
 
-/// Finds the partner of each expected element among the stored ones, in passes. With `is_last`, a pass also pairs what
-/// is left by position.
+/// Pairs each expected element with a stored one, in passes. With `is_last`, a pass pairs the rest in order.
 pub(crate) struct Pairing<'a> {
     /// For each expected element, a position among the stored ones.
     pub partners: Vec<Option<usize>>,

@@ -37,7 +37,7 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
     }
     of(match attribute.wire.in_response() {
         "" => attribute.name,
-        wire => super::wire_form::split(wire).0,
+        wire => split_wire_form(wire).0,
     })
 }
 
@@ -64,9 +64,38 @@ pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {
         Wire::Same(place) if attribute.inline || place.is_empty() => of_attribute(attribute),
         Wire::Same(place) | Wire::Different(&[_, place]) => {
-            of(super::projection::split(super::wire_form::split(place).0).0)
+            of(split_projection(split_wire_form(place).0).0)
         }
     }
+}
+
+pub(super) const EACH: &str = "*";
+
+/// Splits `wire` before its first projection step, `*` or `{}` (see [`super::projection`]).
+pub(crate) fn split_projection(wire: &str) -> (&str, &str) {
+    let converts = |(at, _): &(usize, &str)| {
+        let step = wire[at + 1..].split('/').next().unwrap_or_default();
+        step == EACH || members_of(step).is_some()
+    };
+    let first = wire.match_indices('/').find(converts);
+    match first.filter(|_| wire.starts_with('/')) {
+        Some((at, _)) => wire.split_at(at),
+        None => (wire, ""),
+    }
+}
+
+/// What is between the braces of `{}` or `{name=value}`.
+pub(super) fn members_of(step: &str) -> Option<&str> {
+    let inner = step.strip_prefix('{')?.strip_suffix('}')?;
+    (inner.is_empty() || inner.contains('=')).then_some(inner)
+}
+
+/// The pointer without its last step `{as FORM}`, and that form.
+pub(crate) fn split_wire_form(wire: &str) -> (&str, Option<&str>) {
+    let parts = wire
+        .strip_suffix('}')
+        .and_then(|open| open.rsplit_once("/{as "));
+    parts.map_or((wire, None), |(place, form)| (place, Some(form)))
 }
 
 #[cfg(test)]

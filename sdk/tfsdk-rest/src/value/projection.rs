@@ -3,31 +3,10 @@
 //! Beyond RFC 6901, a step can be `*`, each element of an array or value of a map: `/roles/*/id`. In requests it can also be `{}` or
 //! `{type=people}`: an object that exists only with a value, and may have one constant member.
 
-use super::pointer;
+use super::pointer::{self, EACH, members_of, split_projection};
 use crate::declaration::{Attribute, Kind, Wire};
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
-
-const EACH: &str = "*";
-
-/// The JSON Pointer before the first step that converts, and the steps from there on.
-pub(crate) fn split(wire: &str) -> (&str, &str) {
-    let converts = |(at, _): &(usize, &str)| {
-        let step = wire[at + 1..].split('/').next().unwrap_or_default();
-        step == EACH || members_of(step).is_some()
-    };
-    let first = wire.match_indices('/').find(converts);
-    match first.filter(|_| wire.starts_with('/')) {
-        Some((at, _)) => wire.split_at(at),
-        None => (wire, ""),
-    }
-}
-
-/// What is between the braces of `{}` or `{name=value}`.
-fn members_of(step: &str) -> Option<&str> {
-    let inner = step.strip_prefix('{')?.strip_suffix('}')?;
-    (inner.is_empty() || inner.contains('=')).then_some(inner)
-}
 
 fn next(steps: &str) -> Option<(&str, &str)> {
     let rest = steps.strip_prefix('/')?;
@@ -36,8 +15,7 @@ fn next(steps: &str) -> Option<(&str, &str)> {
 
 /// Whether `json` can be the object: a JSON object, or the array that an attribute is all of.
 pub(crate) fn is_object(attributes: &[Attribute], json: &Json) -> bool {
-    let is_whole =
-        |one: &Attribute| matches!(split(one.wire.in_response()), ("", steps) if !steps.is_empty());
+    let is_whole = |one: &Attribute| matches!(split_projection(one.wire.in_response()), ("", steps) if !steps.is_empty());
     match json {
         Json::Array(_) => attributes.iter().any(is_whole),
         other => other.as_object().is_some(),
@@ -99,7 +77,7 @@ fn unexpanded<'a>(attribute: &Attribute, read: &str, object: &'a Json) -> Option
 /// Converts `value` to the shape that requests have at [`pointer::in_request`].
 pub(crate) fn written(attribute: &Attribute, value: Json) -> Json {
     let (Wire::Same(wire) | Wire::Different(&[_, wire])) = attribute.wire;
-    match split(super::wire_form::split(wire).0).1 {
+    match split_projection(pointer::split_wire_form(wire).0).1 {
         "" => value,
         _ if value.as_str() == Some("") => Json::Null,
         steps => build(value, steps),

@@ -1,5 +1,4 @@
-//! Grades a string that the server has stored against the one that was sent: equal (`Tea` and `tea `), similar (`main`
-//! and `refs/heads/main`), or different.
+//! Grades a stored string against the sent one: equal (`Tea`, `tea `), similar (`main`, `refs/heads/main`) or not.
 
 use super::format::{self, implied, slug, unit::lowercase_outside_units};
 use super::secrets::mask;

@@ -83,8 +83,7 @@ pub(crate) fn may_name_creation(text: &str) -> bool {
     text.contains("reat")
 }
 
-/// Finds the creation time among the members of the object or of its metadata. Ignores times around zero, which mean
-/// "none".
+/// The creation time in the object or its metadata. Ignores times around zero, which mean "none".
 pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
     const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
     let objects = [object, member(object, "metadata"), member(object, "meta")];

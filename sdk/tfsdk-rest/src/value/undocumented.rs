@@ -1,5 +1,4 @@
-//! Classifies a property of a response by whether a declared attribute covers it. An update must send back the
-//! undocumented ones.
+//! Classifies a response property by whether a declared attribute covers it. Updates send back the others.
 
 use super::pointer;
 use crate::declaration::{Attribute, Kind, Wire};

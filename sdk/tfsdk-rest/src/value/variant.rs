@@ -8,8 +8,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
 
-/// The names of the variants that `json` may be: those whose discriminator constants it has, or, for variants without
-/// any, whose required members it has.
+/// The variants whose discriminator constants `json` has, or for variants without any, all required members.
 pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static str> {
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
     let fitting = variants.filter_map(|variant| {

@@ -7,20 +7,15 @@ use std::borrow::Cow;
 use tfsdk::Number;
 use tfsdk::value::json::Json;
 
-/// The pointer without its wire form, and that form.
-pub(crate) fn split(wire: &str) -> (&str, Option<&str>) {
-    let parts = wire
-        .strip_suffix('}')
-        .and_then(|open| open.rsplit_once("/{as "));
-    parts.map_or((wire, None), |(place, form)| (place, Some(form)))
-}
-
 /// `value` as requests have it; `None` if they omit it.
 pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     let Wire::Different([_, sent]) = attribute.wire else {
         return Some(value);
     };
-    let Some(form) = split(sent).1.filter(|_| !value.is_null()) else {
+    let Some(form) = pointer::split_wire_form(sent)
+        .1
+        .filter(|_| !value.is_null())
+    else {
         return Some(value);
     };
     let table = table(form);
@@ -41,13 +36,12 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     (!encoded.is_null()).then_some(encoded)
 }
 
-/// Converts the value of `attribute` in a response to Terraform's spelling. Decoding converts between strings, numbers
-/// and booleans anyway.
+/// Converts a response value to Terraform's spelling. Decoding converts between scalar types anyway.
 pub(crate) fn decode<'a>(
     attribute: &Attribute,
     found: Option<Cow<'a, Json>>,
 ) -> Option<Cow<'a, Json>> {
-    let Some(form) = split(attribute.wire.in_response()).1 else {
+    let Some(form) = pointer::split_wire_form(attribute.wire.in_response()).1 else {
         return found;
     };
     let table = table(form);

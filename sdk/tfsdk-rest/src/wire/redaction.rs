@@ -174,8 +174,8 @@ mod tests {
 
     #[test]
     fn headers_and_queries_keep_their_names() {
-        let mut collect_secret_names = HeaderValue::from_static("a");
-        collect_secret_names.set_sensitive(true);
+        let mut hidden = HeaderValue::from_static("a");
+        hidden.set_sensitive(true);
         let map = [
             (
                 HeaderName::from_static("x-auth-token"),
@@ -185,7 +185,7 @@ mod tests {
                 HeaderName::from_static("x-plain"),
                 "hunter22".parse().unwrap(),
             ),
-            (HeaderName::from_static("x-note"), collect_secret_names),
+            (HeaderName::from_static("x-note"), hidden),
             (HeaderName::from_static("accept"), "text".parse().unwrap()),
         ];
         let pairs = map.iter().map(|(name, value)| (name, value));

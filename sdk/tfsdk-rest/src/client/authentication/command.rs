@@ -1,5 +1,4 @@
-//! Runs a program that prints an access token. It is started without a shell, and only if the provider block or the
-//! environment names one.
+//! Runs a program that prints an access token: without a shell, and only if the provider's settings name one.
 
 use super::file::LIMIT;
 use crate::value::secrets::Secrets;

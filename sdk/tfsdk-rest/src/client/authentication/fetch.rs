@@ -285,8 +285,7 @@ fn own_endpoint<'a>(address: &Url, settings: &'a Settings) -> Option<&'a Endpoin
     endpoint.filter(|own| own.join("/").origin() == address.origin())
 }
 
-/// The provider's fixed headers, which a gateway in front of the API also needs on a token request. No other host gets
-/// them.
+/// The provider's fixed headers, which a gateway also needs on a token request. No other host gets them.
 fn usual_headers(address: &Url, settings: &Settings) -> HeaderMap {
     if own_endpoint(address, settings).is_none() {
         return HeaderMap::new();

@@ -1,5 +1,4 @@
-//! Checks whether any request of the provider uses a security scheme, so that credentials which would never be sent can
-//! be reported.
+//! Checks whether any request uses a security scheme, to report credentials that would never be sent.
 
 use crate::declaration::{Operation, Provider};
 

@@ -89,12 +89,12 @@ impl Servers<'_> {
         if self.given("endpoint", declared.environment)?.is_some() {
             return Ok(Some("endpoint"));
         }
-        let Some(moving_variable) = self.moving_variable(declared.default)? else {
+        let Some(moved) = self.moving_variable(declared.default)? else {
             return Ok(None);
         };
-        let follows = |one: Use| one.part == Part::Host || one.part == moving_variable.part;
+        let follows = |one: Use| one.part == Part::Host || one.part == moved.part;
         let follows = self.moving_variable(default)?.is_some_and(follows);
-        Ok(Some(moving_variable.variable.attribute).filter(|_| !follows))
+        Ok(Some(moved.variable.attribute).filter(|_| !follows))
     }
 
     /// Another scheme or port is meant for a server of the user's, so the default of a variable host does not apply,

@@ -11,8 +11,7 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Records whether an argument is configured and which default the server chose, and marks `node` if its value is
-    /// left to the server.
+    /// Records whether an argument is configured, and its default. Marks `node` if its value is left to the server.
     pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         let attribute = node.attribute;
         let Some(keys) = node.keys.take() else {
@@ -39,8 +38,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Records the stored value as the server's default if this write left the argument unset, or else keeps the known
-    /// default.
+    /// Records the stored value as the default if this write left the argument unset, or keeps the known default.
     fn learn_default(&mut self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) {
         if node.holds_secret() {
             return;

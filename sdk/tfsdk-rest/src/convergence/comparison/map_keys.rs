@@ -1,5 +1,4 @@
-//! Matches the keys of a map that the server stores in another letter case, as it does with header names, to the
-//! configured keys.
+//! Matches map keys that the server stores in another letter case, such as header names, to the configured keys.
 
 use super::Comparison;
 use super::node::{Keys, Node};
@@ -11,8 +10,7 @@ use tfsdk::Value;
 type Entries = BTreeMap<String, Value>;
 
 impl Comparison<'_> {
-    /// The stored map with Terraform's spelling of its keys; `None` if no key differs, or if no write has shown that
-    /// the server changes their case.
+    /// The stored map with Terraform's keys, if any differs and a write has shown that the server changes case.
     pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
         let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
             return None;

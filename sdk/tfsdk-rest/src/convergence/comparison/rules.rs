@@ -86,8 +86,7 @@ impl Comparison<'_> {
             || is_same_enum_member(node)
     }
 
-    /// The verdict if the stored value is the server's form of the sent one. A write judges that anew; a read relies on
-    /// the memory.
+    /// The verdict if the server has rewritten the sent value. A write judges that anew; a read uses the memory.
     fn normalisation(&self, node: &Node<'_>) -> Option<Verdict> {
         if !node.within.strict && !node.stored.is_null() && is_derived_link(node) {
             return Some(Verdict::Normalised(Value::Null));
@@ -131,8 +130,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether the server has added a key or objects to a configured collection, and no earlier write has warned of
-    /// that.
+    /// Whether the server has added a key or objects to a configured collection, and no write has warned of it.
     fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let was_configured = match (node.role, node.parent) {
             (Role::ExtraElements, _) => true,
@@ -161,8 +159,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Grades the stored value against a different configured one: `Equal` is recorded silently, `Similar` with a
-    /// warning, and `Different` is drift.
+    /// Grades a rewrite: `Equal` is recorded silently, `Similar` with a warning, and `Different` is drift.
     fn judge_write(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         if let Some(is_harmless) = self.is_harmless(node, keys) {
             return Resemblance::equal_if(is_harmless);
@@ -186,8 +183,7 @@ impl Comparison<'_> {
             .max(self.judge_survivor(node, keys))
     }
 
-    /// Whether the difference is harmless, if the circumstances of the write decide that; `None` if the two values must
-    /// be compared.
+    /// Whether the circumstances of the write make the difference harmless; `None` if the two values decide.
     fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> Option<bool> {
         let (sent, stored, within) = (node.config, node.stored, node.within);
         let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
@@ -375,8 +371,7 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
     })
 }
 
-/// Whether the node is an unconfigured URL that only repeats the id beside it. Such a value is accepted without a
-/// record in the memory.
+/// Whether the node is an unconfigured URL that only repeats the id beside it. This needs no record in the memory.
 pub(super) fn is_derived_link(node: &Node<'_>) -> bool {
     let is_unset = node.attribute.presence == Presence::Optional
         && node.expected.is_null()

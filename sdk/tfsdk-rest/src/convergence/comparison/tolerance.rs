@@ -256,8 +256,7 @@ impl<'a> Write<'a> {
                 .all(|one| stored.iter().any(|stored| includes(stored, one)))
     }
 
-    /// Whether the stored value reacted to the request: it changed if the sent one did, and otherwise the server had
-    /// rewritten it before too.
+    /// Whether a new sent value changed the stored one, or an unchanged one had been rewritten before too.
     fn follows_request(self) -> bool {
         match self.sent == self.sent_before {
             true => self.sent_before != self.stored_before,
@@ -265,8 +264,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// A list with added, merged or reordered elements is similar. One that lacks an element, or keeps a removed one,
-    /// is different.
+    /// Added, merged or reordered elements are similar. A missing element, or a kept removed one, is different.
     fn grade_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
@@ -293,8 +291,7 @@ impl<'a> Write<'a> {
             .min(Resemblance::similar_if(is_rearranged))
     }
 
-    /// Whether the write changed only the order, and the server kept the old one. That is no respelling: the order may
-    /// be the whole point.
+    /// Whether the server ignored a write that changed only the order. That is no harmless reordering.
     fn has_ignored_order(self) -> bool {
         self.sent != self.sent_before
             && self.stored == self.sent_before

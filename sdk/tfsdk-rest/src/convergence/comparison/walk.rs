@@ -1,6 +1,5 @@
-//! Walks the expected (plan or state) and the stored object together. For each value, it gets a [`Verdict`] from
-//! `rules`, and turns that into the value for the state, a reported difference, or a record in the *memory* of the
-//! server's rewrites.
+//! Walks the expected (plan or state) and the stored object together, and turns the [`Verdict`] on each value into the
+//! new state, a reported difference, or a record in the *memory* of the server's rewrites.
 
 use super::node::{Node, Role};
 use super::rules::{Verdict, is_absent};
@@ -65,8 +64,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// A read takes the stored value. A write reports the difference and keeps the planned value, as Terraform
-    /// requires.
+    /// A read takes the stored value. A write reports it, and keeps the planned one as Terraform requires.
     fn drift(&mut self, node: &Node<'_>) -> Value {
         let found = self.parts(&node.expecting_anything());
         let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);

@@ -9,7 +9,7 @@ use super::{Accepted, Exchange, Reply};
 use crate::declaration::Operation;
 use crate::failure::Failure;
 use crate::value::pointer;
-use crate::wire::request::{Content, Phase, Request};
+use crate::wire::request::{Content, Request};
 use crate::wire::response::{Next, Response, Walk, reports_error, sign_of_more, unwrap};
 use std::fmt::Display;
 use tfsdk::Value;
@@ -62,12 +62,7 @@ impl<'a> Elements<'a> {
         content: Option<Content<'_>>,
     ) -> Result<Self, Failure> {
         // A search has a body, which is built from the arguments.
-        let asked = Content {
-            phase: Phase::Create,
-            config: arguments,
-            plan: arguments,
-            prior: &Value::Null,
-        };
+        let asked = Content::of_arguments(arguments);
         let content = content.unwrap_or(asked);
         let mut base = exchange.request(operation, arguments, Some(content))?;
         // A list request is safe to retry, whatever its method.
@@ -112,9 +107,8 @@ impl<'a> Elements<'a> {
             if self.probes && is_due && std::mem::take(&mut self.may_have_page_zero) {
                 Box::pin(self.prepend_page_zero()).await?;
             }
-            let next_request =
-                || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
-            if most > 0 && self.returned_count == most && next_request() {
+            let has_more = || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
+            if most > 0 && self.returned_count == most && has_more() {
                 self.unread = Some(format!(
                     "{} lists more than the provider's limit of {most} objects.",
                     self.call()

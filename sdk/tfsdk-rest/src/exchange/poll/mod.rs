@@ -50,8 +50,7 @@ impl WaitFailure {
     }
 }
 
-/// Configures the polling for `wait`. The RPC's timeout ends it if there is one, so that the message can name what to
-/// raise.
+/// Configures the polling for `wait`. The RPC's timeout, if any, ends it, so that the message can name what to raise.
 pub(crate) fn waiter(
     what: String,
     wait: &Wait,

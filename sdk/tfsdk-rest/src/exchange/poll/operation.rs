@@ -21,8 +21,7 @@ const fn standard(header: &'static str) -> Wait {
         .message("error.message")
 }
 
-/// The URLs of the operations; none if the response announces none, and so is final. A template gives one URL for each
-/// value of its parameters.
+/// The URLs of the operations; none if the response is final. A template gives one for each value of its parameters.
 pub(crate) fn operation_urls(
     wait: &Wait,
     header: impl Fn(&str) -> Option<String>,

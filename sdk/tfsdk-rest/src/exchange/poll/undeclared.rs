@@ -9,8 +9,7 @@ use tfsdk_conventions::status::{TASK_COLLECTIONS, is_failed, is_pending};
 /// The built-in wait for such a task.
 pub(crate) static TASK: Wait = operation_in_header("Location");
 
-/// The URL of the task, in the `Location` header or the body. A URL that matches `item`, the object's own path, does
-/// not count.
+/// The URL of the task, in `Location` or the body. One that matches `item`, the object's own path, does not count.
 pub(crate) fn task_url(
     location: Option<String>,
     body: Option<&Json>,

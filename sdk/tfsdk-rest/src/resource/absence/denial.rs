@@ -1,5 +1,4 @@
-//! Decides whether a 403 that the mapping lists under `gone` means a deleted object, or credentials that have lost
-//! access.
+//! Decides whether a 403 that the mapping lists under `gone` means a deleted object, or a loss of access.
 
 use super::Existence;
 use crate::exchange::Exchange;

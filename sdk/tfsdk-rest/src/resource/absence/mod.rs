@@ -1,6 +1,5 @@
-//! Decides, in a refresh or a destroy, whether an object is really gone. A 404 is not enough: proxies, wrong base paths
-//! and lagging replicas return it too. The API's list, the parent object and the paths above the object serve as
-//! further evidence.
+//! Decides, in a refresh or a destroy, whether an object is really gone. Proxies, wrong base paths and lagging replicas
+//! return 404 too, so the API's list, the parent object and the paths above serve as further evidence.
 
 mod denial;
 mod parent;
@@ -9,7 +8,7 @@ mod shared_walk;
 
 use super::RestResource;
 use super::in_list::Listed;
-use super::read::Lookup;
+use super::read::{Existence, Lookup};
 use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries, gone_with};
 use crate::failure::{Failure, Observation};
@@ -22,14 +21,6 @@ use shared_walk::SharedWalk;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::suggestion;
-
-/// The result of a refresh.
-pub(super) enum Existence {
-    Read(Decoded),
-    /// The read does not find the object, but the list has it.
-    Listed,
-    Gone,
-}
 
 impl RestResource {
     /// Records that the object exists at the configured endpoint.

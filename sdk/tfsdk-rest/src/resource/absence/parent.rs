@@ -20,8 +20,7 @@ struct Parent {
 }
 
 impl RestResource {
-    /// Reads the parents, nearest first, up to one that is not denied. If that one is gone, returns its request for
-    /// messages.
+    /// Finds the nearest parent that is not denied. If it is gone, returns its request for messages.
     pub(super) async fn gone_parent(
         &self,
         exchange: &Exchange<'_>,
@@ -90,8 +89,7 @@ impl RestResource {
     }
 }
 
-/// Finds the resource or data source that reads one object at `template`. Skips those with hooks, which may change the
-/// URL.
+/// The declared read of one object at `template`. Skips those with hooks, which may change the URL.
 fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> Option<Parent> {
     template.last().filter(|last| last.contains('{'))?;
     let provider = exchange.client.provider?;

@@ -1,5 +1,4 @@
-//! Sends extra GET requests (*probes*) to find out whether the 404 for a managed object came from the API or from a
-//! proxy.
+//! Sends extra requests (*probes*) to find out whether the 404 for an object came from the API or from a proxy.
 
 use super::as_missing;
 use crate::declaration::{Method, Operation};
@@ -7,7 +6,7 @@ use crate::exchange::Exchange;
 use crate::exchange::origin::ancestors;
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::wire::request::{Content, Phase, Request};
+use crate::wire::request::{Content, Request};
 use crate::wire::response::{Response, may_lack_object};
 use tfsdk::Value;
 
@@ -111,12 +110,7 @@ fn query(
     operation: &'static Operation,
     known: &Value,
 ) -> Result<Request, Failure> {
-    let content = Content {
-        phase: Phase::Create,
-        config: known,
-        plan: known,
-        prior: &Value::Null,
-    };
+    let content = Content::of_arguments(known);
     let is_search = operation.method == Method::Post;
     exchange.request(operation, known, is_search.then_some(content))
 }

@@ -38,8 +38,7 @@ enum Progress {
 }
 
 impl SharedWalk {
-    /// Locks and returns the verified not-found response, if the walk shows that `id` is not listed. Other reads wait
-    /// while the caller verifies one.
+    /// Locks the verified not-found response, if `id` is not listed. Other reads wait while the caller verifies one.
     pub(super) async fn proof_for(
         &self,
         id: &Value,

@@ -101,8 +101,7 @@ impl RestResource {
         Ok(true)
     }
 
-    /// Adds the configured elements of sets that have their own add and remove requests. Returns whether there is such
-    /// a set.
+    /// Fills the sets that have their own add and remove requests. Returns whether there is such a set.
     pub(super) async fn add_members(
         &self,
         creation: &Creation<'_>,
@@ -163,7 +162,7 @@ impl RestResource {
     fn with_identity(&self, mut object: Value, confirmed: &Value, plan: &Value) -> Value {
         self.take_unusable_ids(&mut object);
         let identity = self.identity();
-        for name in identity.iter().filter(|name| is_open(plan, name)) {
+        for name in identity.iter().filter(|name| is_unknown_in(plan, name)) {
             put(
                 &mut object,
                 name,

@@ -27,8 +27,7 @@ pub(in crate::resource) struct Confirmed<'e> {
 }
 
 impl RestResource {
-    /// Collects the id candidates in the response; `None` if the request determined the id, or there is no read
-    /// operation.
+    /// The id candidates in the response; `None` if the request determined the id, or there is no read.
     pub(super) fn evidence_of(&self, creation: &Creation<'_>) -> Option<Evidence> {
         self.declaration.binding.read.as_ref()?;
         let mut evidence = self.evidence().filter(|_| !self.is_created_in_place())?;
@@ -53,8 +52,7 @@ impl RestResource {
         Some(evidence)
     }
 
-    /// Unless the id in the state is certain, reads the object by it, and switches to another candidate if only that
-    /// one finds the object.
+    /// Reads the object by its id, unless that is certain. Switches to another candidate if only that one finds it.
     pub(super) async fn confirm_id(
         &self,
         creation: &Creation<'_>,
@@ -91,7 +89,7 @@ impl RestResource {
                 creation.request.config,
                 &read.value,
             );
-            is_open(creation.request.plan, evidence.name)
+            is_unknown_in(creation.request.plan, evidence.name)
                 && likeness(read).is_another()
                 && configured.is_another()
         };
@@ -239,8 +237,7 @@ impl RestResource {
         Some(state)
     }
 
-    /// Takes the id of `found`. If the id was configured, the create fails: only then does Terraform accept another
-    /// value.
+    /// Takes the id of `found`. For a configured id the create fails: only then does Terraform accept another.
     fn switch_id(
         &self,
         creation: &Creation<'_>,
@@ -252,7 +249,7 @@ impl RestResource {
         let exchange = creation.exchange;
         self.refuse_namesake(creation, &found.state)
             .inspect_err(|_| response.created(Value::Null))?;
-        if is_open(creation.request.plan, evidence.name) {
+        if is_unknown_in(creation.request.plan, evidence.name) {
             (object.state, object.read) = (found.state, Some(found.read));
             return Ok(());
         }
@@ -338,7 +335,7 @@ fn other_candidates<'e>(
 fn is_stated(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
     let id = look_up(state, evidence.name).and_then(argument);
     let best = evidence.candidates.first();
-    creation.operation.told.is_some() && is_open(creation.request.plan, evidence.name)
+    creation.operation.told.is_some() && is_unknown_in(creation.request.plan, evidence.name)
         || best.is_some_and(|best| best.source == Source::Link && Some(&best.text) == id.as_ref())
 }
 

@@ -270,7 +270,7 @@ impl RestResource {
                 declared(self.declaration.attributes, name).filter(|one| one.returned)?;
             let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
             let known = look_up(prior, name).unwrap_or(&Value::Null);
-            may_be(*change, attribute, known, planned).then_some(*name)
+            may_be_change(*change, attribute, known, planned).then_some(*name)
         });
         let names = fixed.map(|one| one.name).chain(met);
         let mut names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
@@ -283,22 +283,6 @@ impl RestResource {
                  or delete the object first.",
                 names.join(" and ")
             ))),
-        }
-    }
-
-    /// Formats the ids of `object` for messages, such as (`id` = 7) with a leading space. Empty without an id.
-    pub(in crate::resource) fn shown_ids(&self, exchange: &Exchange<'_>, object: &Value) -> String {
-        let ids: Vec<_> = self
-            .identity()
-            .into_iter()
-            .filter_map(|name| {
-                let value = look_up(object, name).filter(|value| !value.is_null())?;
-                Some(format!("`{name}` = {}", exchange.shown(value)))
-            })
-            .collect();
-        match ids.is_empty() {
-            true => String::new(),
-            false => format!(" ({})", ids.join(" and ")),
         }
     }
 }

@@ -1,6 +1,5 @@
-//! Checks the id that a create returned against the resource's `find` operation, which searches a list for the
-//! configured values. A create may return the id of something else, and a delete by that id would wrongly report
-//! success.
+//! Checks the id that a create returned against the `find` operation, which searches a list for the configured values.
+//! A create may return the id of something else, and a delete by that id would wrongly report success.
 
 use super::Creation;
 use super::confirm::expected;
@@ -13,16 +12,17 @@ use crate::value::{look_up, put_into};
 use tfsdk::Value;
 
 impl RestResource {
-    /// The id attribute and the `find` operation, if the server assigns the id and the resource has both a read and
-    /// `find`.
+    /// The id attribute and the `find` operation, if the server assigns the id and there is also a read.
     pub(super) fn findable(&self, plan: &Value) -> Option<(&'static str, &'static Operation)> {
         let binding = self.declaration.binding;
-        let name = self.identity().pop().filter(|name| is_open(plan, name))?;
+        let name = self
+            .identity()
+            .pop()
+            .filter(|name| is_unknown_in(plan, name))?;
         Some((name, binding.find.filter(|_| binding.read.is_some())?))
     }
 
-    /// Keeps the returned id if a read confirms it, and else takes the id of the object that `find` returns. Returns
-    /// whether an id was verified.
+    /// Keeps the returned id if a read confirms it, or takes the one that `find` shows. Returns whether either did.
     pub(super) async fn confirm_or_find(
         &self,
         creation: &Creation<'_>,

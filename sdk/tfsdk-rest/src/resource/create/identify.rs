@@ -1,5 +1,4 @@
-//! Determines the id of a newly created object: from the create response, from its asynchronous operation, or from a
-//! list.
+//! Determines the id of a new object: from the create response, its asynchronous operation, or a list.
 
 use super::conflict::Before;
 use super::observations::is_unrelated;
@@ -153,7 +152,8 @@ impl RestResource {
         let id = look_up(returned, evidence.name).and_then(argument);
         let is_task =
             |url: &str| evidence.id_in(url).is_none() && location::last_segment(url) == id;
-        (is_open(plan, evidence.name) || look_up(plan, evidence.name).and_then(argument) != id)
+        (is_unknown_in(plan, evidence.name)
+            || look_up(plan, evidence.name).and_then(argument) != id)
             && underway.operations.iter().any(|(_, url)| is_task(url))
             && Likeness::of(self.declaration.attributes, evidence.name, plan, returned).same == 0
     }

@@ -124,8 +124,7 @@ impl RestResource {
         completed.map(drop)
     }
 
-    /// Waits, sends the follow-up writes, reads the object back and stores it. Returns the values that the server kept
-    /// although they were sent again.
+    /// Waits, sends follow-ups, reads back and stores. Returns the values that the server kept against a retry.
     async fn complete_created(
         &self,
         creation: &Creation<'_>,
@@ -189,7 +188,7 @@ impl RestResource {
         match reply {
             Reply::Refused(failure, Refusal::Conflict) => {
                 if self.declaration.binding.on_conflict == OnConflict::Adopt
-                    && self.adopt_existing(exchange, request, response).await? == Making::Done
+                    && self.adopt_existing(exchange, request, response).await? == Adoption::Done
                 {
                     return Ok(None);
                 }

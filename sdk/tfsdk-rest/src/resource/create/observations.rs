@@ -64,8 +64,7 @@ impl RestResource {
         })
     }
 
-    /// Suggests a request envelope if the only configured argument is an object that no read returns and that shares
-    /// member names with the resource.
+    /// Suggests an envelope if the only argument is an unreturned object whose members are attributes too.
     fn envelope(&self, creation: &Creation<'_>) -> Option<Observation> {
         let attributes = self.declaration.attributes;
         let mut configured = attributes

@@ -29,8 +29,7 @@ pub(super) struct OriginWarning {
 }
 
 impl OriginWarning {
-    /// Emits the warning, unless the server also enforced all differing values against an update: then no user chose
-    /// them.
+    /// Warns, unless the server enforced all differing values against an update too: then no user chose them.
     pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
         let is_explained = |all: Vec<Enforced>| all.iter().all(|one| enforced.contains(one));
         if !self.values.is_some_and(is_explained) {
@@ -75,8 +74,7 @@ impl Creation<'_> {
 }
 
 impl RestResource {
-    /// Returns a warning if the object is older than the request or has other values. Fails if it certainly existed
-    /// before.
+    /// Returns a warning if the object is too old or has other values. Fails if it certainly existed before.
     pub(super) fn check_origin(
         &self,
         creation: &Creation<'_>,

@@ -1,5 +1,4 @@
-//! Handles a create whose response describes something other than the new object, such as its first revision, and so
-//! has the wrong id.
+//! Handles a create that returns the id of something other than the new object, such as its first revision.
 
 use super::Creation;
 use super::confirm::expected;
@@ -29,7 +28,7 @@ impl RestResource {
         let (late, sent): (Vec<&Attribute>, Vec<_>) =
             configured.partition(|one| one.sent == Sent::OnUpdate);
         let is_followed = !late.is_empty() || !self.declaration.binding.then.is_empty();
-        is_open(creation.request.plan, evidence.name)
+        is_unknown_in(creation.request.plan, evidence.name)
             && !lacks.is_empty()
             && (!is_followed
                 || sent
@@ -46,7 +45,7 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Option<()> {
         let (exchange, plan) = (creation.exchange, creation.request.plan);
-        is_open(plan, evidence.name).then_some(())?;
+        is_unknown_in(plan, evidence.name).then_some(())?;
         let mut found =
             Box::pin(self.look_alikes(exchange, &expected(creation, object), Likeness::is_match))
                 .await;

@@ -1,5 +1,4 @@
-//! Extracts the new object and its id from the response to a create: from the body, an element of a returned list, or a
-//! header.
+//! Extracts the new object and its id from the response to a create: from the body, a returned list, or a header.
 
 use crate::declaration::{Attribute, Operation, Told};
 use crate::exchange::{Accepted, Exchange};
@@ -80,17 +79,11 @@ impl RestResource {
         self.declaration.attributes.iter().all(|attribute| {
             let planned = plan.attribute(attribute.name);
             let planned = planned.filter(|value| value.is_wholly_known() && !value.is_null());
-            let object_in_response = object.attribute(attribute.name);
-            match (planned, object_in_response.filter(|value| !value.is_null())) {
-                (Some(planned), Some(object_in_response)) => {
+            let returned = object.attribute(attribute.name);
+            match (planned, returned.filter(|value| !value.is_null())) {
+                (Some(planned), Some(returned)) => {
                     let equality = attribute.sameness();
-                    equal(
-                        &attribute.kind,
-                        equality,
-                        planned,
-                        object_in_response,
-                        View::Returned,
-                    )
+                    equal(&attribute.kind, equality, planned, returned, View::Returned)
                 }
                 _ => true,
             }
@@ -141,8 +134,7 @@ impl RestResource {
         }
     }
 
-    /// Adds the values that only the create returns, such as a secret key. Also looks in the envelope around the
-    /// object.
+    /// Adds the values that only the create returns, such as a secret key, also from the object's envelope.
     pub(super) fn add_shown_once(
         &self,
         exchange: &Exchange<'_>,

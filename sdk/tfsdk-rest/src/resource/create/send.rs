@@ -1,5 +1,4 @@
-//! Sends the create request. If its outcome is unknown (a timeout or a 5xx), looks for the object that it may have
-//! created.
+//! Sends the create request. After a timeout or a 5xx, looks for the object that it may have created.
 
 use super::ORPHAN_ADVICE;
 use super::conflict::Before;

@@ -74,8 +74,7 @@ impl Entries {
         }
     }
 
-    /// Selects the resource's own entries from `all`. `known` is the prior value of `labels`, and `known_all` that of
-    /// `labels_all`.
+    /// The resource's own entries among `all`. `known` and `known_all` are the prior `labels` and `labels_all`.
     pub(super) fn own(
         self,
         all: &Value,

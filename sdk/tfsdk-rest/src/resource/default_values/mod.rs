@@ -50,8 +50,7 @@ impl WithDefaultsType {
     }
 }
 
-/// Builds the computed `*_all` attribute for the collection at `address`. It is sensitive if the collection, a parent
-/// or a member is.
+/// The computed `*_all` attribute for the collection at `address`; sensitive if that, a parent or a member is.
 fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
     let (mut members, mut own, mut sensitive) = (Some(&schema.block.attributes), None, false);
     for name in address.split('.') {

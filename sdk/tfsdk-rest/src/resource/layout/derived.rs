@@ -60,8 +60,7 @@ impl Translator {
         parameters(template).filter(is_missing).collect()
     }
 
-    /// Adds the derived attributes. A value in `known` stays while its sources do: another provider may have spelled it
-    /// differently.
+    /// A value in `known` stays while its sources do: another provider may have spelled it differently.
     pub(super) fn add_derived(&self, object: &mut Value, known: &Value) {
         if self.layout.derived.is_empty() || object.as_object().is_none() {
             return;

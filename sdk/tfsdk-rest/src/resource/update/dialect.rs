@@ -48,12 +48,8 @@ impl RestResource {
                 .await?;
             match &reply {
                 Reply::Accepted(_) => {
-                    let sending = Sending {
-                        operation: Some(update),
-                        attributes,
-                        content,
-                    };
-                    exchange.writes().carried.extend(sending.names());
+                    let sent = self.sending(update, content).names();
+                    exchange.writes().carried.extend(sent);
                 }
                 Reply::Refused(failure, Refusal::Other)
                     if self.adapt_to_rejection(exchange, update, content, failure) =>
@@ -105,12 +101,7 @@ impl RestResource {
         content: Content<'_>,
     ) -> bool {
         let attributes = self.declaration.attributes;
-        let sending = Sending {
-            operation: Some(update),
-            attributes,
-            content,
-        };
-        let sent = sending.names();
+        let sent = self.sending(update, content).names();
         let is_tried = |pointer: &String| {
             let writes = exchange.writes();
             let mut all = writes.kept.iter().chain(&writes.withheld);
@@ -159,12 +150,7 @@ impl RestResource {
         let Reply::Refused(failure, refusal) = reply else {
             return false;
         };
-        let sending = Sending {
-            operation: Some(write),
-            attributes: self.declaration.attributes,
-            content,
-        };
-        let sent = sending.names();
+        let sent = self.sending(write, content).names();
         let mut arguments = self.declaration.attributes.iter();
         let may_lack = failure.is_invalid_request()
             && !self.unsent(write, content).is_empty()
@@ -182,18 +168,21 @@ impl RestResource {
         drops || adds
     }
 
+    fn sending<'a>(&self, operation: &'static Operation, content: Content<'a>) -> Sending<'a> {
+        Sending {
+            operation: Some(operation),
+            attributes: self.declaration.attributes,
+            content,
+        }
+    }
+
     /// The arguments with a value that a partial body leaves out.
     fn unsent(&self, update: &'static Operation, content: Content<'_>) -> Vec<&'static Attribute> {
         if kind(update) != Body::Changed || content.phase == Phase::Create {
             return Vec::new();
         }
         let attributes = self.declaration.attributes;
-        let sent = Sending {
-            operation: Some(update),
-            attributes,
-            content,
-        }
-        .names();
+        let sent = self.sending(update, content).names();
         let unsent = attributes.iter().filter(|one| {
             let has_value = !member(content.config, one.name).is_null()
                 || !is_zero(member(content.plan, one.name));

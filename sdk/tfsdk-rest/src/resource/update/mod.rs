@@ -11,10 +11,10 @@ mod request;
 mod unsent;
 
 use super::members::Applied;
-use super::settle::Written;
+use super::settle::{Written, fill_unknown, plan_or_prior};
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::{Against, compare, is_in_import, keep_secrets};
+use crate::convergence::{is_in_import, keep_secrets};
 use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
 use crate::failure::Failure;
@@ -443,18 +443,6 @@ impl RestResource {
     }
 }
 
-/// The plan, with prior values in place of unknown ones.
-pub(super) fn plan_or_prior(
-    attributes: &'static [Attribute],
-    plan: &Value,
-    prior: &Value,
-) -> Value {
-    let mut state = plan.clone();
-    fill_unknown(&mut state, prior);
-    let answer = state.clone();
-    compare(attributes, &state, &answer, Against::Plan).value
-}
-
 /// Copies `names` from `known` to `arguments` where `plan` has them unknown.
 fn fill_unknown_of(arguments: &mut Value, plan: &Value, known: &Value, names: &[&'static str]) {
     for name in names {
@@ -462,18 +450,6 @@ fn fill_unknown_of(arguments: &mut Value, plan: &Value, known: &Value, names: &[
         let known = look_up(known, name).filter(|known| !known.is_null());
         if let Some(known) = known.filter(|_| open) {
             put(arguments, name, known.clone());
-        }
-    }
-}
-
-fn fill_unknown(object: &mut Value, known: &Value) {
-    let Some(members) = object.as_object_mut() else {
-        return;
-    };
-    for (name, member) in members {
-        let value = known.attribute(name).unwrap_or(&Value::Null);
-        if member.is_unknown() && !value.is_null() {
-            *member = value.clone();
         }
     }
 }

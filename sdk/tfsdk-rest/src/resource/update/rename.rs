@@ -1,5 +1,4 @@
-//! Checks an update that changes a name in the object's path: before it, that the new name is free, and after it, that
-//! the object was renamed.
+//! Checks an update that changes a name in the object's path: that the new name is free, and that it took effect.
 
 use crate::exchange::Exchange;
 use crate::failure::Failure;

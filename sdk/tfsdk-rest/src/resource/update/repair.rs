@@ -1,6 +1,5 @@
-//! Plans and sends one more update (a *repair*) when the object after a write is not as planned: the server has dropped
-//! or reset values, or kept removed ones. The *memory* is what earlier writes have recorded about the server's
-//! behaviour.
+//! Plans and sends one more update (a *repair*) when a write has dropped or reset values, or kept removed ones. The
+//! *memory* is what earlier writes have recorded about the server's behaviour.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
@@ -121,12 +120,12 @@ impl RestResource {
             restore_filled(attributes, &observed.compared.learned, &target, object);
         }
         if !repair.lost.is_empty() || memory.blanks_omitted() {
-            let attributes_to_resend = self.attributes_to_resend(
+            let resent = self.attributes_to_resend(
                 content.config,
                 &repair.plan,
                 repair.was_blanked || memory.blanks_omitted(),
             );
-            for name in attributes_to_resend
+            for name in resent
                 .iter()
                 .chain(&repair.lost)
                 .filter(|name| !repair.kept.contains(name) && !foreign.contains(name))
@@ -147,8 +146,7 @@ impl RestResource {
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
     }
 
-    /// Adds the unconfigured values that the plan keeps to the repair: a server that blanks omitted properties has
-    /// reset those too.
+    /// Adds the unconfigured values that the plan keeps: a server that blanks omitted properties has reset them.
     fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
         let (carried, content) = (self.carried_by(written), written.content);
         for one in self.declaration.attributes {
@@ -224,7 +222,7 @@ impl RestResource {
         blanks_omitted: bool,
     ) -> Vec<&'static str> {
         let identity = self.identity();
-        let attributes_to_resend = self.declaration.attributes.iter().filter(|one| {
+        let resent = self.declaration.attributes.iter().filter(|one| {
             let has_value = !member(config, one.name).is_null() || !is_zero(member(plan, one.name));
             one.is_argument()
                 && has_value
@@ -232,7 +230,7 @@ impl RestResource {
                 && (one.returned || blanks_omitted)
                 && !identity.contains(&one.name)
         });
-        attributes_to_resend.map(|one| one.name).collect()
+        resent.map(|one| one.name).collect()
     }
 
     /// Sends the repair, and returns the object after it.

@@ -103,8 +103,7 @@ fn collect_unsent<'a>(
     }
 }
 
-/// The pointer and the value of a property that is named like the argument, unless any such property has the configured
-/// value.
+/// The pointer and value of a property named like the argument, unless any such one has the configured value.
 fn contradiction<'a>(
     attributes: &[Attribute],
     unsent: &Unsent<'_>,
@@ -127,8 +126,7 @@ fn contradiction<'a>(
     namesakes.into_iter().next().filter(|_| !is_shown)
 }
 
-/// Whether the property at `place` can belong to `unsent`: not if another argument owns it, or if it is the `type` or
-/// `name` of a different object.
+/// Whether `place` can belong to `unsent`: not if it is another argument's, or another object's `type` or `name`.
 fn may_be_at(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool {
     let owner = attributes.iter().filter(|one| !one.inline).find(|one| {
         let rest = place.strip_prefix(&pointer::of_attribute(one));

@@ -1,5 +1,4 @@
-//! Retries reads for eventually consistent APIs, where a new object is not found at once, a deleted one is still found,
-//! or replicas return different values.
+//! Retries reads for eventually consistent APIs, whose replicas lag behind a create, an update or a delete.
 
 use crate::declaration::Operation;
 use crate::exchange::{Exchange, Retries};

@@ -165,8 +165,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// Reports a deletion that is still running. Without a timeout that the user can raise, this is a warning: an error
-    /// could block the destroy for good.
+    /// Only warns unless the user can raise a timeout: an error could then block the destroy for good.
     fn still_deleting(
         &self,
         exchange: &Exchange<'_>,

@@ -91,8 +91,7 @@ impl RestResource {
         }
     }
 
-    /// Waits after an update; `None` if interrupted. After an error, the state is the object as last read, or else the
-    /// prior state.
+    /// Waits after an update; `None` if interrupted. An error leaves the object as last read, or the prior state.
     pub(in crate::resource) async fn wait_changed(
         &self,
         exchange: &Exchange<'_>,
@@ -155,8 +154,7 @@ impl RestResource {
         );
     }
 
-    /// Before a refresh, resumes the wait that an earlier run has saved. Returns `prior` with the ids learned; `None`
-    /// if the object was never created.
+    /// Resumes an earlier run's wait. Returns `prior` with the ids learned; `None` if the object was never created.
     pub(in crate::resource) async fn resume_saved_wait(
         &self,
         exchange: &Exchange<'_>,
@@ -280,8 +278,7 @@ impl RestResource {
         }
     }
 
-    /// The prior state with the ids that the delete needs, which may have to come from an unfinished create operation;
-    /// `None` if that has failed.
+    /// The prior state with its ids, which may have to come from an unfinished create; `None` if that has failed.
     pub(in crate::resource) async fn known_to_delete(
         &self,
         exchange: &Exchange<'_>,
@@ -334,7 +331,7 @@ impl RestResource {
         let Some(now) = self.fetch(exchange, request.prior).await? else {
             return Ok(true);
         };
-        if state_of(wait, &now.value).is_none_or(|state| is_final(&state)) {
+        if status_of(wait, &now.value).is_none_or(|state| is_final(&state)) {
             return Err(refusal);
         }
         let underway = Underway::after(Step::Create);

@@ -47,8 +47,7 @@ fn sorted(json: Json) -> Json {
     }
 }
 
-/// Reduces `response` to the members that `stated` has, also inside arrays of equal length. A member that is stated as
-/// null may be absent.
+/// Reduces `response` to the members of `stated`, also in arrays of equal length. A stated null may be absent.
 fn part(stated: &Json, response: Json) -> Json {
     match (stated, response) {
         (Json::Object(stated), Json::Object(members)) => {

@@ -1,5 +1,4 @@
-//! Compares strings by the format that their own syntax shows (timestamp, UUID, CIDR, PEM and so on), where no document
-//! or mapping states one.
+//! Compares strings without a declared format by the one that their syntax shows: timestamp, UUID, CIDR, PEM.
 
 use super::canonical;
 use crate::declaration::{Equality, Form};

@@ -1,6 +1,6 @@
 //! Secrets that arrive while the provider runs, such as tokens. All requests share them.
 
-use super::spelled;
+use super::add_spellings;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
@@ -11,7 +11,7 @@ pub(crate) struct Learned(Arc<Mutex<BTreeSet<String>>>);
 impl Learned {
     pub(crate) fn add(&self, secret: &str) {
         if let Ok(mut texts) = self.0.lock() {
-            spelled(secret, &mut texts);
+            add_spellings(secret, &mut texts);
         }
     }
 

@@ -84,8 +84,7 @@ fn length_at(secret: &str, text: &str, before: Option<char>, ending: Ending) -> 
     (characters(secret).count() >= SHORT || is_alone()).then_some(end)
 }
 
-/// Adds to `ends` the offsets after each spelling of `character` at the start of `text`, which is at the offset
-/// `start`.
+/// Adds the offset after each spelling of `character` at the start of `text`, which is at the offset `start`.
 fn push_ends(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
     if character != ' ' {
         ends.extend(

@@ -144,8 +144,7 @@ impl Secrets {
         self.mask_all(text, Ending::Whole)
     }
 
-    /// `text` masked and on one line of at most `limit` characters. It is masked before it is shortened, and again
-    /// after whitespace is collapsed.
+    /// One line of at most `limit` characters, masked before it is cut and again after whitespace is collapsed.
     pub(crate) fn shown(&self, text: &str, limit: usize) -> Shown {
         self.shown_until(text, Ending::Whole, limit)
     }

@@ -1,5 +1,4 @@
-//! Finds the further reasons that an error response has beside its message, by their content and not by their property
-//! names.
+//! Finds further reasons beside the message of an error response, by their content and not by their names.
 
 use crate::value::secrets::MASK;
 use tfsdk::value::json::Json;

@@ -1,7 +1,7 @@
 //! Encodes path, query, header and cookie parameters.
 
 use super::styled::{self, Pairs};
-use super::{Phase, Source, encode, part};
+use super::{Phase, Source, argument, encode, part};
 use crate::declaration::{Argument, Attribute, Operation, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
@@ -10,8 +10,7 @@ use http::header::{COOKIE, HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The attribute that fills a path parameter: the declared one, or else the one with that name in Terraform or in the
-/// API.
+/// The attribute for a path parameter: the declared one, or the one with that name in Terraform or in the API.
 pub(crate) fn parameter_attribute(
     parameter: &str,
     attributes: &'static [Attribute],
@@ -25,16 +24,6 @@ pub(crate) fn parameter_attribute(
         .iter()
         .find(|a| a.wire.in_response() == parameter);
     named.or(wired).map(|attribute| attribute.name)
-}
-
-/// The text of a scalar, as a path, query or header has it; `None` for any other value.
-pub(crate) fn argument(value: &Value) -> Option<String> {
-    match value.undynamic() {
-        Value::String(text) => Some(text.clone()),
-        Value::Number(number) => Some(number.to_string()),
-        Value::Bool(value) => Some(value.to_string()),
-        _ => None,
-    }
 }
 
 pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, Failure> {

@@ -8,37 +8,20 @@
 //!   and null for arrays too. Write-only values, whose changes cannot be detected, and the attributes in `always` are
 //!   always sent.
 
+use super::changes::{Depth, changes, changing};
 use super::json_patch::commands;
 use super::wanted::wanted;
-use super::{cleared, echo, encode, form, mask, multipart, removed, stated, version, whole};
-use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
+use super::{Content, Phase, Transition};
+use super::{cleared, echo, encode, form, mask, multipart, stated, version, whole};
+use crate::declaration::{Attribute, Body, Method, Operation};
 use crate::failure::Failure;
-use crate::value::changes::value_changed;
-use crate::value::wire_form;
-use crate::value::{changed, pointer};
+use crate::value::pointer;
 use crate::wire::keyed;
 use bytes::Bytes;
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::has_others;
-
-/// Whether the request creates or updates an object.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Phase {
-    Create,
-    Update,
-}
-
-/// The values from which a body is built.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Content<'a> {
-    pub phase: Phase,
-    pub config: &'a Value,
-    pub plan: &'a Value,
-    /// Null for a create.
-    pub prior: &'a Value,
-}
 
 impl<'a> Content<'a> {
     /// The `known` values, for a read that has a declared body.
@@ -64,8 +47,7 @@ pub(crate) fn kind(operation: &Operation) -> Body {
     }
 }
 
-/// Whether `operation`, one of a resource's `then` requests, is a further read. Its `always` then lists the attributes
-/// that it returns.
+/// Whether a `then` request is a further read, whose `always` lists the attributes that it returns.
 pub(crate) fn is_further_read(operation: &Operation) -> bool {
     !operation.always.is_empty()
         && (operation.method == Method::Get
@@ -83,21 +65,6 @@ pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase
         }
         _ => encode::is_sendable(attribute, phase),
     }
-}
-
-/// The attributes that a partial update sends.
-pub(super) fn changing<'a>(
-    attributes: &'a [Attribute],
-    step: Transition<'_>,
-) -> Vec<&'a Attribute> {
-    let changing = attributes.iter().filter(|attribute| {
-        let part = step.of(attribute.name);
-        let secret = attribute.write_only && !part.wanted.is_null();
-        let differs = changed(attribute, part.wanted, part.prior)
-            && !cleared::is_silent(attribute, part.wanted);
-        encode::is_sendable(attribute, step.phase) && (secret || differs)
-    });
-    changing.collect()
 }
 
 /// The attributes that a partial body has although they are unchanged: those in `always`, and those that share a nested
@@ -304,142 +271,6 @@ pub(crate) fn element_body(
             let mut json = current.clone();
             echo::merge(&mut json, attributes, step)?;
             Ok(json)
-        }
-    }
-}
-
-/// Whether only top-level attributes are compared, or also their members.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Depth {
-    Top,
-    Every,
-}
-
-/// The wanted and the prior value of an object or attribute.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Transition<'a> {
-    pub phase: Phase,
-    pub wanted: &'a Value,
-    pub prior: &'a Value,
-}
-
-fn changes(attributes: &[Attribute], step: Transition<'_>, depth: Depth) -> Result<Json, Failure> {
-    // Clear the former variant first: the new one may have the same properties.
-    let mut json = cleared_variants(attributes, step);
-    for (attribute, value) in changed_members(attributes, step, depth)? {
-        if let Some(value) = value.or_else(|| cleared::partial(attribute)) {
-            encode::put(&mut json, attribute, value);
-        }
-    }
-    Ok(json)
-}
-
-/// A body with null for each property of the variants that the plan drops.
-fn cleared_variants(attributes: &[Attribute], step: Transition<'_>) -> Json {
-    let mut json = Json::object();
-    for form in attributes.iter().filter(|attribute| attribute.is_form()) {
-        let part = step.of(form.name);
-        if part.wanted.is_null() && !part.prior.is_null() {
-            clear_variant(form, step.phase, &mut json);
-        }
-    }
-    json
-}
-
-/// The attributes that change, with what is sent for each; `None` for one that was removed.
-pub(super) fn changed_members<'a>(
-    attributes: &'a [Attribute],
-    step: Transition<'_>,
-    depth: Depth,
-) -> Result<Vec<(&'a Attribute, Option<Json>)>, Failure> {
-    let mut members = Vec::new();
-    for attribute in attributes {
-        if !encode::is_sendable(attribute, step.phase) {
-            continue;
-        }
-        let part = step.of(attribute.name);
-        if attribute.write_only {
-            let member = encode::member(attribute, part.wanted, step.phase)?;
-            members.extend(member.map(|member| (attribute, Some(member))));
-            continue;
-        }
-        if !changed(attribute, part.wanted, part.prior)
-            || cleared::is_silent(attribute, part.wanted)
-        {
-            continue;
-        }
-        if depth == Depth::Every && part.wanted.is_null() {
-            // The rule of merge patches is null, for lists too.
-            let cleared = cleared::full(attribute).unwrap_or(Json::Null);
-            members.push((attribute, Some(cleared)));
-        } else if depth == Depth::Every {
-            let member = merge(&attribute.kind, attribute.sameness(), part).map_err(|failure| {
-                Failure::new(format!("The value of `{}`: {failure}", attribute.name))
-            })?;
-            members.push((attribute, wire_form::encode(attribute, member)));
-        } else {
-            let mut member = encode::member(attribute, part.wanted, step.phase)?;
-            if let Some(member) = &mut member {
-                cleared::complete_inside(member, &attribute.kind, part);
-            }
-            members.push((attribute, member));
-        }
-    }
-    Ok(members)
-}
-
-/// Adds a clearing value to `json` for each property of the variant `form`.
-fn clear_variant(form: &Attribute, phase: Phase, json: &mut Json) {
-    let Kind::Object(members) = form.kind else {
-        return;
-    };
-    for member in members.iter().filter(|member| member.is_shown()) {
-        if encode::is_sendable(member, phase) {
-            let cleared = cleared::partial(member).unwrap_or(Json::Null);
-            encode::put(json, member, cleared);
-        }
-    }
-}
-
-/// The merge patch (RFC 7396) that turns the prior value into the wanted one.
-fn merge(kind: &Kind, equality: Equality, step: Transition<'_>) -> Result<Json, Failure> {
-    match (kind, step.wanted, step.prior) {
-        (Kind::Object(attributes), Value::Object(_), Value::Object(_)) => {
-            changes(attributes, step, Depth::Every)
-        }
-        (Kind::Map(element), Value::Map(wanted), Value::Map(prior)) => {
-            let removed = prior.keys().filter(|key| !wanted.contains_key(*key));
-            let mut json: Vec<(&String, Json)> = removed.map(|key| (key, Json::Null)).collect();
-            for (key, value) in wanted {
-                let before = prior.get(key).unwrap_or(&Value::Null);
-                if value_changed(element, Equality::Exact, value, before) {
-                    let part = Transition {
-                        wanted: value,
-                        prior: before,
-                        ..step
-                    };
-                    json.push((key, merge(element, equality, part)?));
-                }
-            }
-            Ok(json.into_iter().collect())
-        }
-        (Kind::Json | Kind::Dynamic, wanted, prior) if equality != Equality::Subset => {
-            let mut json = encode::json(kind, wanted, step.phase).map_err(Failure::new)?;
-            let prior = encode::json(kind, prior, step.phase).unwrap_or_default();
-            removed::add_nulls(&mut json, &prior, &prior);
-            Ok(json)
-        }
-        (kind, value, _) => encode::json(kind, value, step.phase).map_err(Failure::new),
-    }
-}
-
-impl<'a> Transition<'a> {
-    pub(super) fn of(&self, name: &str) -> Transition<'a> {
-        const NULL: &Value = &Value::Null;
-        Transition {
-            phase: self.phase,
-            wanted: self.wanted.attribute(name).unwrap_or(NULL),
-            prior: self.prior.attribute(name).unwrap_or(NULL),
         }
     }
 }

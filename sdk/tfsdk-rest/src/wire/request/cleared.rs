@@ -1,14 +1,12 @@
 //! Chooses the JSON that a body has for an attribute that was removed from the configuration.
 
-use super::body::Transition;
-use super::encode;
+use super::{Transition, encode};
 use crate::declaration::{Attribute, Clear, Kind, Validator};
 use crate::value::pair;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The value in a partial body; `None` omits it. An array is cleared with `[]`, since few documents allow null, unless
-/// it must have elements.
+/// The value in a partial body, if any. Few documents allow a null array, so it is `[]` unless it needs elements.
 pub(super) fn partial(attribute: &Attribute) -> Option<Json> {
     let needs_elements = attribute
         .validators

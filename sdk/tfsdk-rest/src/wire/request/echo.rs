@@ -1,8 +1,7 @@
 //! Builds a body from the object that the API returned, with the plan's changes. Properties that Terraform does not
 //! manage are sent back unchanged.
 
-use super::body::Transition;
-use super::{cleared, encode};
+use super::{Transition, cleared, encode};
 use crate::declaration::{Attribute, Kind, Wire};
 use crate::failure::Failure;
 use crate::value::{changed, configured, pointer};

@@ -1,7 +1,7 @@
 //! Updates as JSON Patch (RFC 6902).
 
-use super::body::{Depth, Transition, changed_members};
-use super::{cleared, encode};
+use super::changes::{Depth, changed_members};
+use super::{Transition, cleared, encode};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
 use crate::value::{pointer, projection};

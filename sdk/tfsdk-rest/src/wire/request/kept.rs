@@ -130,8 +130,7 @@ impl Finder {
             let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
-            // In an update, the server's nested values come from the memory (private state), and zeros are omitted on
-            // purpose.
+            // An update gets the server's nested values from the private state, and omits zeros on purpose.
             let has_value = if is_create {
                 !is_empty(stored)
             } else {

@@ -1,9 +1,9 @@
 //! Update masks: the names of the properties that an update changes.
 
-use super::Content;
-use super::body::{self, Transition};
+use super::changes::changing;
 use super::styled::{self, Pairs};
 use super::wanted::wanted;
+use super::{Content, Transition};
 use crate::declaration::{Attribute, Mask, Operation, Style};
 use crate::value::pointer;
 use tfsdk::value::json::Json;
@@ -48,7 +48,7 @@ pub(super) fn put(
 /// The dotted paths of the changed properties, such as `name` and `owner.email`.
 fn names(attributes: &[Attribute], step: Transition<'_>) -> Vec<String> {
     let mut names = Vec::new();
-    for attribute in body::changing(attributes, step) {
+    for attribute in changing(attributes, step) {
         let place = pointer::in_request(attribute);
         let steps = place.split('/').skip(1);
         let steps: Vec<_> = steps.map(pointer::unescape).collect();

@@ -2,6 +2,7 @@
 
 mod arguments;
 mod body;
+mod changes;
 mod cleared;
 mod echo;
 mod encode;
@@ -21,13 +22,14 @@ mod version;
 mod wanted;
 pub(crate) mod whole;
 
-pub(crate) use arguments::{argument, parameter_attribute};
+pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{
-    Content, Phase, carries, element_body, is_further_read, is_json_object, is_merge_patch, kind,
-    may_be_merged, sent_unchanged,
+    carries, element_body, is_further_read, is_json_object, is_merge_patch, kind, may_be_merged,
+    sent_unchanged,
 };
 pub(crate) use cleared::is_silent;
 pub(crate) use encode::explicit_null;
+pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
 pub(crate) use sent::Sending;
 
@@ -87,6 +89,54 @@ pub(crate) struct Source<'a> {
     pub path_parameters: &'static [(&'static str, &'static str)],
     /// Values of path, query and headers.
     pub arguments: &'a Value,
+}
+
+/// Whether the request creates or updates an object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Phase {
+    Create,
+    Update,
+}
+
+/// The values from which a body is built.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Content<'a> {
+    pub phase: Phase,
+    pub config: &'a Value,
+    pub plan: &'a Value,
+    /// Null for a create.
+    pub prior: &'a Value,
+}
+
+impl<'a> Content<'a> {
+    /// The content of a request without a plan or a prior state, such as a search or an action.
+    pub(crate) fn of_arguments(arguments: &'a Value) -> Self {
+        Self {
+            phase: Phase::Create,
+            config: arguments,
+            plan: arguments,
+            prior: &Value::Null,
+        }
+    }
+}
+
+/// The wanted and the prior value of an object or attribute.
+#[derive(Clone, Copy, Debug)]
+struct Transition<'a> {
+    phase: Phase,
+    wanted: &'a Value,
+    prior: &'a Value,
+}
+
+impl<'a> Transition<'a> {
+    fn of(&self, name: &str) -> Transition<'a> {
+        const NULL: &Value = &Value::Null;
+        Transition {
+            phase: self.phase,
+            wanted: self.wanted.attribute(name).unwrap_or(NULL),
+            prior: self.prior.attribute(name).unwrap_or(NULL),
+        }
+    }
 }
 
 impl Request {

@@ -1,18 +1,23 @@
 //! Expands path templates. Each value is encoded so that it stays one segment.
 
 use crate::failure::Failure;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use crate::value::secrets::UNRESERVED;
+use percent_encoding::{percent_decode_str, utf8_percent_encode};
+use tfsdk::Value;
 
-/// All but the characters that RFC 3986 leaves alone everywhere.
-const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+/// The text of a scalar, as a path, query or header has it; `None` for any other value.
+pub(crate) fn argument(value: &Value) -> Option<String> {
+    match value.undynamic() {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        Value::Bool(value) => Some(value.to_string()),
+        _ => None,
+    }
+}
 
 /// `text` as part of one path segment.
 pub(crate) fn encode(text: &str) -> String {
-    utf8_percent_encode(text, SEGMENT).to_string()
+    utf8_percent_encode(text, UNRESERVED).to_string()
 }
 
 /// `template` with each `{parameter}` replaced by what `value` gives for it, always starting with

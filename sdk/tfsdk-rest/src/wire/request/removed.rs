@@ -1,5 +1,4 @@
-//! Adds an explicit null for each key that was removed from a map or from free-form JSON. A server that merges updates
-//! would otherwise keep the key.
+//! Adds a null for each key that was removed from a map or from free-form JSON, for servers that merge updates.
 
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind};

@@ -1,8 +1,6 @@
-//! Builds the bodies that a declaration spells out: a list of attributes ([`Body::Only`]), or a JSON template with
-//! placeholders ([`Body::Fixed`]).
+//! Builds the bodies that a declaration spells out: a list of attributes, or a JSON template with placeholders.
 
-use super::body::Transition;
-use super::{cleared, encode, part};
+use super::{Transition, cleared, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::{changed, configured};

@@ -5,8 +5,7 @@ use crate::declaration::Style;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use tfsdk::value::json::Json;
 
-/// The characters that are encoded even with `allowReserved`, because they would end a query value or change its
-/// meaning.
+/// The characters that would end or change a query value, and are encoded even with `allowReserved`.
 const ENDS_A_VALUE: &AsciiSet = &CONTROLS
     .add(b' ')
     .add(b'"')

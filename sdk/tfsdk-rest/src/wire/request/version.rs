@@ -1,7 +1,6 @@
 //! Puts the version that was last read into the body of an update, so that the API rejects a concurrent change.
 
-use super::body::Content;
-use super::{Phase, encode};
+use super::{Content, Phase, encode};
 use crate::declaration::{Attribute, IfMatch, Kind, Operation};
 use crate::failure::Failure;
 use crate::value::{look_up, pointer};

@@ -6,8 +6,7 @@ use crate::value::configured;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
-/// The planned object with the write-only values, which plans never have, from the configuration. Values that the API
-/// is still to decide stay unknown.
+/// The plan with the configuration's write-only values, which plans never have. Unknown values stay unknown.
 pub(crate) fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
     Value::object(attributes.iter().map(|attribute| {
         let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);

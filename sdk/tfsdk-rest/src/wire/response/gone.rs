@@ -126,8 +126,7 @@ fn mentions(json: &Json, part: &str) -> bool {
     }
 }
 
-/// Whether `json` contains everything in `wanted`. An empty `wanted` object matches only an empty one, or it would
-/// match anything.
+/// Whether `json` contains everything in `wanted`. An empty `wanted` object matches only an empty one.
 fn has(json: &Json, wanted: &Json) -> bool {
     match (json, wanted) {
         (Json::Object(json), Json::Object(wanted)) if wanted.is_empty() => json.is_empty(),

@@ -1,10 +1,10 @@
 //! Builds the token request of an OAuth 2 grant or a login, and reads the token in its response. Pure.
 
 use crate::declaration::{Flow, Grant};
-use crate::value::secrets::{Secrets, Shown, UNRESERVED};
+use crate::value::secrets::{Secrets, Shown};
+use crate::wire::request::path::encode;
 use base64::Engine;
 use http::HeaderMap;
-use percent_encoding::utf8_percent_encode;
 use std::time::Duration;
 use tfsdk::value::json::Json;
 
@@ -111,19 +111,15 @@ fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
 
 /// `Basic …` of a client: RFC 6749 encodes id and secret as in a form first.
 pub(super) fn basic(id: &str, secret: &str) -> String {
-    let pair = format!("{}:{}", encoded(id), encoded(secret));
+    let pair = format!("{}:{}", encode(id), encode(secret));
     format!("Basic {}", base64::prelude::BASE64_STANDARD.encode(pair))
 }
 
 fn form(members: &[(&str, &str)]) -> String {
     let members = members
         .iter()
-        .map(|(name, value)| format!("{}={}", encoded(name), encoded(value)));
+        .map(|(name, value)| format!("{}={}", encode(name), encode(value)));
     members.collect::<Vec<_>>().join("&")
-}
-
-fn encoded(text: &str) -> String {
-    utf8_percent_encode(text, UNRESERVED).to_string()
 }
 
 /// The token in a successful response.

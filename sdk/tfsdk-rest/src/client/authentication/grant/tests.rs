@@ -77,7 +77,7 @@ proptest! {
     #[test]
     fn no_answer_does_harm(text in ".{0,80}", lifetime in any::<f64>()) {
         let _ = token(&GRANT, &HeaderMap::new(), text.as_bytes());
-        let _ = token(&GRANT, &HeaderMap::new(), format!(r#"{{"access_token":"t","expires_in":{lasts}}}"#).as_bytes());
+        let _ = token(&GRANT, &HeaderMap::new(), format!(r#"{{"access_token":"t","expires_in":{lifetime}}}"#).as_bytes());
     }
 
     #[test]
