@@ -267,8 +267,8 @@ impl RestResource {
     pub(super) fn take_ids_from_results(&self, known: &mut Value, results: &[Json]) {
         let binding = self.declaration.binding;
         let attributes = self.declaration.attributes;
-        for results in results {
-            if let Some(address) = results.as_str() {
+        for result in results {
+            if let Some(address) = result.as_str() {
                 let read = binding.read.as_ref().or(binding.delete.as_ref());
                 let found = read.map(|read| location::parameters(read.path, address));
                 for (parameter, text) in found.unwrap_or_default() {
@@ -279,7 +279,7 @@ impl RestResource {
                     }
                 }
             } else {
-                let object = response::decode(attributes, results, "").value;
+                let object = response::decode(attributes, result, "").value;
                 let identity = self.identity();
                 for name in &identity {
                     if is_missing(known, name) {
