@@ -1,4 +1,4 @@
-//! Suggests `gone` for a response to the read that looks like one for a deleted object.
+//! Suggests a `gone` entry for the mapping when a failed read seems to mean a deleted object: 400 "pet not found".
 
 use super::{Exchange, Reply};
 use crate::declaration::{Gone, Operation};
@@ -7,7 +7,7 @@ use crate::wire::response::{Response, parse_quietly, reports_error};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::suggestion::Value;
 
-/// A line quotes only these words of an error and the object's noun, so that it has no secret and fits every object.
+/// A suggestion quotes only these phrases and the object's noun, so that it has no secret and fits every object.
 const AFTER_SUBJECT: [&str; 5] = [
     "not found",
     "notfound",
@@ -134,7 +134,7 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     })
 }
 
-/// The known responses for a missing object and this one, because a list in the mapping replaces the former one.
+/// The `gone` list of `read` with one more response. A list in the mapping replaces the known ones, so it has all.
 pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
     let entry = |status: u16, body| match body {
         Some(body) => Value::object([("status", status.into()), ("body", body)]),

@@ -1,4 +1,4 @@
-//! The arguments that the field errors of a response refer to.
+//! Maps the field errors in a 400 or 422 response to arguments, so that Terraform can point to their lines.
 
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;

@@ -1,4 +1,4 @@
-//! Why an operation failed, and what the user can do about it.
+//! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 
 mod advice;
 
@@ -22,7 +22,7 @@ pub(crate) const FOR_MAINTAINER: &str = "For the provider's maintainer:";
 
 /// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
 /// secret: text that may contain one is masked before it gets here.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Failure {
     text: String,
     /// Applies unless a caller that knows the operation gives better advice.
@@ -35,8 +35,8 @@ pub(crate) struct Failure {
     empty_status: Option<u16>,
     /// Whether the text already says how the new object was saved.
     describes_state: bool,
-    /// Whether it may pass by itself.
-    passing: bool,
+    /// Whether a retry may succeed.
+    transient: bool,
     /// Whether the request got no response, and may have arrived.
     is_unanswered: bool,
     /// Whether the API says that another object has the name.
@@ -45,7 +45,7 @@ pub(crate) struct Failure {
     is_missing: bool,
     /// Whether the API says that other objects depend on this one.
     is_in_use: bool,
-    /// The headline, where the kind of failure has one of its own.
+    /// Overrides the summary of the diagnostic.
     summary: Option<&'static str>,
 }
 
@@ -53,18 +53,7 @@ impl Failure {
     pub(crate) fn new(text: impl Into<String>) -> Self {
         Self {
             text: text.into(),
-            default_advice: None,
-            for_maintainer: None,
-            attribute: None,
-            status: None,
-            empty_status: None,
-            describes_state: false,
-            passing: false,
-            is_unanswered: false,
-            is_conflict: false,
-            is_missing: false,
-            is_in_use: false,
-            summary: None,
+            ..Self::default()
         }
     }
 
@@ -121,7 +110,7 @@ impl Failure {
 
     /// Whether the API denied access, and not for a rate limit.
     pub(crate) fn is_forbidden(&self) -> bool {
-        self.status == Some(403) && !self.passing
+        self.status == Some(403) && !self.transient
     }
 
     /// Whether the status is one with which APIs refuse a write while they work on another.
@@ -144,17 +133,17 @@ impl Failure {
         matches!(self.status, Some(400 | 422))
     }
 
-    /// The same under a headline of its own.
+    /// Overrides the summary of the diagnostic.
     #[must_use]
-    pub(crate) fn under(mut self, summary: &'static str) -> Self {
+    pub(crate) fn with_summary(mut self, summary: &'static str) -> Self {
         self.summary = Some(summary);
         self
     }
 
-    /// The same as one that may pass by itself.
+    /// Marks the failure as one that a retry may resolve.
     #[must_use]
-    pub(crate) fn passing(mut self) -> Self {
-        self.passing = true;
+    pub(crate) fn transient(mut self) -> Self {
+        self.transient = true;
         self
     }
 
@@ -188,9 +177,8 @@ impl Failure {
         self.is_in_use
     }
 
-    /// Whether asking again later may help.
-    pub(crate) fn is_passing(&self) -> bool {
-        self.passing
+    pub(crate) fn is_transient(&self) -> bool {
+        self.transient
     }
 
     /// Adds an error under `summary`.
@@ -231,7 +219,7 @@ impl Failure {
         self
     }
 
-    /// Names the mapping keys to look at, where no line follows from what is known. Lines go through [`Self::suggest`].
+    /// Names the mapping keys to look at, where [`Self::suggest`] has no exact line.
     #[must_use]
     pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
         self.for_maintainer = Some(fix.into());

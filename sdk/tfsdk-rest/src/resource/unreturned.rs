@@ -1,10 +1,10 @@
-//! Attributes that answers never have. Null in the state means "not set" of an object that Terraform has
-//! created, and "nobody knows" of one that it has imported.
+//! Decides whether the private state must record that Terraform created the object. Null in an attribute that no
+//! response contains means "not set" after a create, but "unknown" after an import.
 
 use crate::declaration::Resource;
 use tfsdk::Value;
 
-/// Whether the private state must record that what the configuration of a new object leaves out is not set.
+/// Whether the resource has such an attribute that is nested, or that `config` leaves unset.
 pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
     let is_nested = resource
         .attributes

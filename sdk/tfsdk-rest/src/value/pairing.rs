@@ -11,7 +11,7 @@ use tfsdk::value::correlate;
 /// A value that more elements share distinguishes none, and would make pairing quadratic.
 const MOST_SHARING: usize = 32;
 
-/// Finds the partner of each expected element among the stored ones, in passes. A pass with `is_last` also guesses.
+/// Pairs each expected element with a stored one, in passes. With `is_last`, a pass pairs the rest in order.
 pub(crate) struct Pairing<'a> {
     /// For each expected element, a position among the stored ones.
     pub partners: Vec<Option<usize>>,

@@ -3,7 +3,7 @@
 use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;
 
-/// The pointer that `wire` stands for: itself, or the property of that name; empty for the whole.
+/// The pointer for `wire`, a property name or already a pointer; empty for the whole object.
 pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
@@ -30,14 +30,14 @@ pub(crate) fn unescape(token: &str) -> String {
     token.replace("~1", "/").replace("~0", "~")
 }
 
-/// The pointer to `attribute` from the object that has it; to that object for one of its forms.
+/// The pointer to `attribute` in the response object that has it; empty for an inlined attribute, such as a variant.
 pub(crate) fn of_attribute(attribute: &Attribute) -> String {
     if attribute.inline {
         return String::new();
     }
     of(match attribute.wire.in_response() {
         "" => attribute.name,
-        wire => super::wire_form::split(wire).0,
+        wire => split_wire_form(wire).0,
     })
 }
 
@@ -64,9 +64,38 @@ pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {
         Wire::Same(place) if attribute.inline || place.is_empty() => of_attribute(attribute),
         Wire::Same(place) | Wire::Different(&[_, place]) => {
-            of(super::projection::split(super::wire_form::split(place).0).0)
+            of(split_projection(split_wire_form(place).0).0)
         }
     }
+}
+
+pub(super) const EACH: &str = "*";
+
+/// Splits `wire` before its first projection step, `*` or `{}` (see [`super::projection`]).
+pub(crate) fn split_projection(wire: &str) -> (&str, &str) {
+    let converts = |(at, _): &(usize, &str)| {
+        let step = wire[at + 1..].split('/').next().unwrap_or_default();
+        step == EACH || members_of(step).is_some()
+    };
+    let first = wire.match_indices('/').find(converts);
+    match first.filter(|_| wire.starts_with('/')) {
+        Some((at, _)) => wire.split_at(at),
+        None => (wire, ""),
+    }
+}
+
+/// What is between the braces of `{}` or `{name=value}`.
+pub(super) fn members_of(step: &str) -> Option<&str> {
+    let inner = step.strip_prefix('{')?.strip_suffix('}')?;
+    (inner.is_empty() || inner.contains('=')).then_some(inner)
+}
+
+/// The pointer without its last step `{as FORM}`, and that form.
+pub(crate) fn split_wire_form(wire: &str) -> (&str, Option<&str>) {
+    let parts = wire
+        .strip_suffix('}')
+        .and_then(|open| open.rsplit_once("/{as "));
+    parts.map_or((wire, None), |(place, form)| (place, Some(form)))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! How a string that a server has stored relates to the one that was sent: proven equal, similar, or neither.
+//! Grades a stored string against the sent one: equal (`Tea`, `tea `), similar (`main`, `refs/heads/main`) or not.
 
 use super::format::{self, implied, slug, unit::lowercase_outside_units};
 use super::secrets::mask;

@@ -1,4 +1,5 @@
-//! Scalars that the API spells otherwise than Terraform: the last step of a pointer such as `/enabled/{as number}`.
+//! Converts scalars that the API spells differently from Terraform, such as `1` for `true`. The conversion (*wire
+//! form*) is declared as the last step of a pointer: `/enabled/{as number}`.
 
 use super::pointer;
 use crate::declaration::{Attribute, Kind, Validator, Wire};
@@ -6,20 +7,15 @@ use std::borrow::Cow;
 use tfsdk::Number;
 use tfsdk::value::json::Json;
 
-/// The pointer without its wire form, and that form.
-pub(crate) fn split(wire: &str) -> (&str, Option<&str>) {
-    let parts = wire
-        .strip_suffix('}')
-        .and_then(|open| open.rsplit_once("/{as "));
-    parts.map_or((wire, None), |(place, form)| (place, Some(form)))
-}
-
 /// `value` as requests have it; `None` if they omit it.
 pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     let Wire::Different([_, sent]) = attribute.wire else {
         return Some(value);
     };
-    let Some(form) = split(sent).1.filter(|_| !value.is_null()) else {
+    let Some(form) = pointer::split_wire_form(sent)
+        .1
+        .filter(|_| !value.is_null())
+    else {
         return Some(value);
     };
     let table = table(form);
@@ -40,13 +36,12 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     (!encoded.is_null()).then_some(encoded)
 }
 
-/// What a response has for `attribute`, as Terraform spells it. Decoding converts between strings, numbers and
-/// booleans anyway.
+/// Converts a response value to Terraform's spelling. Decoding converts between scalar types anyway.
 pub(crate) fn decode<'a>(
     attribute: &Attribute,
     found: Option<Cow<'a, Json>>,
 ) -> Option<Cow<'a, Json>> {
-    let Some(form) = split(attribute.wire.in_response()).1 else {
+    let Some(form) = pointer::split_wire_form(attribute.wire.in_response()).1 else {
         return found;
     };
     let table = table(form);
@@ -72,7 +67,7 @@ pub(crate) fn decode<'a>(
     }
 }
 
-/// Whether a value stands for its absence from responses.
+/// Whether the wire form maps an absent property to a value.
 pub(crate) fn has_omitted_value(attribute: &Attribute) -> bool {
     decode(attribute, None).is_some_and(|value| !value.is_null())
 }

@@ -1,4 +1,4 @@
-//! Credentials that no request of the provider accepts.
+//! Checks whether any request uses a security scheme, to report credentials that would never be sent.
 
 use crate::declaration::{Operation, Provider};
 

@@ -1,4 +1,4 @@
-//! The requests that show whether the 404 for a managed object came from a proxy.
+//! Sends extra requests (*probes*) to find out whether the 404 for an object came from the API or from a proxy.
 
 use super::as_missing;
 use crate::declaration::{Method, Operation};
@@ -6,7 +6,7 @@ use crate::exchange::Exchange;
 use crate::exchange::origin::ancestors;
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::wire::request::{Content, Phase, Request};
+use crate::wire::request::{Content, Request};
 use crate::wire::response::{Response, may_lack_object};
 use tfsdk::Value;
 
@@ -22,7 +22,7 @@ impl RestResource {
         if missing.1.is_success() && read.is_some_and(may_lack_object) {
             return false;
         }
-        // A list without parents is a cheap witness: it cannot be missing because its parent is.
+        // A list without path parameters is a cheap check: it cannot return 404 because of a deleted parent.
         self.collection()
             .is_some_and(|list| !list.path.contains('{'))
             || self.endpoint_changed()
@@ -110,12 +110,7 @@ fn query(
     operation: &'static Operation,
     known: &Value,
 ) -> Result<Request, Failure> {
-    let content = Content {
-        phase: Phase::Create,
-        config: known,
-        plan: known,
-        prior: &Value::Null,
-    };
+    let content = Content::of_arguments(known);
     let is_search = operation.method == Method::Post;
     exchange.request(operation, known, is_search.then_some(content))
 }

@@ -1,5 +1,5 @@
-//! Adapts the body of an update to a server that rejects it: without the members that were sent back, or with the
-//! unchanged arguments that a partial body lacks.
+//! Adapts the body of an update after the server has rejected it: drops the unmanaged properties that were sent back,
+//! or adds the unchanged arguments that a partial body lacks.
 
 use crate::convergence::drop_masks;
 use crate::declaration::{Attribute, Body, Operation, Wire};
@@ -48,15 +48,11 @@ impl RestResource {
                 .await?;
             match &reply {
                 Reply::Accepted(_) => {
-                    let sending = Sending {
-                        operation: Some(update),
-                        attributes,
-                        content,
-                    };
-                    exchange.writes().carried.extend(sending.names());
+                    let sent = self.sending(update, content).names();
+                    exchange.writes().carried.extend(sent);
                 }
                 Reply::Refused(failure, Refusal::Other)
-                    if self.follows_rejection(exchange, update, content, failure) =>
+                    if self.adapt_to_rejection(exchange, update, content, failure) =>
                 {
                     continue;
                 }
@@ -76,7 +72,8 @@ impl RestResource {
         }
     }
 
-    fn follows_rejection(
+    /// Drops or adds the properties that the rejection names. Returns whether to send the update again.
+    fn adapt_to_rejection(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
@@ -104,12 +101,7 @@ impl RestResource {
         content: Content<'_>,
     ) -> bool {
         let attributes = self.declaration.attributes;
-        let sending = Sending {
-            operation: Some(update),
-            attributes,
-            content,
-        };
-        let sent = sending.names();
+        let sent = self.sending(update, content).names();
         let is_tried = |pointer: &String| {
             let writes = exchange.writes();
             let mut all = writes.kept.iter().chain(&writes.withheld);
@@ -148,7 +140,7 @@ impl RestResource {
 
     /// After a rejection that names no such property, switches to the plainest body: the whole object, and nothing sent
     /// back. Returns whether to send the write again.
-    pub(in crate::resource) fn simplifies(
+    pub(in crate::resource) fn simplify_body(
         &self,
         exchange: &Exchange<'_>,
         write: &'static Operation,
@@ -158,12 +150,7 @@ impl RestResource {
         let Reply::Refused(failure, refusal) = reply else {
             return false;
         };
-        let sending = Sending {
-            operation: Some(write),
-            attributes: self.declaration.attributes,
-            content,
-        };
-        let sent = sending.names();
+        let sent = self.sending(write, content).names();
         let mut arguments = self.declaration.attributes.iter();
         let may_lack = failure.is_invalid_request()
             && !self.unsent(write, content).is_empty()
@@ -175,10 +162,18 @@ impl RestResource {
             return true;
         }
         let is_about_body =
-            *refusal == Refusal::Other && !failure.is_passing() && failure.status() != Some(401);
+            *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
         let drops = (is_about_body || has_failed) && writes.withhold_all();
         let adds = may_lack && !std::mem::replace(&mut writes.sends_all, true);
         drops || adds
+    }
+
+    fn sending<'a>(&self, operation: &'static Operation, content: Content<'a>) -> Sending<'a> {
+        Sending {
+            operation: Some(operation),
+            attributes: self.declaration.attributes,
+            content,
+        }
     }
 
     /// The arguments with a value that a partial body leaves out.
@@ -187,12 +182,7 @@ impl RestResource {
             return Vec::new();
         }
         let attributes = self.declaration.attributes;
-        let sent = Sending {
-            operation: Some(update),
-            attributes,
-            content,
-        }
-        .names();
+        let sent = self.sending(update, content).names();
         let unsent = attributes.iter().filter(|one| {
             let has_value = !member(content.config, one.name).is_null()
                 || !is_zero(member(content.plan, one.name));
@@ -207,6 +197,7 @@ impl RestResource {
     }
 }
 
+/// Whether the last rejection mentions the attribute's property.
 fn is_named(exchange: &Exchange<'_>, attribute: &Attribute) -> bool {
     let pointer = pointer::in_request(attribute);
     let property = pointer.rsplit('/').next().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Updates that change the name by which the object is addressed.
+//! Checks an update that changes a name in the object's path: that the new name is free, and that it took effect.
 
 use crate::exchange::Exchange;
 use crate::failure::Failure;

@@ -1,18 +1,17 @@
 //! Secrets that arrive while the provider runs, such as tokens. All requests share them.
 
-use super::spelled;
+use super::add_spellings;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
-/// A set of secrets that grows, shared by all who must not show them.
+/// A growing set of secrets. Clones share it.
 #[derive(Clone, Default)]
 pub(crate) struct Learned(Arc<Mutex<BTreeSet<String>>>);
 
 impl Learned {
-    /// From now on `secret` is one.
     pub(crate) fn add(&self, secret: &str) {
         if let Ok(mut texts) = self.0.lock() {
-            spelled(secret, &mut texts);
+            add_spellings(secret, &mut texts);
         }
     }
 

@@ -1,7 +1,7 @@
 //! Encodes path, query, header and cookie parameters.
 
 use super::styled::{self, Pairs};
-use super::{Phase, Source, encode, part};
+use super::{Phase, Source, argument, encode, part};
 use crate::declaration::{Argument, Attribute, Operation, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
@@ -10,8 +10,7 @@ use http::header::{COOKIE, HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The attribute behind a path parameter: the one declared for it, of the same name, or with the
-/// same name in the API.
+/// The attribute for a path parameter: the declared one, or the one with that name in Terraform or in the API.
 pub(crate) fn parameter_attribute(
     parameter: &str,
     attributes: &'static [Attribute],
@@ -25,16 +24,6 @@ pub(crate) fn parameter_attribute(
         .iter()
         .find(|a| a.wire.in_response() == parameter);
     named.or(wired).map(|attribute| attribute.name)
-}
-
-/// The text of a value in a path, query or header: digits, words, JSON for what is nested.
-pub(crate) fn argument(value: &Value) -> Option<String> {
-    match value.undynamic() {
-        Value::String(text) => Some(text.clone()),
-        Value::Number(number) => Some(number.to_string()),
-        Value::Bool(value) => Some(value.to_string()),
-        _ => None,
-    }
 }
 
 pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, Failure> {
@@ -104,7 +93,7 @@ pub(super) fn headers(
         .iter()
         .map(|(name, text)| format!("{name}={text}"))
         .collect();
-    // What is percent-encoded is always a possible header.
+    // Percent-encoded text is always a valid header value.
     if let Ok(value) = HeaderValue::try_from(cookies.join("; "))
         && !cookies.is_empty()
     {
@@ -113,7 +102,7 @@ pub(super) fn headers(
     Ok(headers)
 }
 
-/// The value of an argument and how it is written; `None` for one that is null or not known.
+/// The value of an argument and its style; `None` if it is null or unknown.
 fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<Style>)>, Failure> {
     let (name, style) = match given {
         Argument::Constant(text) => return Ok(Some((Json::from(*text), None))),

@@ -1,18 +1,23 @@
 //! Expands path templates. Each value is encoded so that it stays one segment.
 
 use crate::failure::Failure;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use crate::value::secrets::UNRESERVED;
+use percent_encoding::{percent_decode_str, utf8_percent_encode};
+use tfsdk::Value;
 
-/// All but the characters that RFC 3986 leaves alone everywhere.
-const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+/// The text of a scalar, as a path, query or header has it; `None` for any other value.
+pub(crate) fn argument(value: &Value) -> Option<String> {
+    match value.undynamic() {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        Value::Bool(value) => Some(value.to_string()),
+        _ => None,
+    }
+}
 
 /// `text` as part of one path segment.
 pub(crate) fn encode(text: &str) -> String {
-    utf8_percent_encode(text, SEGMENT).to_string()
+    utf8_percent_encode(text, UNRESERVED).to_string()
 }
 
 /// `template` with each `{parameter}` replaced by what `value` gives for it, always starting with
@@ -37,7 +42,7 @@ pub(crate) fn expand(
                 && template.trim_start_matches('/') == segment
                 && is_link(&text)
                 && text.ends_with('/');
-            Ok(below(&path, &text, is_catch_all).unwrap_or(text))
+            Ok(strip_repeated_prefix(&path, &text, is_catch_all).unwrap_or(text))
         })?;
         path.push('/');
         path.push_str(&expanded);
@@ -56,7 +61,7 @@ pub(crate) fn is_link(text: &str) -> bool {
 }
 
 /// For an id that is the object's whole path or URL, the part after `prefix`. Its host is never used.
-fn below(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
+fn strip_repeated_prefix(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
     let url = id.strip_prefix("https://").or(id.strip_prefix("http://"));
     let path = match url {
         Some(url) => url[url.find('/')?..].split(['?', '#']).next()?,
@@ -104,7 +109,7 @@ fn expand_segment(
         }
         expanded.push_str(&match name == parameter {
             true => encode(&text),
-            false => several(name, &text)?,
+            false => encode_segments(name, &text)?,
         });
         rest = after;
     }
@@ -123,8 +128,8 @@ fn name(parameter: &str) -> &str {
     parameter.strip_suffix('+').unwrap_or(parameter)
 }
 
-/// A value that is several segments.
-fn several(name: &str, text: &str) -> Result<String, Failure> {
+/// Encodes a value that may span several segments.
+fn encode_segments(name: &str, text: &str) -> Result<String, Failure> {
     let segments: Vec<&str> = text.trim_matches('/').split('/').collect();
     if segments
         .iter()

@@ -1,4 +1,4 @@
-//! Keys removed from a map or from free-form JSON, which a server that merges needs as nulls.
+//! Adds a null for each key that was removed from a map or from free-form JSON, for servers that merge updates.
 
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind};
@@ -54,7 +54,7 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
     }
 }
 
-/// Returns whether any was added.
+/// Adds null to `planned` for each key that only `prior` and `stored` have. Returns whether there was any.
 pub(super) fn add_nulls(planned: &mut Json, prior: &Json, stored: &Json) -> bool {
     let (Json::Object(planned), Json::Object(prior)) = (planned, prior) else {
         return false;

@@ -6,10 +6,7 @@ use crate::value::configured;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
-/// The planned object, with write-only values, which plans never have, from the configuration.
-///
-/// The plan has what is configured, its defaults, and what an attribute that the configuration
-/// leaves out keeps from the state. What is still to be decided is unknown.
+/// The plan with the configuration's write-only values, which plans never have. Unknown values stay unknown.
 pub(crate) fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
     Value::object(attributes.iter().map(|attribute| {
         let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);
