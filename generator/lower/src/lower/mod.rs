@@ -1,8 +1,13 @@
-//! Builds the model from the API, the proposals of [`crate::infer`] and the mapping.
+//! Lowering: builds the Terraform model from the OpenAPI document, the mapping and the *proposals* of [`crate::infer`]
+//! (groups of operations that may form a resource). Each applied rule is recorded as a *reason*, which `gen explain`
+//! prints; a decision that later code reads is a `Fact`. No later stage decides by OpenAPI.
 //!
-//! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. The passes of a resource
-//! are listed in `resource`.
+//! Rules that change a schema depend on the mapping's version (see `mapping::version`). `cargo test --workspace --test
+//! lowering` checks a changed rule against all cases.
 //!
+//! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource` lists its passes.
+//!
+//! - `word_list`: constant lists of words
 //! - `previous`: the names of types that the previous model pins
 //! - `schema`: validators, formats and values of one schema
 //! - `reference`: operations and response properties that the mapping names
@@ -12,8 +17,9 @@
 //! - `overrides`: the mapping's `attributes` and `rules`
 //! - `body`: media types, envelopes and lists
 //! - `provider`: the provider block
-//! - `selection`: which proposals are generated
 //! - `context`: the inputs of all passes
+//! - `released`: keeps the names and schemas of earlier mapping versions
+//! - `selection`: which proposals are generated
 //! - `operation`: requests, parameters and pagination
 //! - `identity`: the id and the parents
 //! - `lifecycle`: update, wait and delete
@@ -21,7 +27,7 @@
 //! - `resource`: resources, associations and elements
 //! - `data_source`: singular and plural data sources
 //! - `invocation`: actions and ephemeral resources
-//! - `locked`: the decisions of the previous model, where inference would now take others
+//! - `locked`: keeps the decisions of the previous model (the lock) where inference now differs
 //! - `pages`: what only the registry pages need
 //! - `assembly`: the provider as a whole
 
@@ -42,10 +48,12 @@ mod pages;
 mod previous;
 mod provider;
 mod reference;
+mod released;
 mod resource;
 mod schema;
 mod selection;
 mod union;
+mod word_list;
 
 use self::assembly::custom;
 use self::attribute::cache::Objects;
@@ -84,13 +92,13 @@ pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, provider: &str, sink
     body::restated::other_types(api, mapping, sink);
 }
 
-/// The provider, and the objects in it, which are to be shared once the API is gone: that needs room.
-/// `fallback` names it when neither mapping nor title does.
+/// Returns the provider and its distinct nested objects. The caller deduplicates those after dropping the API, to save
+/// memory. `fallback` names the provider when neither the mapping nor the title does.
 pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (Provider, Known) {
     lower_after(None, api, mapping, fallback, sink)
 }
 
-/// The same, keeping the decisions of the `previous` model.
+/// Like [`lower`], but keeps the decisions of the `previous` model.
 pub fn lower_after(
     previous: Option<&Provider>,
     api: &Api,
@@ -179,7 +187,7 @@ fn report(
     sink: &mut Sink,
 ) {
     api.report(sink);
-    // After an error, what a rule was written for may be missing.
+    // After an error, the attributes that a rule targets may be missing.
     if !sink.has_errors() {
         rules.report(provider, sink);
     }
@@ -188,14 +196,13 @@ fn report(
     let empty = provider.resources.is_empty() && provider.data_sources.is_empty();
     let empty = empty && provider.actions.is_empty() && provider.ephemeral.is_empty();
     let empty = empty && provider.custom.is_empty();
-    // Other errors say why there is nothing.
+    // An earlier error already explains an empty provider.
     if empty && !sink.has_errors() {
-        sink.push(nothing(api, mapping));
+        sink.push(empty_provider_error(api, mapping));
     }
 }
 
-/// Why there is nothing.
-fn nothing(api: &Api, mapping: &Mapping) -> Diagnostic {
+fn empty_provider_error(api: &Api, mapping: &Mapping) -> Diagnostic {
     let diagnostic = Diagnostic::error(
         Code::NothingToGenerate,
         "no resource or data source can be generated from this document",

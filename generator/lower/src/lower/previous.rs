@@ -1,4 +1,5 @@
-//! Names of the previous model, which inference must not give to anything else.
+//! Keeps the names of types stable across regenerations. A type that uses the same operation as in the previous model
+//! keeps its name, also under `--update` and another mapping version, and a new type cannot take that name.
 
 use crate::infer::{self, Proposal};
 use crate::mapping::{Mapping, ResourceMapping};
@@ -28,15 +29,15 @@ struct Former {
     attributes: Attributes,
 }
 
-/// What the previous model made of each operation.
+/// The types of the previous model, by the index of their main operation.
 #[derive(Clone, Debug, Default)]
 pub struct Pinned {
     by_operation: HashMap<usize, Vec<Former>>,
-    /// What data sources called their lists, by type name.
+    /// The name of each plural data source's list attribute, by type name.
     lists: HashMap<String, String>,
     /// The names of resources by the operation that creates them now, which may be another one.
     successors: RefCell<HashMap<usize, String>>,
-    /// The former attributes of what is being lowered.
+    /// The previous attributes of the type that is being lowered.
     current: RefCell<Vec<Attributes>>,
 }
 
@@ -109,7 +110,7 @@ impl Pinned {
         pinned
     }
 
-    /// Lets the proposal with this create have the `name` of the resource that it continues.
+    /// Records that the proposal with this `create` continues the previous resource `name`.
     pub fn succeed(&self, create: usize, name: &str) {
         self.successors.borrow_mut().insert(create, name.to_owned());
     }
@@ -164,7 +165,7 @@ impl Pinned {
         self.by_operation.get(&operation).into_iter().flatten()
     }
 
-    /// The name of the only type of this role that was made of an operation.
+    /// The name of the only previous type of this role that used the operation.
     fn name(&self, operation: Option<usize>, role: Role) -> Option<&str> {
         let mut all = self
             .formers(operation?)
@@ -194,7 +195,7 @@ impl Pinned {
         })
     }
 
-    /// What was read as one object stays so when a new collection makes it look like a list.
+    /// Keeps a singular data source singular when a new collection makes its operation look like a list.
     fn keep_single(&self, proposal: &mut Proposal) {
         if proposal.is(Fact::ListedEverywhere)
             && self.name(proposal.list, Role::One).is_some()
@@ -219,9 +220,9 @@ impl Pinned {
                     .is_some_and(|create| create.call.is_some())
         };
         let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
-        // The name of a resource is not for what has the read of its data source.
+        // A resource's name must not go to another proposal that only has its data source's read.
         let of_resources = BTreeSet::from_iter(self.successors.borrow().values().cloned());
-        // Nor is the name of a list for what has the same operation as its read.
+        // Nor may a plural data source's name go to a proposal that reads the same operation.
         let of_lists = all.iter().filter(|one| one.list.is_some());
         let of_lists =
             BTreeSet::from_iter(of_lists.map(|one| (one.list, naming::plural(&one.name))));
@@ -236,11 +237,11 @@ impl Pinned {
             let path = infer::path(api, proposal);
             (&mut proposal.name, former, path)
         });
-        settle(claims.collect());
+        assign_names(claims.collect());
         all
     }
 
-    /// The same for inferred actions, given as names with their operations.
+    /// Like [`Self::proposals`], for inferred actions, given as names with their operations.
     pub fn actions(
         &self,
         api: &Api,
@@ -251,11 +252,11 @@ impl Pinned {
             let former = self.name(Some(*index), Role::Action).map(str::to_owned);
             (name, former, api.operations[*index].path.as_str())
         });
-        settle(claims.collect());
+        assign_names(claims.collect());
         all
     }
 
-    /// What is lowered from now on is made of these operations.
+    /// Selects the previous attributes that [`Self::had`] consults, by the operations of the type to be lowered.
     pub fn enter(&self, operations: impl IntoIterator<Item = usize>) {
         let formers = operations.into_iter().flat_map(|index| self.formers(index));
         let mut formers = Vec::from_iter(formers);
@@ -267,7 +268,7 @@ impl Pinned {
         self.current.replace(attributes.collect());
     }
 
-    /// For a call that is lowered apart from all others.
+    /// A copy with only the previous attributes of `operation`, for an action or ephemeral resource.
     pub fn of(&self, operation: Option<usize>) -> Self {
         self.enter(operation);
         Self {
@@ -294,9 +295,9 @@ fn member<'a>(object: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
         .or_else(|| object.values().find(is_renamed))
 }
 
-/// Each claim is an inferred name, the former name and a path. A newcomer whose name is taken gets
-/// more of its path, or else a number.
-fn settle(mut claims: Vec<(&mut String, Option<String>, &str)>) {
+/// Assigns the final names. Each claim is an inferred name, the previous name and a path. A new type whose name is
+/// taken gets a prefix from its path, or else a number.
+fn assign_names(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     let mut pinned = BTreeSet::new();
     // Where two share a former name, it stays with the one that has it anyway.
     claims.sort_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
@@ -310,7 +311,7 @@ fn settle(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     let mut taken = pinned.clone();
     taken.extend(claims.iter().map(|(name, ..)| (**name).clone()));
     for (name, _, path) in claims {
-        // Equal inferred names are told apart without a lock too, or the second run would differ.
+        // Duplicate inferred names are resolved without a previous model too, or the second run would differ.
         if pinned.insert(name.clone()) {
             continue;
         }

@@ -1,38 +1,38 @@
-//! What the author writes by hand. The document knows nothing of it, so all that can be wrong is its name.
+//! Registers the hand-written types that the mapping lists under `custom`. Only their names can be checked.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed};
 use crate::model::{Custom, Provider};
 use std::collections::BTreeSet;
 
-/// Adds what the mapping lists under `custom`.
 pub fn add(provider: &mut Provider, mapping: &Mapping, sink: &mut Sink) {
     let own = &mapping.custom;
     let prefix = format!("{}_", provider.name);
     let custom = Custom {
-        resources: names(&own.resources, &prefix, sink, |name| {
+        resources: checked_names(&own.resources, &prefix, sink, |name| {
             provider.resources.contains_key(name)
         }),
-        data_sources: names(&own.data_sources, &prefix, sink, |name| {
+        data_sources: checked_names(&own.data_sources, &prefix, sink, |name| {
             provider.data_sources.contains_key(name)
         }),
-        functions: names(&own.functions, "", sink, |_| false),
+        functions: checked_names(&own.functions, "", sink, |_| false),
     };
     provider.custom = custom;
 }
 
-fn names(
+/// The prefixed names, sorted. Reports duplicates and collisions with generated types.
+fn checked_names(
     listed: &[Placed<String>],
     prefix: &str,
     sink: &mut Sink,
     is_generated: impl Fn(&str) -> bool,
 ) -> Vec<String> {
-    let mut names = BTreeSet::new();
+    let mut checked_names = BTreeSet::new();
     for entry in listed {
         let name = format!("{prefix}{}", entry.value);
-        let (what, help) = match (is_generated(&name), names.contains(&name)) {
+        let (what, help) = match (is_generated(&name), checked_names.contains(&name)) {
             (false, false) => {
-                names.insert(name);
+                checked_names.insert(name);
                 continue;
             }
             (true, _) => (
@@ -47,5 +47,5 @@ fn names(
                 .help(help),
         );
     }
-    names.into_iter().collect()
+    checked_names.into_iter().collect()
 }

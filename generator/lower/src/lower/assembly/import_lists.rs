@@ -1,4 +1,4 @@
-//! Lists that only `gen import` uses. In the provider they would add types to a released schema.
+//! Finds list operations that only `gen import` uses. In the provider they would add types to a released schema.
 
 use crate::diagnostic::Sink;
 use crate::infer::evidence::lists::Lists;
@@ -12,7 +12,7 @@ use crate::model::{self, Provider, Resource};
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::BTreeMap;
 
-/// Gives resources the lists that are a POST, or have a parent in their query.
+/// Gives each resource without a list operation one that is a POST, or takes a parent id in its query.
 pub(crate) fn add<'a>(
     api: &'a Api,
     mapping: &Mapping,
@@ -43,7 +43,7 @@ pub(crate) fn add<'a>(
                 own,
                 keys: &parents_in_query(list, read, resource),
             };
-            // Lowering has judged the others.
+            // Lowering has already considered plain GET lists.
             if list.method == Method::Get && binder.keys.is_empty() {
                 return None;
             }
@@ -59,6 +59,7 @@ pub(crate) fn add<'a>(
     }
 }
 
+/// Maps each required query parameter of `list` to the import attribute that `read` sends under the same name.
 fn parents_in_query(
     list: &Operation,
     read: &model::Operation,

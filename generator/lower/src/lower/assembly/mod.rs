@@ -1,13 +1,15 @@
 //! Fills the provider with its resources, data sources, actions and ephemeral resources.
+//!
+//! The order is: infer proposals (groups of operations), complete them by `pairing`, screen them with `infer::safety`,
+//! restore the operations of the previous model, apply the mapping's selection, lower each proposal, and report the
+//! mapping keys without effect and the unused operations.
 
-mod constants_in_braces;
 pub mod custom;
-mod idle_lines;
 pub mod import_lists;
+mod ineffective_keys;
 mod overruled;
 mod pairing;
 mod proposals;
-mod same_schema;
 mod split;
 
 use crate::diagnostic::Sink;
@@ -20,7 +22,8 @@ use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::documentation;
 use crate::lower::provider::{authentication, path_defaults};
 use crate::lower::reference::operation_index;
-use crate::lower::selection::{additions, entities, extent, former_names, opt_in};
+use crate::lower::released::{additions, constants_in_braces, former_names};
+use crate::lower::selection::{entities, extent, opt_in};
 use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
@@ -45,7 +48,7 @@ pub(super) fn add_types(
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
     proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
-    let of_forms = add_proposals(context, locked, &proposals, provider, &mut used, sink);
+    let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
     if only.is_some() {
         return constants_in_braces::restore(provider, mapping);
     }
@@ -55,7 +58,7 @@ pub(super) fn add_types(
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);
     }
-    extent::free_names(provider, mapping, &of_forms);
+    extent::free_names(provider, mapping, &split_names);
     named_sources::add(context, provider, &named, &mut used, sink);
     let is_open = |index: usize| !locked::is_ignored(context, index) && decided[index].is_none();
     ephemeral::add(context, provider, &mut used, sink);
@@ -74,15 +77,15 @@ pub(super) fn add_types(
     locked::invocation::keep(context, locked, provider);
     locked::record(context, &proposals, provider);
     if !sink.has_errors() {
-        idle_lines::report(context, locked, &proposals, &empty, sink);
+        ineffective_keys::report(context, locked, &proposals, &empty, sink);
     }
     let called = operation_index::called(provider);
-    extent::apply(provider, mapping, &of_forms);
+    extent::apply(provider, mapping, &split_names);
     for index in overruled.iter().flat_map(Proposal::operations) {
         decided[index]
             .get_or_insert("the lock keeps its resource as it was; `--update` lets that use it");
     }
-    let before = unused_operations::Before {
+    let before = unused_operations::Decisions {
         chosen: &used,
         decided: &decided,
         called: &called,
@@ -90,7 +93,7 @@ pub(super) fn add_types(
     unused_operations::report(context, provider, before);
 }
 
-/// What the document alone suggests.
+/// The proposals that inference derives from the document.
 fn propose(context: Context<'_>, provider: &str, sink: &mut Sink) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let mut proposals = former_names::propose(api, mapping, provider);
@@ -113,12 +116,12 @@ fn add_proposals(
     used: &mut [bool],
     sink: &mut Sink,
 ) -> BTreeSet<String> {
-    let mut of_forms = BTreeSet::new();
+    let mut split_names = BTreeSet::new();
     let is_optional = opt_in::find(context.api, context.mapping, proposals);
     let (optional, others): (Vec<_>, Vec<_>) =
         proposals.iter().zip(is_optional).partition(|(_, is)| *is);
     for (proposal, is_optional) in others.into_iter().chain(optional) {
-        // An API without resources has nothing else to offer, and what was released stays.
+        // Data sources become opt-in only if the API has resources, and released ones stay.
         if is_optional && !provider.resources.is_empty() {
             let reads = [proposal.read, proposal.list].into_iter().flatten();
             let pinned = &context.objects.pinned;
@@ -126,9 +129,9 @@ fn add_proposals(
                 .uncalled
                 .make_opt_in(reads.filter(|read| !pinned.lacks_data_source(provider, *read)));
         }
-        of_forms.extend(proposals::add(
+        split_names.extend(proposals::add(
             context, locked, proposal, provider, used, sink,
         ));
     }
-    of_forms
+    split_names
 }

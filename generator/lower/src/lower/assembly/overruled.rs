@@ -1,4 +1,5 @@
-//! Lowers the proposals whose operations the lock has overruled, to learn what `--update` would give.
+//! Lowers, as inferred, the proposals whose operations the lock (the previous model) has overruled. The result shows
+//! what `--update` would change.
 
 use super::proposals;
 use crate::diagnostic::Sink;
@@ -10,7 +11,8 @@ use crate::lower::reference::operation_index;
 use crate::model::Provider;
 use std::rc::Rc;
 
-/// `all` are the proposals as inference had them. Data sources for operations that only they use are added to `provider`.
+/// `all` are the proposals before the lock changed them. Data sources that read otherwise unused operations are added
+/// to `provider`.
 pub fn lower(
     context: Context<'_>,
     locked: &Locked<'_>,

@@ -1,6 +1,6 @@
-//! Turns each proposal into a resource with its data sources, or into data sources alone.
+//! Turns each proposal (an inferred group of operations) into a resource with its data sources, or into data sources
+//! alone.
 
-use super::same_schema::{self, Update};
 use super::{pairing, split};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
@@ -11,12 +11,14 @@ use crate::lower::data_source;
 use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Locked};
+use crate::lower::released::same_schema::{self, Update};
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::selection::{self, extent};
 use crate::mapping::Extent;
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped};
 
-/// The proposals under the names of the lock, as the mapping renames, ignores and completes them.
+/// Gives the proposals their names from the previous model, then renames, ignores and completes them as the mapping
+/// specifies.
 pub fn select(
     context: Context<'_>,
     proposals: Vec<Proposal>,
@@ -68,7 +70,9 @@ pub fn add(
         proposal,
         own,
     };
-    let update = same_schema::check(subject);
+    let update = same_schema::check(subject, |trial, sink| {
+        resource::lower(trial, None, sink).ok()
+    });
     let proposal = match &update {
         Some(Update::Dropped(released)) => released,
         _ => proposal,
@@ -101,7 +105,7 @@ pub fn add(
     Vec::new()
 }
 
-/// Whether the mapping's `generate` may keep its types.
+/// Whether the mapping's `generate` setting allows the subject's types.
 fn is_wanted(subject: Subject<'_>) -> bool {
     subject.stated().is_some() || !extent::takes_only_listed(subject.context.mapping)
 }
@@ -134,7 +138,7 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
     let before = provider.data_sources.len();
     data_source::without_resource(subject, provider, sink);
     let found = provider.data_sources.len() > before;
-    // Of what can only be read, a list of data sources asks for no more.
+    // With `data_sources: listed` or a `list` key, an entry may ask for data sources only.
     let listed = context.mapping.generate.data_sources == Extent::Listed
         || own.is_some_and(|own| own.list.is_some());
     let enough = found && listed;
@@ -159,7 +163,7 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
         (false, _) if is_opt_in => "no resource",
         (false, _) => "neither resource nor data source",
     };
-    // What the line of the call says is why, and all there is to say.
+    // The read operation is already listed as skipped, with the reason.
     if !found && context.uncalled.has(proposal.read) && missing_create::is_absent(context, proposal)
     {
         return;
@@ -167,12 +171,13 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
     provider.skipped.push(Skipped {
         subject: path,
         reason: format!("{what}: {because}"),
-        // Nothing could be made there: what can be read is.
+        // Without a create operation, a data source is all that can be expected.
         deliberate: !is_wanted(subject) || found && proposal.create.is_none(),
     });
 }
 
-/// The resource, unless it is below the threshold and not listed. It is then added to the candidates.
+/// Lowers the resource, unless its confidence is below the threshold and the mapping does not list it. It is then
+/// recorded as a candidate, which the user can confirm.
 fn lower_if_confident(
     subject: Subject<'_>,
     locked: &Locked<'_>,
@@ -192,7 +197,7 @@ fn lower_if_confident(
         true => Confidence::Low,
         false => Confidence::despite(&proposal.doubts).min(Confidence::Medium),
     };
-    // What is released stays, whatever doubts the document raises later, unless it does harm.
+    // A released resource stays despite later doubts, unless it is harmful.
     let is_released = !is_harmful && context.objects.pinned.was_resource(proposal);
     if own.is_none()
         && worst < threshold

@@ -1,4 +1,4 @@
-//! One resource for each form of an object, where the mapping wants it so.
+//! Generates one resource for each `oneOf` variant of an object, where the mapping has `variants: split`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, json_pointer};
@@ -18,8 +18,7 @@ use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Adds the resources and data sources, and tells their names. `None` when the mapping does not ask
-/// for them.
+/// Adds the resources and data sources, and returns their names. `None` if the mapping asks for no split.
 pub fn lower(
     subject: Subject<'_>,
     locked: &Locked<'_>,
@@ -54,7 +53,7 @@ pub fn lower(
         let position = place.child("split").child(form);
         unmatched(sink, &position, message, form, forms.clone());
     }
-    let mut made = Vec::new();
+    let mut added = Vec::new();
     let mut matched = BTreeSet::new();
     let mut addresses = BTreeSet::new();
     for form in &forms {
@@ -69,15 +68,15 @@ pub fn lower(
             name: name.unwrap_or_else(|| format!("{}_{form}", proposal.name)),
             ..proposal.clone()
         };
-        made.push(proposal.name.clone());
-        let own = of_form(context, &proposal, own, form, &mut matched, &mut addresses);
+        added.push(proposal.name.clone());
+        let own = entry_for_variant(context, &proposal, own, form, &mut matched, &mut addresses);
         let subject = Subject {
             context,
             proposal: &proposal,
             own: Some(&own),
         };
         match locked::resource::lower(subject, locked, Some(form), sink) {
-            Ok(resource) => add(subject, provider, (&own, form), resource, sink),
+            Ok(resource) => add_variant(subject, provider, (&own, form), resource, sink),
             Err(because) => sink.push(
                 Diagnostic::error(
                     Code::ResourceIncomplete,
@@ -90,10 +89,10 @@ pub fn lower(
     }
     report_unmatched(proposal, own, &matched, &addresses, sink);
     data_source::add_list(subject, provider, None, sink);
-    Some(made)
+    Some(added)
 }
 
-fn add(
+fn add_variant(
     subject: Subject<'_>,
     provider: &mut Provider,
     (own, form): (&ResourceMapping, &str),
@@ -115,7 +114,7 @@ fn add(
         return;
     }
     context.share(&mut resource.attributes);
-    // Only what tells the forms apart keeps the others out of its list.
+    // Only a constant discriminator can filter the other variants out of the list.
     if resource
         .attributes
         .values()
@@ -129,8 +128,9 @@ fn add(
     documentation::add(provider, &proposal.name, own);
 }
 
-/// What the mapping says of the attributes that this form has.
-fn of_form(
+/// The mapping entry, reduced to the attributes and relations of one variant. Records the used keys in `matched`, and
+/// the variant's attribute names in `addresses`.
+fn entry_for_variant(
     context: Context<'_>,
     proposal: &Proposal,
     own: &ResourceMapping,
@@ -145,7 +145,7 @@ fn of_form(
         attributes: BTreeMap::new(),
         ..own.clone()
     };
-    // What is wrong is told when the entries are there.
+    // Errors are reported later, when the variant is lowered with its attribute entries.
     let mut quiet = Sink::default();
     let subject = Subject {
         context,
@@ -190,7 +190,7 @@ fn of_form(
     own
 }
 
-/// The names of the forms that the object itself may have.
+/// The names of the variants of the top-level object.
 fn variant_names(
     api: &Api,
     proposal: &Proposal,

@@ -1,4 +1,4 @@
-//! Objects that have named properties and may have any others: the others are a map.
+//! Adds a map attribute for the `additionalProperties` of an object, beside the attributes of its named properties.
 
 use super::kind;
 use super::presence::{self, Facts};
@@ -11,30 +11,37 @@ use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use std::rc::Rc;
 
-/// What the map is called: the first of these that no property has.
+/// The map takes the first of these names that no property has.
 const NAMES: [&str; 3] = [
     "additional_properties",
     "other_properties",
     "properties_without_attribute",
 ];
 
-/// Adds the map of the others: where a request may have them, and in what only answers have. A request
-/// that names nothing at all is this map.
+/// Adds the map if a request, or a response-only object, allows additional properties. If the request declares no
+/// properties at all, the map is the whole body.
 pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut AttributeMap) {
     let root = scope.open.len() <= 1;
-    let of = |side: &Option<Rc<Schema>>| side.as_deref().is_some_and(|one| says(one, root));
+    let of = |side: &Option<Rc<Schema>>| {
+        side.as_deref()
+            .is_some_and(|one| allows_additional(one, root))
+    };
     let (create, update, in_read) = (of(&shapes.create), of(&shapes.update), of(&shapes.read));
-    let answered_only = shapes.request().is_none();
-    let named = shapes.read.as_deref().is_some_and(|one| says(one, false));
-    let has = match answered_only {
-        // An answer that names nothing is not spelled out here.
+    let response_only = shapes.request().is_none();
+    let named = shapes
+        .read
+        .as_deref()
+        .is_some_and(|one| allows_additional(one, false));
+    let has = match response_only {
+        // A response without named properties gets no map here.
         true => named,
         false => create || update,
     };
     let sent = [&shapes.create, &shapes.update];
-    let is_all = has && !answered_only && sent.into_iter().flatten().all(|one| is_bare(one));
-    let names: Vec<String> = match is_all {
-        true => names_of_all(shapes, scope),
+    let is_whole_body =
+        has && !response_only && sent.into_iter().flatten().all(|one| is_free_form(one));
+    let names: Vec<String> = match is_whole_body {
+        true => whole_body_names(shapes, scope),
         false => NAMES.map(str::to_owned).to_vec(),
     };
     let free = names
@@ -50,11 +57,11 @@ pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut Attribute
         in_create: create,
         in_update: update,
         read_back: ReadBack::if_read(in_read),
-        // The object is nothing else.
-        required: is_all && create && in_read,
+        // The map is the whole object.
+        required: is_whole_body && create && in_read,
         ..Facts::of(api, &values, &Schema::default(), &kind, scope)
     });
-    let (rule, because) = match is_all {
+    let (rule, because) = match is_whole_body {
         true => (
             "kind.map",
             "the request schema declares no properties, so this map is the whole body",
@@ -64,7 +71,7 @@ pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut Attribute
     let reason = infer::reason(rule, because);
     let attribute = Attribute {
         inline: true,
-        description: match is_all {
+        description: match is_whole_body {
             true => "The properties of the request body, by name.".to_owned(),
             false => "Properties that have no attribute of their own.".to_owned(),
         },
@@ -73,8 +80,9 @@ pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut Attribute
     attributes.insert(name, attribute);
 }
 
-/// Leaves all keys to a map that is all of a body: no key is spelled as the parameters beside it are then.
-pub fn leave_keys(attributes: &mut AttributeMap) {
+/// If a map is the whole body, puts the wire names of parameter attributes in braces, so that they collide with no key
+/// of the map.
+pub fn free_map_keys(attributes: &mut AttributeMap) {
     let all = |one: &Attribute| one.inline && one.presence == Presence::Required;
     if !attributes.values().any(all) {
         return;
@@ -86,19 +94,19 @@ pub fn leave_keys(attributes: &mut AttributeMap) {
     }
 }
 
-/// Whether an object may have properties that it does not name. Of one inside another, which has an
-/// attribute of its own, only named ones count.
-fn says(schema: &Schema, root: bool) -> bool {
+/// Whether an object allows additional properties. A nested object without named properties does not count: it becomes
+/// a map attribute itself.
+fn allows_additional(schema: &Schema, root: bool) -> bool {
     match &schema.shape {
         Shape::Object(object) if !object.properties.is_empty() => {
             matches!(object.additional, Additional::Any | Additional::Schema(_))
         }
-        _ => root && is_bare(schema),
+        _ => root && is_free_form(schema),
     }
 }
 
 /// Whether an object names no property and may have any.
-fn is_bare(schema: &Schema) -> bool {
+fn is_free_form(schema: &Schema) -> bool {
     match &schema.shape {
         Shape::Object(object) => {
             object.properties.is_empty()
@@ -109,8 +117,8 @@ fn is_bare(schema: &Schema) -> bool {
     }
 }
 
-/// What the map is called where it is all that a request has.
-fn names_of_all(shapes: &Shapes, scope: &Scope) -> Vec<String> {
+/// The possible names of a map that is the whole request body.
+fn whole_body_names(shapes: &Shapes, scope: &Scope) -> Vec<String> {
     let typed = |schema: &Rc<Schema>| match &schema.shape {
         Shape::Object(object) => matches!(object.additional, Additional::Schema(_)),
         _ => false,

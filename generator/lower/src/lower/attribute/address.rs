@@ -4,7 +4,7 @@ use crate::infer::json_pointer;
 use crate::model::{Attribute, AttributeMap, Kind};
 use crate::source::Pointer;
 
-/// The attribute `name`, which may lead into objects, if it has a single value.
+/// The attribute at the dotted address `name`, if its type can be an id.
 pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
     match name.split_once('.') {
         None => attributes.get(name).filter(|one| is_id_kind(&one.kind)),
@@ -37,7 +37,7 @@ pub fn is_scalar(kind: &Kind) -> bool {
     is_id_kind(kind) || *kind == Kind::Boolean
 }
 
-/// All names that an id can have, also in objects.
+/// The addresses of all attributes that can be an id, each prefixed with `before`.
 pub fn id_addresses(attributes: &AttributeMap, before: &str) -> Vec<String> {
     let mut names = Vec::new();
     for (name, attribute) in attributes {
@@ -50,7 +50,7 @@ pub fn id_addresses(attributes: &AttributeMap, before: &str) -> Vec<String> {
     names
 }
 
-/// The paths of all that have a single value.
+/// The addresses of all scalar attributes.
 pub fn scalars(all: &AttributeMap) -> Vec<String> {
     let mut known = Vec::new();
     collect_scalars(all, "", &mut known);
@@ -67,7 +67,7 @@ fn collect_scalars(all: &AttributeMap, path: &str, known: &mut Vec<String>) {
     }
 }
 
-/// Whether there is such an attribute, perhaps in an object, and it has a single value.
+/// Whether the attribute at the dotted address `name` exists and is a scalar.
 pub fn has_scalar(attributes: &AttributeMap, name: &str) -> bool {
     let (first, rest) = match name.split_once('.') {
         Some((first, rest)) => (first, Some(rest)),
@@ -122,4 +122,10 @@ pub fn resolve(attributes: &AttributeMap, path: &str) -> Option<String> {
         })
     }
     follow(attributes, &json_pointer::steps(path))
+}
+
+/// Whether `address` is `outer`, or the address of something inside it.
+pub fn is_within(address: &str, outer: &str) -> bool {
+    let rest = address.strip_prefix(outer);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }

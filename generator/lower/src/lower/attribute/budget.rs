@@ -1,5 +1,5 @@
-//! How large one tree of attributes may become. Schemas that refer to each other make trees that
-//! grow without bounds; what lies too deep in such a tree is given as JSON text.
+//! Limits the size of one type's attribute tree. Schemas that refer to each other expand without bounds, so objects
+//! below some depth become JSON strings ("are cut").
 
 use super::scope::Scope;
 use super::{kind, object};
@@ -10,20 +10,20 @@ use crate::openapi::Api;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// So many attributes a resource or data source may have, at all levels together. Real ones that are
-/// worth having stay below: a set of pods has 1,131, the largest application platform's app 2,312.
-const MOST: usize = 4_000;
-/// What the object itself has is never cut.
+/// The limit for one resource or data source, over all levels. Useful real ones stay below it: a set of pods has 1,131,
+/// the largest application platform's app 2,312.
+const MAX_ATTRIBUTES: usize = 4_000;
+/// Top-level attributes are never cut.
 const SHALLOWEST: usize = 0;
 
-/// What is left for one tree.
+/// The depth limit and the attribute count of one attempt to lower a tree.
 #[derive(Clone, Debug)]
 pub struct Budget {
     /// Objects below this level are JSON text.
     deepest: usize,
     made: Rc<Cell<usize>>,
-    most: usize,
-    /// How often an object was below that level.
+    limit: usize,
+    /// How many objects were cut.
     cuts: Rc<Cell<usize>>,
 }
 
@@ -32,7 +32,7 @@ impl Default for Budget {
         Self {
             deepest: usize::MAX,
             made: Rc::default(),
-            most: MOST,
+            limit: MAX_ATTRIBUTES,
             cuts: Rc::default(),
         }
     }
@@ -61,27 +61,27 @@ impl Budget {
         self.cuts.set(self.cuts.get() + usize::from(is_cut));
     }
 
-    /// Counts attributes. False when there are too many: this tree will not be kept.
+    /// Adds to the attribute count. Returns false once it exceeds the limit.
     pub fn take(&self, count: usize) -> bool {
         self.made.set(self.made.get() + count);
         !self.is_spent()
     }
 
-    /// Whether an object inside so many others is JSON text.
+    /// Whether an object at nesting `level` becomes a JSON string. Counts the cut.
     pub fn ends_at(&self, level: usize) -> bool {
         let ends = level > self.deepest;
         self.cut(ends);
         ends
     }
 
-    /// Whether this tree will not be kept, so that nothing more need be put into it.
+    /// Whether the limit is exceeded, so that this attempt will be discarded.
     pub fn is_spent(&self) -> bool {
-        self.made.get() > self.most
+        self.made.get() > self.limit
     }
 }
 
-/// The attributes of an object as deep as the budget allows. The level is the same everywhere, so
-/// that what is cut does not depend on the order of anything.
+/// Lowers an object's attributes as deep as the limit allows. The depth is the same in every branch, so the result does
+/// not depend on the order of properties.
 pub fn lower(
     api: &Api,
     shapes: &Shapes,
@@ -89,38 +89,38 @@ pub fn lower(
     resource: &str,
     sink: &mut Sink,
 ) -> AttributeMap {
-    let attempt = |deepest: usize, most: usize| {
+    let attempt = |deepest: usize, limit: usize| {
         let inside = Scope {
             budget: Budget {
                 deepest,
-                most,
+                limit,
                 ..Budget::default()
             },
             dropped: Rc::default(),
             collisions: Rc::default(),
             contradictions: Rc::default(),
             notes: Rc::default(),
-            likely: Rc::default(),
+            likely_secrets: Rc::default(),
             ..scope.clone()
         };
         let attributes = object::lower(api, shapes, &inside);
         (attributes, inside)
     };
-    let (mut attributes, mut inside) = attempt(usize::MAX, MOST);
+    let (mut attributes, mut inside) = attempt(usize::MAX, MAX_ATTRIBUTES);
     if inside.budget.is_spent() {
         // Each level multiplies the attributes, so the shallow attempts together cost less than one that fails.
         (attributes, inside) = attempt(SHALLOWEST, usize::MAX);
         for deepest in SHALLOWEST + 1..kind::DEEPEST {
-            let deeper = attempt(deepest, MOST);
+            let deeper = attempt(deepest, MAX_ATTRIBUTES);
             if deeper.1.budget.is_spent() {
                 break;
             }
             (attributes, inside) = deeper;
         }
     }
-    // What has so many attributes of its own and no objects in it lacks nothing.
+    // A flat object loses nothing, however many attributes it has.
     if inside.budget.cuts() > 0 {
-        // One message is enough for all of them.
+        // This warning replaces those about recursion.
         inside
             .notes
             .borrow_mut()
@@ -130,7 +130,7 @@ pub fn lower(
                 Diagnostic::warning(
                     Code::TooLarge,
                     format!(
-                        "`{resource}` would have more than {MOST} attributes, so its deeper \
+                        "`{resource}` would have more than {MAX_ATTRIBUTES} attributes, so its deeper \
                          objects become JSON strings"
                     ),
                 )

@@ -1,8 +1,8 @@
-//! Nested objects that were lowered before. A document names a schema once and uses it in hundreds of
-//! places, and in most of them it becomes the same attributes.
+//! Caches lowered nested objects. A document may use one named schema in hundreds of places, and in most of them it
+//! becomes the same attributes.
 //!
-//! A result is reused only if it does not depend on its place and nothing in it was reported, so the cache never changes the model.
-//! A new field of `Scope` that affects attributes belongs in [`rules`].
+//! A result is reused only if it does not depend on its location and caused no diagnostic, so the cache never changes
+//! the model. A new field of `Scope` that affects attributes belongs in [`rules`].
 
 use super::object;
 use super::scope::{Scope, Updatable};
@@ -16,15 +16,15 @@ use crate::source::Position;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 
-/// Objects of so many schemas are remembered; each keeps its converted schemas alive.
-const KEPT: usize = 200;
-/// So many different uses of one schema are remembered.
-const USES: usize = 8;
+/// The most schemas in the cache; each keeps its converted schemas alive.
+const MAX_SCHEMAS: usize = 200;
+/// The most results for one schema.
+const MAX_USES: usize = 8;
 
-/// What all resources and data sources share while they are lowered.
+/// The caches that all resources and data sources share while they are lowered.
 #[derive(Debug, Default)]
 pub struct Objects {
-    /// The different objects of the model so far.
+    /// The distinct objects of the model so far.
     pub known: RefCell<Known>,
     /// The names of the previous model.
     pub pinned: Pinned,
@@ -34,32 +34,31 @@ pub struct Objects {
     pub descriptions: OnceCell<BTreeSet<String>>,
     pub secrets: NestedSecrets,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
-    /// For each object that is being lowered to be remembered, the schemas met in it.
-    met: RefCell<Vec<BTreeSet<Position>>>,
-    /// How often a schema became JSON text because of where it stands.
+    /// For each cacheable object that is being lowered, the schemas visited inside it.
+    visited: RefCell<Vec<BTreeSet<Position>>>,
+    /// How often a schema became a JSON string because of its location.
     cuts: Cell<usize>,
 }
 
-/// An object in which nothing was cut and nothing is to be reported, with all that it depends on.
+/// A cached result, with all inputs that it depends on.
 #[derive(Debug)]
 struct Lowered {
     shapes: Shapes,
     rules: (Updatable, ServerDefaults, Collections, usize),
-    /// Deeper down, something of it might be too deep.
+    /// The nesting depth. At a greater one, a part of the object might exceed the depth limit.
     depth: usize,
-    /// The levels that the budget left below it, and whether it has more.
+    /// The levels that the budget left below the object, and whether deeper ones were cut.
     room: (usize, bool),
-    /// Inside one of these, it would contain itself.
-    met: BTreeSet<Position>,
+    /// The schemas inside the object. Nested in one of these, it would be recursive.
+    visited: BTreeSet<Position>,
     attributes: Attributes,
-    /// What it takes of the budget.
+    /// The number of attributes, for the budget.
     count: usize,
     /// Likely secrets, by their addresses below it.
     likely: Vec<(String, Position)>,
 }
 
 impl Objects {
-    /// Nothing is lowered yet.
     pub fn new(pinned: Pinned) -> Self {
         Self {
             pinned,
@@ -67,37 +66,37 @@ impl Objects {
         }
     }
 
-    /// Notes that the object being lowered has this schema.
-    pub fn meet(&self, schema: &Schema) {
+    /// Records that the object being lowered contains `schema`.
+    pub fn visit(&self, schema: &Schema) {
         let nests = matches!(
             schema.shape,
             Shape::Array(_) | Shape::Object(_) | Shape::Union(_)
         );
-        if nests && let Some(met) = self.met.borrow_mut().last_mut() {
-            met.insert(schema.position.clone());
+        if nests && let Some(visited) = self.visited.borrow_mut().last_mut() {
+            visited.insert(schema.position.clone());
         }
     }
 
-    /// Notes that the objects being lowered would be others in another place.
+    /// Records that the objects being lowered depend on their location, and must not be cached.
     pub fn cut(&self) {
         self.cuts.set(self.cuts.get() + 1);
     }
 
-    /// The attributes of the object `schema`, as [`attributes::lower`] gives them.
+    /// The attributes of the object `schema`, from the cache or from [`object::lower`].
     pub fn lower(&self, api: &Api, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Attributes {
         if schema.name().is_none() || !inside.is_ordinary() {
             return object::lower(api, shapes, inside).into();
         }
-        if let Some(known) = self.recall(schema, shapes, inside) {
+        if let Some(known) = self.cached(schema, shapes, inside) {
             return known;
         }
         let before = (self.cuts.get(), inside.findings());
-        let (made, likely) = (inside.budget.made(), inside.likely.borrow().len());
+        let (made, likely) = (inside.budget.made(), inside.likely_secrets.borrow().len());
         let cuts = inside.budget.cuts();
-        self.met.borrow_mut().push(BTreeSet::new());
+        self.visited.borrow_mut().push(BTreeSet::new());
         let mut attributes = object::lower(api, shapes, inside).into();
-        let met = self.met.borrow_mut().pop().unwrap_or_default();
-        self.meet_all(&met);
+        let visited = self.visited.borrow_mut().pop().unwrap_or_default();
+        self.visit_all(&visited);
         if before != (self.cuts.get(), inside.findings()) || inside.budget.is_spent() {
             return attributes;
         }
@@ -106,11 +105,11 @@ impl Objects {
             (address[inside.address.len()..].to_owned(), place.clone())
         };
         let mut all = self.lowered.borrow_mut();
-        if all.len() >= KEPT {
+        if all.len() >= MAX_SCHEMAS {
             all.clear();
         }
         let uses = all.entry(schema.position.clone()).or_default();
-        uses.truncate(USES - 1);
+        uses.truncate(MAX_USES - 1);
         uses.insert(
             0,
             Lowered {
@@ -121,41 +120,44 @@ impl Objects {
                     inside.budget.room_below(inside.open.len()),
                     inside.budget.cuts() > cuts,
                 ),
-                met,
+                visited,
                 attributes: attributes.clone(),
                 count: inside.budget.made() - made,
-                likely: inside.likely.borrow()[likely..].iter().map(below).collect(),
+                likely: inside.likely_secrets.borrow()[likely..]
+                    .iter()
+                    .map(below)
+                    .collect(),
             },
         );
         attributes
     }
 
-    fn recall(&self, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Option<Attributes> {
+    fn cached(&self, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Option<Attributes> {
         let all = self.lowered.borrow();
         let room = inside.budget.room_below(inside.open.len());
         let known = all.get(&schema.position)?.iter().find(|known| {
             known.rules == rules(inside)
                 && (room == known.room.0 || room > known.room.0 && !known.room.1)
                 && known.depth >= inside.open.len()
-                && inside.open.iter().all(|open| !known.met.contains(open))
+                && inside.open.iter().all(|open| !known.visited.contains(open))
                 && known.shapes == *shapes
         })?;
-        self.meet_all(&known.met);
+        self.visit_all(&known.visited);
         inside.budget.take(known.count);
         inside.budget.cut(known.room.1);
         let here = |(address, place): &(String, Position)| {
             (format!("{}{address}", inside.address), place.clone())
         };
         inside
-            .likely
+            .likely_secrets
             .borrow_mut()
             .extend(known.likely.iter().map(here));
         Some(known.attributes.clone())
     }
 
-    fn meet_all(&self, inner: &BTreeSet<Position>) {
-        if let Some(met) = self.met.borrow_mut().last_mut() {
-            met.extend(inner.iter().cloned());
+    fn visit_all(&self, inner: &BTreeSet<Position>) {
+        if let Some(visited) = self.visited.borrow_mut().last_mut() {
+            visited.extend(inner.iter().cloned());
         }
     }
 }
@@ -165,6 +167,6 @@ fn rules(scope: &Scope) -> (Updatable, ServerDefaults, Collections, usize) {
         scope.updatable,
         scope.server_defaults,
         scope.collections,
-        scope.forms,
+        scope.union_depth,
     )
 }

@@ -1,4 +1,4 @@
-//! Properties that would have one Terraform name: which one is kept, and what is said of it.
+//! Reports properties of one object that map to the same Terraform name. One is kept and the other is dropped.
 //!
 //! This is a warning, because real documents have such pairs (GitHub's `+1` and `-1`).
 
@@ -8,7 +8,7 @@ use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// A property and the place of its name.
+/// A property that claims an attribute name: its name in the API, and its source location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
     pub wire: String,
@@ -18,25 +18,25 @@ pub struct Claim {
 /// Two properties of one object that would be the same attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Collision {
-    /// The attribute by its full name: `recipe.step_count`.
+    /// The attribute's dotted address: `recipe.step_count`.
     pub address: String,
     pub kept: Claim,
-    pub left: Claim,
+    pub dropped: Claim,
 }
 
-/// Warns of what was left out. `resource` is the entry of the mapping that can decide.
+/// Warns of each dropped property. `resource` is the mapping entry in which the user can choose the other one.
 pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sink) {
     for Collision {
         address,
         kept,
-        left,
+        dropped,
     } in collisions
     {
         let help = match resource {
             Some(resource) => {
-                let path = match left.wire.contains('.') && !left.wire.starts_with('/') {
-                    true => json_pointer::of(&[&left.wire]),
-                    false => left.wire.clone(),
+                let path = match dropped.wire.contains('.') && !dropped.wire.starts_with('/') {
+                    true => json_pointer::of(&[&dropped.wire]),
+                    false => dropped.wire.clone(),
                 };
                 let line = |address: &str| {
                     Suggestion::attribute(resource, address).set("from", path.as_str())
@@ -54,17 +54,17 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
                 Code::NameCollision,
                 format!(
                     "the properties `{}` and `{}` would both be the attribute `{address}`",
-                    kept.wire, left.wire
+                    kept.wire, dropped.wire
                 ),
             )
-            .at(&left.position, "this one is left out")
+            .at(&dropped.position, "this one is left out")
             .at(&kept.position, "this one is kept")
             .help(help),
         );
     }
 }
 
-/// Tells of an attribute that the mapping calls as the block in which a resource has its timeouts.
+/// Reports an attribute that the mapping renames to `timeouts`, the name of the resource's timeouts block.
 pub fn timeouts(resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) {
     const NAME: &str = "timeouts";
     let Some(own) = own else { return };
@@ -75,12 +75,12 @@ pub fn timeouts(resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) 
     let message = format!(
         "`{resource}` already has an attribute `{NAME}`, which holds its operation timeouts"
     );
-    let told = Diagnostic::error(Code::NameCollision, message)
+    let error = Diagnostic::error(Code::NameCollision, message)
         .at(&entry.position.child("rename"), "renamed here");
     let first = own.waiting.timeouts.values().next();
-    let told = match first {
-        Some(limit) => told.at(&limit.position, "conflicts with this"),
-        None => told,
+    let error = match first {
+        Some(limit) => error.at(&limit.position, "conflicts with this"),
+        None => error,
     };
-    sink.push(told.help("choose another name"));
+    sink.push(error.help("choose another name"));
 }

@@ -1,4 +1,4 @@
-//! Attributes that do not come from a field.
+//! Constructs the attributes that have no body property: constants, path parameters and lookup arguments.
 
 use crate::lower::schema::description;
 use crate::model::Fact;
@@ -7,7 +7,7 @@ use crate::model::{
 };
 use crate::{naming, openapi};
 
-/// An attribute that has one value and is not shown.
+/// A constant: an attribute with one value, which is not in the Terraform schema.
 pub fn constant(wire: &str, value: Literal, reason: Reason) -> Attribute {
     Attribute {
         wire: wire.to_owned(),
@@ -28,6 +28,7 @@ pub fn constant(wire: &str, value: Literal, reason: Reason) -> Attribute {
     }
 }
 
+/// The name and the attribute of a path parameter. `None` if no Terraform name can be derived.
 pub fn path_argument(
     operation: &openapi::Operation,
     parameter: &str,
@@ -53,12 +54,12 @@ pub fn path_parameter(operation: &openapi::Operation, parameter: &str) -> Attrib
     }
 }
 
-/// Why a call has no data source.
+/// The reason for skipping a data source whose path parameter has no Terraform name.
 pub fn unnamed(parameter: &str) -> String {
     format!("no Terraform name can be derived from `{{{parameter}}}`")
 }
 
-/// An attribute of a resource as something to look it up by.
+/// Turns a resource's attribute into a required argument of its data source.
 pub fn argument(attribute: &Attribute) -> Attribute {
     Attribute {
         presence: Presence::Required,

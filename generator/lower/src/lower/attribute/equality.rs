@@ -1,7 +1,8 @@
-//! When two values are equal: the order of arrays, the keys of their elements, and formats.
+//! Decides when a configured value and a returned one are equal: by the order of arrays, the keys of their elements,
+//! and string formats.
 //!
-//! Elements with a key are matched by it and their order still counts: servers sort lists, but a new order
-//! may be meant.
+//! Elements with a key are matched by it, but their order still counts: servers sort lists, yet the user may intend a
+//! new order.
 
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
@@ -21,13 +22,13 @@ pub enum Order {
     Set,
     /// A list in any order.
     Ignored,
-    /// A list in any order, whose elements are told apart by this property.
+    /// A list in any order, whose elements are identified by this property.
     Keyed(String),
-    /// A list in its order, which answers may change: elements are found by this property.
+    /// An ordered list that responses may reorder: elements are matched by this property.
     Matched(String),
 }
 
-/// How an array of `element`s is kept.
+/// Decides whether an array of `element`s is a list or a set, and how it is compared.
 pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order, Reason) {
     let (wanted, usual) = match schema.unique_items {
         true => (wanted.unique, Collection::Set),
@@ -62,7 +63,7 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
             "collection.list_of_json",
             "equal JSON values can be formatted differently, so a set could hold duplicates",
         ),
-        // Terraform finds an element of a set by all of it, also by what the API decides.
+        // Terraform identifies a set element by its whole value, including computed members.
         Kind::Object(members) if members.values().any(is_set_by_api) => (
             key.map_or(Order::Ignored, Order::Keyed),
             Fact::ComputedMembers.rule(),
@@ -80,7 +81,7 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
     (order, reason)
 }
 
-/// The property that tells the elements of an array apart: one that everybody must set.
+/// The property that identifies the elements of an array: from an extension, or a required member with a key's name.
 fn key(schema: &Schema, members: &Attributes) -> Option<String> {
     let stated = schema.extensions.get(LIST_KEY).and_then(Tree::as_str);
     if let Some(stated) = stated {
@@ -98,7 +99,7 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
     found.map(|name| (*name).to_owned())
 }
 
-/// Whether the API decides about the attribute or about something in it.
+/// Whether the server may set the attribute or one of its members.
 fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
     let computed = matches!(
         attribute.presence,
@@ -110,9 +111,7 @@ fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
         || inside.any(|members| members.values().any(is_set_by_api))
 }
 
-/// When two spellings of a value mean the same.
-///
-/// What the `format` of single values means goes for each of many.
+/// The equality rule of an attribute. The `format` of a collection's elements applies to each of them.
 pub fn equality(
     schema: &Schema,
     kind: &Kind,
@@ -124,14 +123,14 @@ pub fn equality(
         _ if format.equality != Equality::Exact => (format.equality, format.reason),
         Kind::List(element) | Kind::Set(element) => {
             let (order, reason) = of_array(schema, element, wanted);
-            let told = order != Order::Kept;
+            let is_notable = order != Order::Kept;
             let equality = match order {
                 Order::Ignored => Equality::Unordered,
                 Order::Keyed(key) => Equality::KeyedBy(key),
                 Order::Matched(key) => Equality::MatchedBy(key),
                 Order::Kept | Order::Set => Equality::Exact,
             };
-            (equality, Some(reason).filter(|_| told))
+            (equality, Some(reason).filter(|_| is_notable))
         }
         _ => (Equality::Exact, format.reason),
     }
@@ -154,7 +153,7 @@ pub fn accept_similar(attribute: &mut Attribute) {
         .push(Fact::AcceptsSimilar.because(because));
 }
 
-/// The equality of a value of any type that answers have as text.
+/// The equality of a value that requests send as any JSON, and responses return as a string.
 pub fn of_json_text(shapes: &Shapes, kind: &Kind) -> Option<(Equality, Option<Reason>)> {
     let anything = shapes
         .first()

@@ -1,4 +1,4 @@
-//! A value to show for an attribute: the document's own, where it passes the checks.
+//! Chooses an attribute's example value from the document's examples. An example must satisfy the attribute's schema.
 
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::validators::scalar;
@@ -8,10 +8,10 @@ use crate::openapi::{Api, MediaType, Schema, Shape};
 use crate::source::Tree;
 use std::rc::Rc;
 
-/// Longer ones tell nobody more.
+/// Longer examples are not used.
 const LONGEST: usize = 120;
 
-/// The first example that can be used: of the property itself, or in that of the object around it.
+/// The first usable example of the property: its own, or the one in the example of the enclosing object, `around`.
 pub fn choose(
     api: &Api,
     around: &Shapes,
@@ -28,7 +28,7 @@ pub fn choose(
     let inside = each(around).filter_map(|example| example.get(wire));
     each(own)
         .chain(inside)
-        .filter(|example| passes(api, example, schema, kind))
+        .filter(|example| is_valid(api, example, schema, kind))
         .filter_map(|example| values::literal(example, kind))
         .find(|literal| match literal {
             Literal::String(text) | Literal::Number(text) | Literal::Json(text) => {
@@ -47,11 +47,11 @@ pub fn suggested(api: &Api, own: &Shapes, kind: &Kind) -> Option<Literal> {
     let sides = [&own.create, &own.update, &own.read].into_iter().flatten();
     sides
         .filter_map(|side| suggested::string(api, side))
-        .find(|text| passes(api, &Tree::String(text.as_str().into()), schema, kind))
+        .find(|text| is_valid(api, &Tree::String(text.as_str().into()), schema, kind))
         .map(Literal::String)
 }
 
-/// The value to start from, for a flag that an update can switch in one direction only.
+/// The initial value of a flag that an update can switch in one direction only.
 pub fn before_switching(own: &Shapes) -> Option<Literal> {
     let create = own.create.as_ref()?;
     match (
@@ -64,8 +64,8 @@ pub fn before_switching(own: &Shapes) -> Option<Literal> {
     }
 }
 
-/// A side with the example that stands beside its schema, where the schema itself has none. `pointer`
-/// says where the object is in the body.
+/// A body's schema with the example of its media type, unless the schema has its own. `pointer` locates the object in
+/// the body.
 pub fn of_body(
     api: &Api,
     side: Option<Rc<Schema>>,
@@ -81,17 +81,17 @@ pub fn of_body(
     let found = found
         .flatten()
         .filter(|found| matches!(found, Tree::Object(_)));
-    Some(with(side, found))
+    Some(with_example(side, found))
 }
 
-/// The parts of an object with what its example says of them.
+/// The schemas of the property `wire`, with their part of the enclosing object's example.
 pub fn inherit(own: Shapes, around: &Shapes, wire: &str) -> Shapes {
     let of = |side: Option<Rc<Schema>>, around: &Option<Rc<Schema>>| {
-        let said = around.as_ref().and_then(|around| around.example.as_ref());
-        // Of what holds no object, the object around it is asked.
-        let said = said.and_then(|example| example.get(wire));
-        let said = said.filter(|said| is_object(said) || said.elements().iter().any(is_object));
-        Some(with(side?, said.cloned()))
+        let part = around.as_ref().and_then(|around| around.example.as_ref());
+        // Only objects are inherited: `choose` looks up other values in the enclosing example.
+        let part = part.and_then(|example| example.get(wire));
+        let part = part.filter(|part| is_object(part) || part.elements().iter().any(is_object));
+        Some(with_example(side?, part.cloned()))
     };
     Shapes {
         create: of(own.create, &around.create),
@@ -104,14 +104,14 @@ pub fn inherit(own: Shapes, around: &Shapes, wire: &str) -> Shapes {
 /// The schema of the elements of `list`, with the first object of the list's example.
 pub fn of_element(element: Rc<Schema>, list: &Schema) -> Rc<Schema> {
     let mut shown = list.example.iter().flat_map(Tree::elements);
-    with(element, shown.find(|one| is_object(one)).cloned())
+    with_example(element, shown.find(|one| is_object(one)).cloned())
 }
 
 fn is_object(value: &Tree) -> bool {
     matches!(value, Tree::Object(_))
 }
 
-fn with(side: Rc<Schema>, example: Option<Tree>) -> Rc<Schema> {
+fn with_example(side: Rc<Schema>, example: Option<Tree>) -> Rc<Schema> {
     match (&side.example, example) {
         (None, Some(example)) => Rc::new(Schema {
             example: Some(example),
@@ -121,22 +121,22 @@ fn with(side: Rc<Schema>, example: Option<Tree>) -> Rc<Schema> {
     }
 }
 
-fn passes(api: &Api, example: &Tree, schema: &Rc<Schema>, kind: &Kind) -> bool {
+fn is_valid(api: &Api, example: &Tree, schema: &Rc<Schema>, kind: &Kind) -> bool {
     let (inner, single) = scalar(api, schema, kind);
-    // Objects are shown member by member.
+    // An object's example is built from those of its members.
     if matches!(single, Kind::Object(_)) || values::fault(api, example, schema).is_some() {
         return false;
     }
     formats::meaning(&inner, single)
         .check
-        .is_none_or(|form| every(example, &mut |text| formats::may_be(form, text)))
+        .is_none_or(|form| all_scalars(example, &mut |text| formats::may_be(form, text)))
 }
 
-fn every(value: &Tree, test: &mut impl FnMut(&str) -> bool) -> bool {
+fn all_scalars(value: &Tree, test: &mut impl FnMut(&str) -> bool) -> bool {
     match value {
         Tree::String(text) | Tree::Number(text) => test(text),
-        Tree::Array(elements) => elements.iter().all(|element| every(element, test)),
-        Tree::Object(members) => members.iter().all(|(_, member)| every(member, test)),
+        Tree::Array(elements) => elements.iter().all(|element| all_scalars(element, test)),
+        Tree::Object(members) => members.iter().all(|(_, member)| all_scalars(member, test)),
         Tree::Null | Tree::Boolean(_) => true,
     }
 }

@@ -1,5 +1,5 @@
-//! What vendors' extensions say of attributes beyond OpenAPI's own words: below the mapping, above
-//! what is inferred.
+//! Applies vendor extensions (`x-speakeasy-*`, `x-terraform-*`, `x-ms-*`, ...) to attributes. They override inference,
+//! and the mapping overrides them.
 
 use super::presence;
 use super::scope::Scope;
@@ -19,10 +19,10 @@ use std::rc::Rc;
 /// The rule of all reasons that name an extension.
 const RULE: &str = "extension";
 
-/// Says which attribute a parameter of a path is filled from.
+/// Names the attribute that fills a path parameter.
 const MATCH: &str = "x-speakeasy-match";
 
-/// Those that name an attribute, the best first.
+/// The extensions that name an attribute, in order of precedence.
 const NAMES: [&str; 2] = ["x-terraform-field-name", "x-speakeasy-name-override"];
 
 const SECRET: [&str; 4] = [
@@ -32,7 +32,7 @@ const SECRET: [&str; 4] = [
     "x-xgen-secret",
 ];
 
-/// The reason that an extension is.
+/// The reason to record for a decision of the extension `name`.
 pub fn reason(name: &str) -> Reason {
     infer::reason(RULE, format!("`{name}` specifies it"))
 }
@@ -47,7 +47,7 @@ pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
     scope.follows(Rule::SpeakeasyShapes) && api.reads_family("x-speakeasy")
 }
 
-/// The reason of an attribute that exists only for that.
+/// The reason of an attribute that exists only to match Speakeasy's providers.
 pub fn speakeasy_reason() -> Reason {
     infer::reason(RULE, "Speakeasy's providers have it")
 }
@@ -60,13 +60,17 @@ pub fn is_speakeasy_entity(api: &Api, mapping: &Mapping, operation: &Operation) 
             .is_some()
 }
 
-fn text<'a>(said: &'a [Rc<Schema>], name: &str) -> Option<&'a str> {
-    let mut values = said.iter().filter_map(|schema| schema.extensions.get(name));
+fn text<'a>(schemas: &'a [Rc<Schema>], name: &str) -> Option<&'a str> {
+    let mut values = schemas
+        .iter()
+        .filter_map(|schema| schema.extensions.get(name));
     values.find_map(Tree::as_str)
 }
 
-fn flag(said: &[Rc<Schema>], name: &str) -> Option<bool> {
-    let mut values = said.iter().filter_map(|schema| schema.extensions.get(name));
+fn flag(schemas: &[Rc<Schema>], name: &str) -> Option<bool> {
+    let mut values = schemas
+        .iter()
+        .filter_map(|schema| schema.extensions.get(name));
     values.find_map(Tree::as_bool)
 }
 
@@ -81,12 +85,12 @@ pub fn name(api: &Api, field: &Field) -> Option<String> {
     if !api.reads_extensions() {
         return None;
     }
-    let said = field.schemas(api);
-    let mut given = NAMES.iter().filter_map(|name| text(&said, name));
+    let schemas = field.schemas(api);
+    let mut given = NAMES.iter().filter_map(|name| text(&schemas, name));
     given.next().map(str::to_owned)
 }
 
-/// The attribute of the property that is marked as the one which tells objects apart.
+/// The attribute whose property is marked `x-terraform-id`.
 pub fn identity(api: &Api, shapes: &Shapes, attributes: &AttributeMap) -> Option<String> {
     if !api.reads_extensions() {
         return None;
@@ -106,8 +110,8 @@ pub fn parameter(api: &Api, position: &Position) -> Option<String> {
     naming::attribute(stated.as_str()?).ok()
 }
 
-/// The attribute that the parameters of paths at `place`, counted from the left, are filled from,
-/// and the extension that says so.
+/// The attribute that fills the path parameter at index `place` of the `operations`, and the extension that specifies
+/// it.
 pub fn binding(
     api: &Api,
     operations: &[&Operation],
@@ -124,13 +128,13 @@ pub fn binding(
         operation.method == Method::Post && infer::parameters(&operation.path).len() > place
     });
     if !attributes.contains_key(&name) && !is_parent {
-        unmatched(&name, &position, attributes, sink);
+        report_unmatched(&name, &position, attributes, sink);
         return None;
     }
     Some((name, MATCH))
 }
 
-/// The attribute that `parameter` of the path is filled from, and where that is said.
+/// The attribute that fills the path `parameter`, and the location of the extension that specifies it.
 pub fn matched_by(api: &Api, operation: &Operation, parameter: &str) -> Option<(String, Position)> {
     let declared = declared(operation, parameter)?;
     let stated = api.stated(&declared.position, MATCH)?;
@@ -149,8 +153,8 @@ fn declared<'a>(operation: &'a Operation, parameter: &str) -> Option<&'a Paramet
     declared.find(|known| known.name == parameter && known.location == Location::Path)
 }
 
-/// Tells that a parameter is to be filled from an attribute that there is not.
-fn unmatched(name: &str, place: &Position, known: &AttributeMap, sink: &mut Sink) {
+/// Warns that `x-speakeasy-match` names an attribute that does not exist.
+fn report_unmatched(name: &str, place: &Position, known: &AttributeMap, sink: &mut Sink) {
     let help = match nearest(known.keys(), name) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
         None => "name an attribute of the same object".to_owned(),
@@ -162,18 +166,18 @@ fn unmatched(name: &str, place: &Position, known: &AttributeMap, sink: &mut Sink
     );
 }
 
-/// Lets what is said of the property count for its attribute.
+/// Applies the extensions on the field's schemas to its attribute.
 pub fn apply(api: &Api, field: &Field, attribute: &mut Attribute) {
     if !api.reads_extensions() {
         return;
     }
-    let said = field.schemas(api);
-    if said.iter().all(|schema| schema.extensions.is_empty()) {
+    let schemas = field.schemas(api);
+    if schemas.iter().all(|schema| schema.extensions.is_empty()) {
         return;
     }
-    let is_set = |name: &str| flag(&said, name) == Some(true);
+    let is_set = |name: &str| flag(&schemas, name) == Some(true);
     let configured = attribute.presence != Presence::Computed;
-    let mut names = apply_presence(&said, attribute);
+    let mut names = apply_presence(&schemas, attribute);
     let suppressed = "x-speakeasy-param-suppress-computed-diff";
     if is_set(suppressed) && attribute.plan == PlanRule::ChangesOnUpdate {
         presence::keep_prior(attribute);
@@ -192,7 +196,8 @@ pub fn apply(api: &Api, field: &Field, attribute: &mut Attribute) {
         names.push(unordered);
     }
     let deprecation = "x-speakeasy-deprecation-message";
-    if let Some(message) = text(&said, deprecation).filter(|_| !attribute.deprecated.is_empty()) {
+    if let Some(message) = text(&schemas, deprecation).filter(|_| !attribute.deprecated.is_empty())
+    {
         attribute.deprecated = message.trim().to_owned();
         names.push(deprecation);
     }
@@ -208,16 +213,16 @@ pub fn apply(api: &Api, field: &Field, attribute: &mut Attribute) {
         attribute.replaces = false;
         names.push(write_only);
     }
-    names.extend(effective(&said, attribute));
-    if let Some(name) = NAMES.iter().find(|name| text(&said, name).is_some()) {
+    names.extend(already_applied(&schemas, attribute));
+    if let Some(name) = NAMES.iter().find(|name| text(&schemas, name).is_some()) {
         names.push(name);
     }
     attribute.reasons.extend(names.into_iter().map(reason));
 }
 
 /// Applies the extensions that decide presence, and returns their names.
-fn apply_presence(said: &[Rc<Schema>], attribute: &mut Attribute) -> Vec<&'static str> {
-    let flag = |name: &str| flag(said, name);
+fn apply_presence(schemas: &[Rc<Schema>], attribute: &mut Attribute) -> Vec<&'static str> {
+    let flag = |name: &str| flag(schemas, name);
     let is_set = |name: &str| flag(name) == Some(true);
     let returned = attribute.returned == Returned::Always;
     let mut names: Vec<&str> = Vec::new();
@@ -232,13 +237,13 @@ fn apply_presence(said: &[Rc<Schema>], attribute: &mut Attribute) -> Vec<&'stati
         };
         names.push(name);
     };
-    let answered = match returned {
+    let when_optional = match returned {
         true => Presence::OptionalComputed,
         false => Presence::Optional,
     };
     let optional = "x-speakeasy-param-optional";
     if is_set(optional) && attribute.presence == Presence::Required {
-        presence(attribute, optional, answered);
+        presence(attribute, optional, when_optional);
     }
     for name in ["x-terraform-computed", "x-speakeasy-param-computed"] {
         let open = [Presence::Required, Presence::Optional].contains(&attribute.presence);
@@ -261,11 +266,15 @@ fn apply_presence(said: &[Rc<Schema>], attribute: &mut Attribute) -> Vec<&'stati
     names
 }
 
-/// The extensions that the schema follows already, where that shows in the attribute.
-fn effective(said: &[Rc<Schema>], attribute: &Attribute) -> Vec<&'static str> {
-    let set = |name, shows: bool| (name, shows && flag(said, name) == Some(true));
-    let says = |name: &str, word: &str| text(said, name) == Some(word);
-    let present = |name: &str| said.iter().find_map(|schema| schema.extensions.get(name));
+/// The extensions that were already applied when the schema was read, and that had an effect on the attribute.
+fn already_applied(schemas: &[Rc<Schema>], attribute: &Attribute) -> Vec<&'static str> {
+    let set = |name, shows: bool| (name, shows && flag(schemas, name) == Some(true));
+    let says = |name: &str, word: &str| text(schemas, name) == Some(word);
+    let present = |name: &str| {
+        schemas
+            .iter()
+            .find_map(|schema| schema.extensions.get(name))
+    };
     let opens = |value: &Tree| value.get("modelAsString").and_then(Tree::as_bool) == Some(true);
     let json = attribute.kind == Kind::Json;
     let computed = attribute.presence == Presence::Computed;
@@ -303,6 +312,6 @@ fn effective(said: &[Rc<Schema>], attribute: &Attribute) -> Vec<&'static str> {
         set("x-terraform-immutable", replaces),
         set("x-terraform-write-only", never),
     ];
-    let effective = all.into_iter().filter(|(_, holds)| *holds);
-    effective.map(|(name, _)| name).collect()
+    let already_applied = all.into_iter().filter(|(_, holds)| *holds);
+    already_applied.map(|(name, _)| name).collect()
 }

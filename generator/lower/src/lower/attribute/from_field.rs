@@ -1,4 +1,5 @@
-//! The attribute of one field: type, presence, comparison, validators and documentation.
+//! Builds the attribute of one field (a property, paired across the create, update and read bodies): its type,
+//! presence, comparison, validators and documentation.
 
 use super::corrections::retyped;
 use super::presence::{self, Decided, Facts};
@@ -93,7 +94,7 @@ pub fn lower(
     Some(attribute)
 }
 
-/// Whether the attribute stands for an object's key, and is described like the object.
+/// Whether the attribute is the key of another object, but has that object's description.
 fn has_borrowed_description(api: &Api, scope: &Scope, attribute: &Attribute) -> bool {
     let is_projected = attribute.wire.starts_with('/') || !attribute.sent_at.is_empty();
     let is_key = matches!(
@@ -180,13 +181,13 @@ impl TypedField<'_> {
         let (api, schema, kind) = (self.api, &self.schema, &self.kind);
         let configured = decided.presence != Presence::Computed;
         let (inner, single) = validators::scalar(api, schema, kind);
-        let seen = schema_warnings::Seen {
+        let seen = schema_warnings::Inspected {
             api,
             contrary: formats::contrary(&inner, single),
             inner: &inner,
             name: self.name,
             schema,
-            changed: self.usage.declared_update.as_deref(),
+            update: self.usage.declared_update.as_deref(),
             kind,
             why_json: self.why_json,
             default_fault: self.default_fault.as_deref(),

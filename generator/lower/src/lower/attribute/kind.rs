@@ -1,4 +1,5 @@
-//! The type of an attribute from the schemas that describe it.
+//! Decides the Terraform type (`Kind`) of an attribute from its schemas in requests and responses. A value that
+//! Terraform cannot type becomes a JSON string.
 
 use super::corrections::undocumented;
 use super::equality::{self, Order};
@@ -35,8 +36,8 @@ impl WhyJson {
     }
 }
 
-/// The kind of a value that the shapes describe, and why when it is JSON text. `name` is that of the
-/// attribute; an element or a value of a map has none.
+/// The type of a value, and the cause if it is a JSON string. `name` is the attribute's name; it is empty for an
+/// element of a list or map.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Option<WhyJson>) {
     let Some(schema) = shapes.first() else {
         return (Kind::Json, Some(WhyJson::Untyped("no schema describes it")));
@@ -46,8 +47,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         ..scope.clone()
     });
     let scope = unrolled.as_ref().unwrap_or(scope);
-    scope.objects.meet(schema);
-    if let Some(why) = cut_off(shapes, schema, scope, name) {
+    scope.objects.visit(schema);
+    if let Some(why) = forced_json(shapes, schema, scope, name) {
         return (Kind::Json, Some(why));
     }
     let scalars =
@@ -74,7 +75,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         Shape::Any => (Kind::Json, Some(WhyJson::Untyped(Fact::AnyValue.wording()))),
         Shape::Union(choice) => (
             Kind::Json,
-            Some(match layout::excess(choice, scope.forms) {
+            Some(match layout::excess(choice, scope.union_depth) {
                 Some(why) => WhyJson::TooLarge(why),
                 None => WhyJson::Untyped("the schema allows several types"),
             }),
@@ -123,7 +124,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
 }
 
 /// Why the value is JSON text whatever its type: recursion, depth or a contradiction.
-fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Option<WhyJson> {
+fn forced_json(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Option<WhyJson> {
     if scope.ends_at(schema, name) {
         scope.objects.cut();
         return Some(WhyJson::Recursion);
@@ -139,7 +140,7 @@ fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Optio
     if let Some(contradiction) = &schema.contradiction {
         let by = match shapes.request().is_some() {
             true => Contradicted::Request,
-            false => Contradicted::Answer,
+            false => Contradicted::Response,
         };
         scope.contradictions.borrow_mut().push((
             format!("{}{name}", scope.address),
@@ -164,12 +165,12 @@ fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Op
     let has_union = shapes
         .all()
         .any(|side| matches!(side.shape, Shape::Union(_)));
-    if has_union && is_choice(&schema) && scope.forms < layout::DEEPEST {
+    if has_union && is_choice(&schema) && scope.union_depth < layout::DEEPEST {
         let configured = shapes.request().is_some();
         let mut objects = shapes.map(|side| layout::as_object(side, configured));
         // An attribute can keep its configured value unread, but the elements of a collection cannot.
         if let ("", None, Some(read)) = (name, &objects.read, &shapes.read) {
-            objects.read = layout::as_only_form(api, schema, read);
+            objects.read = layout::as_only_variant(api, schema, read);
         }
         if objects
             .first()
@@ -181,7 +182,7 @@ fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Op
     None
 }
 
-/// Text that stands for several types. Where nobody sets it, it is text and nothing else.
+/// The type of a value with several scalar types. If no request has it, it is a plain string.
 fn scalar(several: Scalars, shapes: &Shapes) -> Kind {
     if shapes.request().is_none() {
         return Kind::String;

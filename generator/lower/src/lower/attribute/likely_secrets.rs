@@ -1,4 +1,4 @@
-//! The note about attributes that may be secrets and are not sensitive.
+//! Reports attributes that may be secrets but are not marked sensitive, and suggests the mapping key that settles it.
 
 use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -6,7 +6,7 @@ use crate::mapping::ResourceMapping;
 use crate::source::Position;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Asks about likely secrets of a resource or data source: one note with all of them.
+/// Adds one note for all likely secrets of a resource or data source.
 pub fn report(
     scope: &Scope,
     (resource, entry): (&str, &str),
@@ -21,7 +21,7 @@ pub fn report(
     note(section, scope, (resource, entry), own, sink);
 }
 
-/// The same for what stands under `section` of the mapping.
+/// Like [`report`], for a type under `section` of the mapping.
 pub fn report_under(
     section: &str,
     scope: &Scope,
@@ -39,12 +39,12 @@ fn note(
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
-    let answered = |address: &str| {
+    let is_settled = |address: &str| {
         own.and_then(|own| own.attributes.get(address))
             .is_some_and(|entry| entry.sensitive.is_some() || entry.ignore)
     };
-    let mut likely: Vec<(String, Position)> = scope.likely.take();
-    likely.retain(|(address, _)| !answered(address));
+    let mut likely: Vec<(String, Position)> = scope.likely_secrets.take();
+    likely.retain(|(address, _)| !is_settled(address));
     likely.sort_by(|a, b| a.0.cmp(&b.0));
     let Some((first, _)) = likely.first() else {
         return;
@@ -62,27 +62,27 @@ fn note(
         .iter()
         .map(|(address, _)| format!("{resource}.{address}"))
         .collect();
-    const MOST: usize = 5;
-    for (address, position) in likely.iter().take(MOST) {
+    const MAX_LABELS: usize = 5;
+    for (address, position) in likely.iter().take(MAX_LABELS) {
         note = note.at(position, format!("`{address}`"));
     }
-    if likely.len() > MOST {
-        let others: Vec<String> = likely[MOST..]
+    if likely.len() > MAX_LABELS {
+        let others: Vec<String> = likely[MAX_LABELS..]
             .iter()
             .map(|(address, _)| format!("`{address}`"))
             .collect();
         note = note.help(format!(
             "{}; also affected: {}",
-            typed(first, section, entry),
+            help(first, section, entry),
             others.join(", ")
         ));
     } else {
-        note = note.help(typed(first, section, entry));
+        note = note.help(help(first, section, entry));
     }
     sink.push(note);
 }
 
-fn typed(address: &str, section: &str, resource: &str) -> String {
+fn help(address: &str, section: &str, resource: &str) -> String {
     let line = |is_secret: bool| match section {
         "rules" => {
             let selector = ("match", format!("{resource}:{address}").into());

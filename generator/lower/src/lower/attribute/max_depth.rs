@@ -1,11 +1,11 @@
-//! `max_depth` of the mapping where no schema contains itself: it would have no effect.
+//! Reports the mapping's `max_depth` on an attribute whose schema is not recursive, where it would have no effect.
 
+use super::address::is_within;
 use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::AttributeMap;
 
-/// Tells of entries of `resource` that limit a depth which is none.
 pub fn report(
     scope: &Scope,
     attributes: &AttributeMap,
@@ -13,13 +13,10 @@ pub fn report(
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
-    let met = scope.wishes.met.borrow();
+    let met = scope.overrides.recursions.borrow();
     for (address, entry) in own.iter().flat_map(|own| &own.attributes) {
-        let inside = |place: &String| {
-            let rest = place.strip_prefix(address.as_str());
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-        };
-        // A name that there is not is told where all entries are applied.
+        let inside = |place: &String| is_within(place, address);
+        // `overrides` reports unknown attribute names.
         if entry.max_depth.is_none() || met.iter().any(inside) || attributes.find(address).is_none()
         {
             continue;

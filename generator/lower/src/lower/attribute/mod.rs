@@ -1,7 +1,8 @@
-//! Turns fields into Terraform attributes.
+//! Turns fields into Terraform attributes: their type, presence, sensitivity and equality.
 //!
-//! `tree` is the entry point; `object`, `from_field` and `kind` recurse; `presence` decides whether an
-//! attribute is required, optional or computed.
+//! `tree` is the entry point; `object`, `from_field` and `kind` recurse. The table `PRESENCE` in `presence` decides
+//! whether an attribute is required, optional or computed. `corrections` applies the mapping's corrections to a field
+//! before it is lowered, so every rule sees a correct schema.
 
 pub mod additional_properties;
 pub mod address;

@@ -1,14 +1,16 @@
-//! Leaves the attributes out of a resource that are marked as noise, and marks links.
+//! Removes noise from a resource: computed attributes of no use in Terraform, such as links within the API.
+//! `field::conventions::noise` and this module mark them with `Fact::Noise`.
 
+use super::address::is_within;
 use super::scope::Scope;
 
-use crate::lower::field::conventions::noise::is_elsewhere;
+use crate::lower::field::conventions::noise::names_other_object;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Reason};
 use crate::naming;
 use crate::openapi::{Api, Property, Schema};
 use tfsdk_conventions::id;
 
-/// Removes the marked attributes, except those whose address `is_named`. Returns why.
+/// Removes the marked attributes, except those whose address `is_named` in the mapping. Returns a reason for each.
 pub fn leave_out(
     attributes: &mut AttributeMap,
     scope: &Scope,
@@ -16,12 +18,10 @@ pub fn leave_out(
 ) -> Vec<Reason> {
     let mut removed = Vec::new();
     remove(attributes, "", is_named, &mut removed);
-    scope.likely.borrow_mut().retain(|(secret, _)| {
-        let mut inside = removed
-            .iter()
-            .filter_map(|(outer, _)| secret.strip_prefix(outer.as_str()));
-        !inside.any(|rest| rest.is_empty() || rest.starts_with('.'))
-    });
+    scope
+        .likely_secrets
+        .borrow_mut()
+        .retain(|(secret, _)| !removed.iter().any(|(outer, _)| is_within(secret, outer)));
     let reasons = removed.iter().map(|(address, because)| {
         let fix = format!("`{address}: {{ignore: false}}` keeps it");
         Fact::Omitted.because(format!("`{address}` is left out: {because}; {fix}"))
@@ -29,8 +29,8 @@ pub fn leave_out(
     reasons.collect()
 }
 
-/// Marks the computed attributes of one object that only lead a client through the API. Without an id, the object's own
-/// URL may be what identifies it.
+/// Marks the computed attributes of one object that are only navigation links. Without an id, the object's own URL may
+/// identify it, and stays.
 pub fn mark_links(
     api: &Api,
     response: Option<&Schema>,
@@ -44,10 +44,10 @@ pub fn mark_links(
         let target = api.schema(&one.schema);
         target.property("id").is_some() && target.property("url").is_some()
     };
-    // Where each related object comes with a `url`, that is the address of an object in the API.
+    // If related objects have both `id` and `url`, then `url` is a link within the API.
     let refers_by_url =
         has(&["url"]) && response.is_some_and(|object| object.properties().iter().any(is_linked));
-    let is_collection = |noun: &str| is_elsewhere(scope.collections_of_api(api), noun);
+    let is_collection = |noun: &str| names_other_object(scope.collections_of_api(api), noun);
     for (name, attribute) in attributes.iter_mut() {
         let is_string = attribute.kind == Kind::String;
         let is_template =
@@ -71,17 +71,17 @@ pub fn mark_links(
 }
 
 pub fn is_marked(attribute: &Attribute) -> bool {
-    mark(attribute).is_some()
+    noise_reason(attribute).is_some()
 }
 
-fn mark(attribute: &Attribute) -> Option<&Reason> {
+fn noise_reason(attribute: &Attribute) -> Option<&Reason> {
     attribute
         .reasons
         .iter()
         .find(|reason| reason.is(Fact::Noise))
 }
 
-/// Asked first, because changing a nested object copies it.
+/// Checked before removing, because changing a shared nested object copies it.
 fn contains_marked(attribute: &Attribute) -> bool {
     let mut members = attribute
         .kind
@@ -100,12 +100,12 @@ fn remove(
     // An object needs at least one attribute.
     if !attributes.values().all(is_marked) {
         attributes.retain(|name, attribute| {
-            let Some(mark) = mark(attribute) else {
+            let Some(noise_reason) = noise_reason(attribute) else {
                 return true;
             };
             let address = format!("{prefix}{name}");
             let stays = is_named(&address);
-            removed.extend((!stays).then(|| (address, mark.because.clone())));
+            removed.extend((!stays).then(|| (address, noise_reason.because.clone())));
             stays
         });
     }

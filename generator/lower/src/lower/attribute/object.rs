@@ -1,4 +1,5 @@
-//! The attributes of an object: one for each field, variant and map of additional properties.
+//! Builds the attributes of an object: one for each field and each `oneOf` variant, and a map for additional
+//! properties.
 
 use super::collision::{Claim, Collision};
 use super::corrections::{reference, undocumented};
@@ -18,7 +19,7 @@ use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeMap;
 
-/// The attributes of an object by name. What cannot be named is noted in `scope.dropped`.
+/// The attributes of an object by name. Properties that get none are recorded in `scope.dropped`.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let bodies = compatibility::of_object(api, shapes);
     let is_speakeasy = extensions::has_speakeasy_shapes(api, scope);
@@ -41,7 +42,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     let (added, left) = undocumented::take(api, &shapes, scope);
     let (moved, left) = relocated::take(api, &left, scope);
-    let mut attributes = named(api, &left, scope);
+    let mut attributes = field_attributes(api, &left, scope);
     relocated::add(moved, scope, &mut attributes);
     relocated::add(added, scope, &mut attributes);
     additional_properties::add(
@@ -66,13 +67,13 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         visible_constants::add(&bodies, &mut attributes);
     }
     if let Some(create) = unsplit.filter(|_| !scope.address.is_empty()) {
-        required_in_tests::note_first_form(api, create, &mut attributes);
+        required_in_tests::mark_first_variant(api, create, &mut attributes);
     }
     attributes
 }
 
 /// The attributes of the object's own fields.
-fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
+fn field_attributes(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let (fields, mut dropped) = match scope.site(api) {
         Some(site) => conventions::apply(api, shapes, &site),
         None => (Fields::of(shapes), Vec::new()),
@@ -101,14 +102,14 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
             let because = format!("`{}` already has its attribute name, `{name}`", kept.wire);
             dropped.push((left.wire.clone(), because));
             let address = format!("{}{name}", scope.address);
-            if !scope.wishes.given.contains_key(&address)
+            if !scope.overrides.given.contains_key(&address)
                 && attribute.deprecated.is_empty()
                 && let (Some(kept), Some(left)) = (claim(kept), claim(left))
             {
                 scope.collisions.borrow_mut().push(Collision {
                     address,
                     kept,
-                    left,
+                    dropped: left,
                 });
             }
         }
@@ -139,12 +140,16 @@ fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
         })
 }
 
-/// Of fields with one Terraform name, the least by this key keeps it.
+/// Sort key for fields that map to the same Terraform name: the smallest keeps the name.
 fn precedence(api: &Api, field: &Field, name: &str, scope: &Scope) -> [bool; 8] {
     let Field { wire, bodies, .. } = field;
     let all = [&bodies.create, &bodies.update, &bodies.read]
         .map(|one| Some(api.schema(&one.as_ref()?.schema)));
-    let mapped = scope.wishes.given.get(&format!("{}{name}", scope.address)) == Some(wire);
+    let mapped = scope
+        .overrides
+        .given
+        .get(&format!("{}{name}", scope.address))
+        == Some(wire);
     let released = scope.objects.pinned.had(&scope.address, wire);
     let deprecated = all.iter().flatten().any(|schema| schema.deprecated);
     let sent = all[..2].iter().flatten().any(|schema| !schema.read_only);

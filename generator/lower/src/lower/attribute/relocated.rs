@@ -1,5 +1,5 @@
-//! Attributes that stand for a nested property, or for another one in requests than in responses:
-//! `from` and `to`. The properties are taken out of their schemas and lowered as one.
+//! Applies the mapping's `from` and `to`: the attribute is read from one property path in responses, and sent at
+//! another in requests. The properties are taken out of their schemas and lowered as one attribute.
 //!
 //! Unlike an expression language, paths can be validated and work in both directions and in every patch format.
 
@@ -20,20 +20,25 @@ use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 
-/// The properties that lead from an object to one in it.
+/// A path of property names, from an object to a nested value.
 pub type Path = Vec<String>;
 
-/// The moved attributes of this object, and its schemas without their properties.
+/// Lowers the relocated attributes of this object. Also returns its schemas without their properties.
 pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
     let (mut moved, mut left) = (Vec::new(), shapes.clone());
-    for (address, (from, to)) in &scope.wishes.places {
+    for (address, (from, to)) in &scope.overrides.places {
         let Some(name) = address
             .strip_prefix(&scope.address)
             .filter(|name| !name.contains('.'))
         else {
             continue;
         };
-        if scope.wishes.corrections.undocumented.contains_key(address) {
+        if scope
+            .overrides
+            .corrections
+            .undocumented
+            .contains_key(address)
+        {
             continue;
         }
         let (requests, responses) = (
@@ -50,8 +55,8 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
             paths.iter().find(has).cloned()
         };
         let (from, to) = (
-            readings(from.as_deref(), scope),
-            readings(to.as_deref(), scope),
+            interpretations(from.as_deref(), scope),
+            interpretations(to.as_deref(), scope),
         );
         let all = shapes.all().flat_map(|side| side.properties());
         let named = Vec::from_iter(
@@ -59,19 +64,20 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
                 .map(|one| vec![one.name.clone()]),
         );
         let is_stated = scope.follows(Rule::StatedPlaces);
-        let is_trusted = scope.wishes.is_open
+        let is_trusted = scope.overrides.is_open
             || is_stated
                 && from
                     .get(1)
                     .is_some_and(|path| !is_misspelled(api, shapes, path, name));
-        let is_observed = scope.wishes.observed.contains(address);
+        let is_observed = scope.overrides.observed.contains(address);
         let documented =
             find(responses, &from).or_else(|| find(requests, &from).filter(|_| to.is_empty()));
         let is_assumed = documented.is_none() && is_trusted;
         let read =
             documented.or_else(|| from.get(1).filter(|_| is_observed || is_trusted).cloned());
         let sent = find(requests, &to);
-        // The name of a property alone only chooses it, unless requests have the attribute under its own.
+        // A `from` that is a single name only picks that property, unless requests have the attribute under its own
+        // name.
         let keeps_argument =
             (is_stated || is_assumed || is_observed && find(responses, &from).is_none())
                 && find(requests, &from).is_none()
@@ -84,14 +90,14 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
         {
             continue;
         }
-        let Some(said) = read.as_ref().or(sent.as_ref()) else {
+        let Some(path_text) = read.as_ref().or(sent.as_ref()) else {
             continue;
         };
-        let usual: Vec<Path> = named.into_iter().chain([said.clone()]).collect();
+        let usual: Vec<Path> = named.into_iter().chain([path_text.clone()]).collect();
         let or_usual = |path: &Option<Path>, among| {
             path.clone()
                 .or_else(|| find(among, &usual))
-                .unwrap_or_else(|| said.clone())
+                .unwrap_or_else(|| path_text.clone())
         };
         let paths = (&or_usual(&read, responses), &or_usual(&sent, requests));
         let field = field_at(api, shapes, scope, name, paths, is_assumed);
@@ -119,7 +125,7 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
     (moved, left)
 }
 
-/// Notes the paths that `from` and `to` have named.
+/// Records the paths of `from` and `to` as reasons.
 pub fn record(attribute: &mut Attribute, paths: [Option<&Path>; 2]) {
     for (fact, path) in [Fact::MappedFrom, Fact::MappedTo].into_iter().zip(paths) {
         let because = path.map(|path| format!("the mapping names `{}`", path.join(".")));
@@ -157,14 +163,14 @@ pub fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -
     })
 }
 
-/// Puts them among the others. They have the first right to their names.
+/// Adds the relocated attributes. They displace other attributes of the same name.
 pub fn add(moved: Vec<(String, Attribute)>, scope: &Scope, attributes: &mut AttributeMap) {
     for (name, attribute) in moved {
         let because = format!(
             "`{}` already has its attribute name, `{name}`",
             attribute.wire
         );
-        // The mapping has chosen another property for what responses have under this name.
+        // Replacing a computed attribute is what `from` asks for, so it is not reported.
         let is_read_elsewhere = attribute.is(Fact::MappedFrom);
         if let Some(other) = attributes
             .insert(name, attribute)
@@ -186,7 +192,7 @@ fn field_at(
     let mut field = Field::at(api, shapes, read, sent);
     let is_observed = || {
         scope
-            .wishes
+            .overrides
             .observed
             .contains(&format!("{}{name}", scope.address))
     };
@@ -212,7 +218,7 @@ pub fn lower(
     // The object's example and `additionalProperties` do not describe a field at another location.
     let parent = field.bodies.by_direction(|_| Some(Rc::default()), |_| None);
     let mut attribute = from_field::lower(api, field, &parent, scope, name)?;
-    // A secret stays one under another name, and outside of the object that hid it.
+    // A secret stays sensitive when it is renamed, or moved out of a write-only object.
     let mut names = read
         .iter()
         .chain(sent)
@@ -224,8 +230,9 @@ pub fn lower(
     Some(attribute)
 }
 
-/// What a place may mean: one property, a path from this object, or one from the resource.
-pub fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
+/// The possible meanings of a `from` or `to`: one property name, a path from this object, or a path from the resource's
+/// root.
+pub fn interpretations(text: Option<&str>, scope: &Scope) -> Vec<Path> {
     let Some(text) = text else { return Vec::new() };
     let path = json_pointer::steps(text);
     let outer: Vec<&str> = scope.address.split_terminator('.').collect();
@@ -243,12 +250,16 @@ pub fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
         .collect()
 }
 
+/// Whether the Terraform name of `property` is `name`.
 pub fn is_called(property: &str, name: &str) -> bool {
     naming::property(property).is_ok_and(|own| own == name)
 }
 
-/// The word of `entry`, `from` or `to`, whose property was not found for `attribute`.
-pub fn unmet(entry: &AttributeMapping, attribute: Option<&Attribute>) -> Option<&'static str> {
+/// The key of `entry`, `from` or `to`, whose property was not found for `attribute`.
+pub fn unresolved_key(
+    entry: &AttributeMapping,
+    attribute: Option<&Attribute>,
+) -> Option<&'static str> {
     let has = |fact| attribute.is_some_and(|one| one.is(fact));
     match (&entry.from, &entry.to) {
         (Some(from), _)
@@ -261,7 +272,7 @@ pub fn unmet(entry: &AttributeMapping, attribute: Option<&Attribute>) -> Option<
     }
 }
 
-/// The properties that attributes stand for, with dots into objects.
+/// The dotted property paths of all attributes, for spelling suggestions.
 pub fn known(attributes: &AttributeMap) -> Vec<String> {
     let mut all = Vec::new();
     for attribute in attributes.values() {
@@ -277,18 +288,18 @@ pub fn known(attributes: &AttributeMap) -> Vec<String> {
     all
 }
 
-/// Tells that `word` of `entry` names no property.
-pub fn report(entry: &AttributeMapping, word: &str, known: Vec<String>, sink: &mut Sink) {
-    let (what, said) = match word {
+/// Reports that `key` of `entry` names no property.
+pub fn report(entry: &AttributeMapping, key: &str, known: Vec<String>, sink: &mut Sink) {
+    let (what, path_text) = match key {
         "to" => ("request property", &entry.to),
         _ => ("property", &entry.from),
     };
-    let said = said.as_deref().unwrap_or_default();
+    let path_text = path_text.as_deref().unwrap_or_default();
     unmatched(
         sink,
-        &entry.position.child(word),
-        lookup::lacks(what, said),
-        said,
+        &entry.position.child(key),
+        lookup::lacks(what, path_text),
+        path_text,
         known,
     );
 }

@@ -1,4 +1,5 @@
-//! Optional attributes that some request cannot do without, so that lifecycle tests configure them.
+//! Marks optional attributes that some request requires (`Fact::Needed`), so that generated lifecycle tests configure
+//! them.
 
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
@@ -6,10 +7,10 @@ use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Valid
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
-/// Notes what the update requires, and what the first of the create's merged forms does.
+/// Marks the attributes that the update requires, or the first of the create's merged `oneOf` variants.
 pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
     if let Some(create) = &shapes.create {
-        note_first_form(api, create, attributes);
+        mark_first_variant(api, create, attributes);
     }
     if let Some(update) = &shapes.update {
         mark(attributes, "the update's body requires it", |one| {
@@ -18,8 +19,8 @@ pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
     }
 }
 
-/// Notes what the first form requires, where the forms were merged into one object.
-pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap) {
+/// Marks the attributes that the first variant requires, where the variants were merged into one object.
+pub fn mark_first_variant(api: &Api, create: &Schema, attributes: &mut AttributeMap) {
     if attributes.values().any(Attribute::is_form) {
         return;
     }
@@ -27,7 +28,7 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
     if let Some(first) = choice(create).and_then(|choice| choice.branches.first()) {
         let first = api.schema(&first.position);
         mark(attributes, because, |one| requires(&first, one));
-        select(api, &first, attributes);
+        set_discriminator_examples(api, &first, attributes);
     } else if !attributes
         .values()
         .flat_map(|one| &one.validators)
@@ -39,7 +40,7 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
 }
 
 /// Gives each string for which `variant` allows one value that value as its example.
-fn select(api: &Api, variant: &Schema, attributes: &mut AttributeMap) {
+fn set_discriminator_examples(api: &Api, variant: &Schema, attributes: &mut AttributeMap) {
     for attribute in attributes.values_mut() {
         if let Some(property) = variant.property(&attribute.wire)
             && let [Tree::String(only)] = api.schema(&property.schema).values.as_slice()

@@ -1,4 +1,5 @@
-//! What a document says of an attribute and cannot mean, or what Terraform cannot express.
+//! Collects diagnostics about one attribute's schema: keywords that contradict each other, unusable patterns, and
+//! values that Terraform cannot type.
 
 use super::kind::WhyJson;
 use super::presence::Decided;
@@ -12,31 +13,31 @@ use crate::model::{Kind, Presence};
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::{Position, Tree};
 
-/// An attribute, as far as there may be something to tell of it.
+/// The facts about an attribute that the checks need.
 #[derive(Clone, Copy, Debug)]
-pub struct Seen<'a> {
+pub struct Inspected<'a> {
     pub api: &'a Api,
     pub name: &'a str,
     pub schema: &'a Schema,
-    /// What a change sends, where a create sends it too.
-    pub changed: Option<&'a Schema>,
+    /// The update request's schema, if the create request also has the property.
+    pub update: Option<&'a Schema>,
     pub kind: &'a Kind,
     pub why_json: Option<WhyJson>,
-    /// What is wrong with the document's default.
+    /// Why the documented default violates the schema.
     pub default_fault: Option<&'a str>,
     pub decided: &'a Decided,
-    /// Of single values in it.
+    /// The schema of the innermost scalars.
     pub inner: &'a Schema,
-    /// Where that contradicts its format.
+    /// The keyword and value that contradict the `format` of `inner`.
     pub contrary: Option<(&'static str, &'a Tree)>,
 }
 
-/// Notes what there is to tell.
-pub fn collect(scope: &Scope, seen: &Seen) {
-    let Seen { schema, kind, .. } = *seen;
+/// Adds the diagnostics and likely secrets to `scope`.
+pub fn collect(scope: &Scope, seen: &Inspected) {
+    let Inspected { schema, kind, .. } = *seen;
     let address = format!("{}{}", scope.address, seen.name);
     if !seen.decided.sensitive && secrets::is_likely(seen.name, schema, kind) && !is_verdict(seen) {
-        let mut likely = scope.likely.borrow_mut();
+        let mut likely = scope.likely_secrets.borrow_mut();
         likely.push((address.clone(), schema.position.clone()));
     }
     let mut notes = scope.notes.borrow_mut();
@@ -48,8 +49,8 @@ pub fn collect(scope: &Scope, seen: &Seen) {
     }
 }
 
-/// Why a value that has a schema is JSON text.
-fn json_fallback(seen: &Seen, address: &str) -> Option<Diagnostic> {
+/// A note on why a typed schema became a JSON string.
+fn json_fallback(seen: &Inspected, address: &str) -> Option<Diagnostic> {
     let (code, message) = match seen.why_json? {
         WhyJson::Recursion => (
             Code::Recursion,
@@ -74,10 +75,10 @@ fn json_fallback(seen: &Seen, address: &str) -> Option<Diagnostic> {
 }
 
 /// Requests that disagree with each other, and `readOnly` beside `writeOnly`.
-fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
+fn conflicts(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
     let schema = seen.schema;
-    if let Some(changed) = seen.changed
-        && are_apart(&schema.shape, &changed.shape)
+    if let Some(update) = seen.update
+        && are_disjoint(&schema.shape, &update.shape)
     {
         notes.push(
             Diagnostic::warning(
@@ -85,12 +86,12 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
                 format!("`{address}` has different types in the create and update requests"),
             )
             .at(&schema.position, "this type is always sent")
-            .at(&changed.position, "this type is ignored")
+            .at(&update.position, "this type is ignored")
             .help("give both the same type"),
         );
     }
-    if let Some(changed) = seen.changed
-        && compatibility::are_other_constants(schema, changed)
+    if let Some(update) = seen.update
+        && compatibility::are_different_constants(schema, update)
     {
         notes.push(
             Diagnostic::warning(
@@ -100,7 +101,7 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
                 ),
             )
             .at(&schema.position, "this value is always sent")
-            .at(&changed.position, "this value is ignored")
+            .at(&update.position, "this value is ignored")
             .help("write the constant into the `body` of `update` in the mapping"),
         );
     }
@@ -121,8 +122,8 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
     }
 }
 
-fn unchecked_patterns(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
-    let Seen { schema, kind, .. } = *seen;
+fn unchecked_patterns(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
+    let Inspected { schema, kind, .. } = *seen;
     let patterns = schema.patterns.iter().filter(|_| *kind == Kind::String);
     for why in patterns.filter_map(|pattern| pattern::unfit(pattern, schema.max_length)) {
         let (message, help) = match why {
@@ -130,7 +131,7 @@ fn unchecked_patterns(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
                 format!("the pattern of `{address}` is not a valid ECMA-262 regular expression"),
                 "correct it; until then any string is accepted",
             ),
-            Unfit::Endless => (
+            Unfit::Exponential => (
                 format!("the pattern of `{address}` can backtrack exponentially, so it is ignored"),
                 "remove ambiguous repetition, as in `a*` instead of `(a+)*`; until then any \
                  string is accepted",
@@ -150,7 +151,7 @@ fn unchecked_patterns(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
 }
 
 /// An `enum`, `patternProperties`, `format` or `default` that cannot be used as written.
-fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
+fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
     let schema = seen.schema;
     if let Some((value, fault)) = values::unlisted(seen.inner) {
         let value = value.to_json();
@@ -172,7 +173,7 @@ fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
                 ),
                 "correct it; until then any name is accepted",
             ),
-            Unfit::Endless | Unfit::Slow => (
+            Unfit::Exponential | Unfit::Slow => (
                 format!(
                     "the property name pattern of `{address}` is too slow to match, so it is \
                      ignored"
@@ -218,7 +219,7 @@ fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
 }
 
 /// A `pass` beside a `fail` is the result of a check, not a password.
-fn is_verdict(seen: &Seen) -> bool {
+fn is_verdict(seen: &Inspected) -> bool {
     let position = &seen.schema.position;
     let file = seen.api.sources.file(position.file);
     let has_fail = |all: &Tree| {
@@ -229,8 +230,8 @@ fn is_verdict(seen: &Seen) -> bool {
     seen.name == "pass" && file.at(&position.pointer.parent()).is_some_and(has_fail)
 }
 
-/// Whether no value is of both.
-fn are_apart(one: &Shape, other: &Shape) -> bool {
+/// Whether no value has both types.
+fn are_disjoint(one: &Shape, other: &Shape) -> bool {
     let open = |shape: &Shape| matches!(shape, Shape::Any | Shape::Union(_) | Shape::Scalar(_));
     let number = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);
     let same = std::mem::discriminant(one) == std::mem::discriminant(other);

@@ -16,58 +16,58 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// What surrounds a schema while it is lowered.
+/// The context of the object whose attributes are being lowered.
 #[derive(Clone, Debug, Default)]
 pub struct Scope {
-    /// The schemas being lowered further up, by their own places: a circle ends at the second visit.
+    /// The positions of the enclosing schemas, to detect recursion.
     pub open: Vec<Position>,
-    /// The noun of the resource, for names that Terraform keeps for itself.
+    /// The resource's noun, which prefixes names that Terraform reserves.
     pub noun: String,
     /// The path parameters of the resource.
     pub parameters: Rc<PathParameters>,
-    /// Whether the object can be changed once it is there.
+    /// Whether the resource has an update operation.
     pub updatable: Updatable,
-    /// What the mapping says of values that the server chooses.
+    /// The mapping's setting for values that the server fills in.
     pub server_defaults: ServerDefaults,
     /// The mapping version. Parameters have none, because no rule about them depends on it.
     pub version: Option<Version>,
-    /// What the mapping says of all arrays.
+    /// The mapping's default order of arrays.
     pub collections: Collections,
     /// Properties without an attribute, at any depth, and why.
     pub dropped: Rc<RefCell<Vec<(String, String)>>>,
-    /// Properties that wanted the name of another one.
+    /// Properties that map to the same Terraform name as another.
     pub collisions: Rc<RefCell<Vec<Collision>>>,
-    /// What the mapping wants of single attributes.
-    pub wishes: Rc<TreeOverrides>,
-    /// The only form of the object itself that counts, by its name.
+    /// The mapping's settings for individual attributes.
+    pub overrides: Rc<TreeOverrides>,
+    /// The one variant of the top-level object to lower, for a resource that is split by variant.
     pub only: Option<String>,
-    /// How often a schema may contain itself, and how many schemas were open when that was said.
+    /// The `max_depth` in effect, and the length of `open` where it was set.
     pub unrolled: Option<(usize, usize)>,
-    /// What stands before the names of these attributes in full names: `recipe.`.
+    /// The prefix of these attributes' addresses: `recipe.`.
     pub address: String,
-    /// How many choices among forms these attributes are in.
-    pub forms: usize,
-    /// What else there is to tell of attributes.
+    /// How many unions enclose these attributes.
+    pub union_depth: usize,
+    /// Other diagnostics about attributes.
     pub notes: Rc<RefCell<Vec<Diagnostic>>>,
-    /// Attributes that may hold secrets, by full names, with their schemas.
-    pub likely: Rc<RefCell<Vec<(String, Position)>>>,
+    /// Attributes that may hold secrets: their addresses and schemas.
+    pub likely_secrets: Rc<RefCell<Vec<(String, Position)>>>,
     /// Nested objects that were lowered before.
     pub objects: Rc<Objects>,
     /// How much the tree may still grow.
     pub budget: Budget,
-    /// Schemas that no value can satisfy, with the attributes' full names and who sets them.
+    /// Schemas that no value can satisfy, with the attributes' addresses.
     pub contradictions: Rc<RefCell<Vec<(String, Contradicted, Contradiction)>>>,
 }
 
-/// Who would have to make a value that cannot be.
+/// The kind of body that has an unsatisfiable schema.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contradicted {
     Request,
-    Answer,
+    Response,
 }
 
 impl Scope {
-    /// What surrounds the parts of `schema`, which is the type of the attribute `name`.
+    /// The scope inside `schema`, which is the type of the attribute `name`.
     pub fn inside(&self, schema: &Schema, name: &str) -> Self {
         let mut inside = self.clone();
         inside.open.push(schema.position.clone());
@@ -78,17 +78,17 @@ impl Scope {
         inside
     }
 
-    /// What surrounds the members of one form of an object.
-    pub fn in_form(&self, object: &Position, form: &Schema, name: &str) -> Self {
+    /// The scope inside one variant of an object.
+    pub fn in_variant(&self, object: &Position, form: &Schema, name: &str) -> Self {
         let mut inside = self.inside(form, name);
         inside.open.push(object.clone());
-        inside.forms += 1;
+        inside.union_depth += 1;
         inside
     }
 
-    /// Whether these attributes are nested, and the mapping does not make them special.
+    /// Whether these attributes are nested and the mapping does not affect them, so that they can be cached.
     pub fn is_ordinary(&self) -> bool {
-        self.open.len() > 1 && self.wishes.leaves_alone(&self.address)
+        self.open.len() > 1 && self.overrides.leaves_alone(&self.address)
     }
 
     pub fn follows(&self, rule: Rule) -> bool {
@@ -96,7 +96,11 @@ impl Scope {
     }
 
     pub fn variant_naming(&self) -> Naming<'_> {
-        let named = self.wishes.named.iter().filter_map(|one| self.member(one));
+        let named = self
+            .overrides
+            .named
+            .iter()
+            .filter_map(|one| self.member(one));
         let mentioned = named.filter_map(|rest| rest.split('.').next());
         Naming {
             version: self.version,
@@ -111,16 +115,16 @@ impl Scope {
 
     /// What the field conventions need to know of this object, if they apply to it.
     pub fn site(&self, api: &Api) -> Option<Site<'_>> {
-        let wishes = &self.wishes;
+        let overrides = &self.overrides;
         if !self.follows(Rule::FieldConventions)
-            || wishes.is_element
-            || wishes.corrections.has_type(&self.address, "")
+            || overrides.is_element
+            || overrides.corrections.has_type(&self.address, "")
         {
             return None;
         }
-        let named = wishes.named.iter().filter_map(|one| self.member(one));
-        let placed = wishes.places.keys().filter_map(|one| self.member(one));
-        let chosen = wishes
+        let named = overrides.named.iter().filter_map(|one| self.member(one));
+        let placed = overrides.places.keys().filter_map(|one| self.member(one));
+        let chosen = overrides
             .given
             .iter()
             .filter(|(one, _)| self.member(one).is_some());
@@ -139,20 +143,20 @@ impl Scope {
         })
     }
 
-    /// `address` from this object on, if it is inside it.
+    /// `address` relative to this object, if it is inside it.
     fn member<'a>(&self, address: &'a str) -> Option<&'a str> {
         address.strip_prefix(&self.address)
     }
 
     /// Whether the mapping leaves the order of the attribute `name` open.
     pub fn may_reorder(&self, name: &str) -> bool {
-        let mut ordered = self.wishes.ordered.iter();
+        let mut ordered = self.overrides.ordered.iter();
         self.collections == Collections::default()
             && !ordered.any(|one| self.member(one) == Some(name))
-            && !self.wishes.corrections.has_type(&self.address, name)
+            && !self.overrides.corrections.has_type(&self.address, name)
     }
 
-    /// How many things there are to report so far, likely secrets apart.
+    /// The number of findings so far, except likely secrets.
     pub fn findings(&self) -> usize {
         self.dropped.borrow().len()
             + self.collisions.borrow().len()
@@ -160,42 +164,46 @@ impl Scope {
             + self.contradictions.borrow().len()
     }
 
-    /// How the forms of these attributes are spelled.
+    /// How the variants of this object become attributes.
     pub fn layout(&self) -> Layout<'_> {
-        let mapped = self.wishes.variants.get(self.address.trim_end_matches('.'));
+        let mapped = self
+            .overrides
+            .variants
+            .get(self.address.trim_end_matches('.'));
         match &self.only {
             Some(only) if self.address.is_empty() => Layout::Only(only),
             _ if mapped == Some(&Variants::Flat) => Layout::Flat,
-            _ if self.forms < layout::DEEPEST => Layout::Nested,
+            _ if self.union_depth < layout::DEEPEST => Layout::Nested,
             _ => Layout::Merged,
         }
     }
 
     /// What the arrays of the attribute `name` become: an `order` of its own comes before the defaults.
     pub fn collections_of(&self, name: &str) -> Collections {
-        let mut ordered = self.wishes.ordered.iter();
+        let mut ordered = self.overrides.ordered.iter();
         let is_ordered =
             ordered.any(|own| own == format!("{}{name}", self.address).trim_end_matches('.'));
-        match is_ordered || self.wishes.corrections.has_type(&self.address, name) {
+        match is_ordered || self.overrides.corrections.has_type(&self.address, name) {
             true => Collections::default(),
             false => self.collections,
         }
     }
 
-    /// How often the mapping wants schemas below the attribute `name` to contain themselves.
+    /// The mapping's `max_depth` for the attribute `name`.
     pub fn depth_of(&self, name: &str) -> Option<usize> {
-        if self.wishes.depths.is_empty() || name.is_empty() {
+        if self.overrides.depths.is_empty() || name.is_empty() {
             return None;
         }
         let address = format!("{}{name}", self.address);
-        self.wishes.depths.get(&address).copied()
+        self.overrides.depths.get(&address).copied()
     }
 
-    /// Whether `schema` is met inside itself, and not to be spelled out once more.
+    /// Whether `schema` occurs inside itself, and `max_depth` allows no further expansion.
     pub fn ends_at(&self, schema: &Schema, name: &str) -> bool {
-        let met = |open: &[Position]| open.iter().filter(|one| **one == schema.position).count();
-        let more = |(depth, open)| met(self.open.get(open..).unwrap_or_default()) < depth;
-        if met(&self.open) == 0 {
+        let recursions =
+            |open: &[Position]| open.iter().filter(|one| **one == schema.position).count();
+        let more = |(depth, open)| recursions(self.open.get(open..).unwrap_or_default()) < depth;
+        if recursions(&self.open) == 0 {
             return false;
         }
         if self.unrolled.is_some() {
@@ -204,37 +212,37 @@ impl Scope {
                 "" => address.to_owned(),
                 name => format!("{}{name}", self.address),
             };
-            self.wishes.met.borrow_mut().insert(place);
+            self.overrides.recursions.borrow_mut().insert(place);
         }
         !self.unrolled.is_some_and(more)
     }
 
     /// The name that the mapping gives to a property.
     pub fn given_name(&self, wire: &str) -> Option<String> {
-        self.wishes.given.iter().find_map(|(address, given)| {
+        self.overrides.given.iter().find_map(|(address, given)| {
             let name = address.strip_prefix(&self.address)?;
             (given == wire && !name.contains('.')).then(|| name.to_owned())
         })
     }
 }
 
-/// What the mapping wants of single attributes, by full names.
+/// The mapping's settings that must be known before attributes exist, keyed by attribute address.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TreeOverrides {
-    /// The properties that attributes stand for.
+    /// The property that each `from` names.
     pub given: BTreeMap<String, String>,
-    /// `from` and `to`, where either is said.
+    /// `from` and `to`, where either is set.
     pub places: BTreeMap<String, (Option<String>, Option<String>)>,
     /// Attributes with `read: always`, whose `from` need not be documented.
     pub observed: BTreeSet<String>,
-    /// How forms are spelled; of the object itself under an empty name.
+    /// The `variants` keys; that of the top-level object has an empty address.
     pub variants: BTreeMap<String, Variants>,
-    /// How often schemas that contain themselves are spelled out.
+    /// The `max_depth` keys.
     pub depths: BTreeMap<String, usize>,
     /// Attributes with an `order` of their own.
     pub ordered: Vec<String>,
-    /// Where a schema was met inside itself below one of these.
-    pub met: RefCell<BTreeSet<String>>,
+    /// The addresses at which a schema recurred under a `max_depth`.
+    pub recursions: RefCell<BTreeSet<String>>,
     /// All attributes that have an entry.
     pub named: Vec<String>,
     /// Whether the document does not describe responses, so that `from` may name any property.
@@ -256,7 +264,7 @@ impl TreeOverrides {
             && !self.named.iter().any(|one| one.starts_with(address))
     }
 
-    /// Takes from an entry what must be known before there are attributes.
+    /// Records the settings of one attribute entry.
     pub fn add(&mut self, address: &str, entry: &AttributeMapping) {
         let address = || address.to_owned();
         self.given

@@ -1,4 +1,4 @@
-//! A default that the server applies. It is not part of the Terraform schema, so the description states it.
+//! Appends a server-side default to an attribute's description, because the Terraform schema cannot show it.
 
 use crate::lower::field::secrets;
 use crate::lower::schema::values;

@@ -1,4 +1,5 @@
-//! Settings that always exist, where null restores a default that responses then show.
+//! Adjusts the attributes of a singleton resource (settings that always exist), where sending null restores a default
+//! that responses then return.
 
 use crate::infer::{self, server_fields};
 use crate::model::{AttributeMap, PlanRule, Presence, Reset, Returned, Topic};

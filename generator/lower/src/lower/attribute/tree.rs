@@ -1,4 +1,5 @@
-//! The attributes pass of every resource, data source, action and ephemeral resource.
+//! Entry point of the attributes pass, for every resource, data source, action and ephemeral resource: lowers the
+//! top-level object, then reports and removes unusable attributes.
 
 use super::scope::Scope;
 use super::{budget, collision, contradiction};
@@ -35,7 +36,8 @@ impl AttributeTree {
         contradiction::leave_out(&mut self.attributes, &impossible)
     }
 
-    /// The same for a resource, whose entry can resolve them. Returns why attributes were removed.
+    /// Like [`Self::prune`], for a resource, whose mapping entry can resolve the problems. Returns why attributes were
+    /// removed.
     pub fn prune_resource(
         &mut self,
         name: &str,

@@ -1,4 +1,5 @@
-//! What a request requires and no attribute can give: the API will refuse each such call.
+//! Handles required properties and parameters that get no attribute, because the document does not describe them or no
+//! Terraform name can be derived. The API would reject requests without them.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::infer::keywords::choice;
@@ -19,7 +20,7 @@ pub fn properties(
     let Shape::Object(object) = &schema.shape else {
         return Vec::new();
     };
-    // Forms and the map of further properties may have what the object does not name.
+    // A variant or `additionalProperties` may describe the property.
     let closed = choice(schema).is_none()
         && !object.properties.is_empty()
         && matches!(
@@ -62,7 +63,8 @@ pub fn undescribed(schema: &Schema) -> Vec<String> {
     }
 }
 
-/// Adds an attribute for each of those in the create. It is optional, because the name may be a mere leftover.
+/// Adds a JSON attribute for each [`undescribed`] property of the create. It is optional, because the name may be a
+/// leftover.
 pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
     let wires = create.map(undescribed).unwrap_or_default();
     if wires.is_empty() {
@@ -96,7 +98,7 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
     attributes.extend(added);
 }
 
-/// The warning about a parameter of which no name can be made, if it is required.
+/// The warning about a required parameter from which no Terraform name can be derived.
 pub fn parameter(parameter: &Parameter) -> Option<Diagnostic> {
     (parameter.required && parameter.location != Location::Path).then(|| {
         unnamed(&parameter.name)

@@ -1,4 +1,5 @@
-//! Arrays whose order has no meaning although the document does not forbid duplicates.
+//! Guesses from names and descriptions which arrays are unordered although they lack `uniqueItems`, such as `tags`.
+//! They are lowered as sets.
 
 use crate::infer::prose;
 use crate::lower::field::Field;
@@ -7,7 +8,7 @@ use crate::model::{Attribute, Fact, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
 
-/// Last words of collections of scalars or objects in any order.
+/// Last words in the names of unordered arrays of scalars or objects.
 const MEMBERSHIPS: [&str; 17] = [
     "admins",
     "assignees",
@@ -28,7 +29,7 @@ const MEMBERSHIPS: [&str; 17] = [
     "users",
 ];
 
-/// The same, of scalars only.
+/// Last words in the names of unordered arrays of scalars.
 const SCALARS: [&str; 34] = [
     "accessors",
     "allowlist",
@@ -79,7 +80,7 @@ const FILTERS: [&str; 9] = [
     "trusted",
 ];
 
-/// Words of sequences.
+/// Words in the names of ordered arrays.
 const ORDERED: [&str; 31] = [
     "algorithms",
     "args",
@@ -156,7 +157,7 @@ pub fn as_unique(shapes: &Shapes) -> Shapes {
     })
 }
 
-/// Replaces what the attribute says of `uniqueItems`, which the document does not have.
+/// Replaces the validator and the reasons that came from [`as_unique`] with the real reason.
 pub fn explain(attribute: &mut Attribute, because: &str) {
     attribute.validators.retain(|one| *one != Validator::Unique);
     let reasons = &mut attribute.reasons;

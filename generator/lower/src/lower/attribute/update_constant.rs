@@ -17,14 +17,14 @@ pub fn add(api: &Api, field: &Field, name: &str, attributes: &mut AttributeMap) 
     }
 }
 
-/// Leaves `created` to the create, and returns the constant of the update.
+/// Restricts `created` to the create request, and returns the constant of the update.
 fn split(api: &Api, field: &Field, created: &mut Attribute) -> Option<Attribute> {
     if created.presence != Presence::Constant {
         return None;
     }
     let [create, update] = [field.bodies.create.as_ref()?, field.bodies.update.as_ref()?]
         .map(|one| api.schema(&one.schema));
-    if !compatibility::are_other_constants(&create, &update) {
+    if !compatibility::are_different_constants(&create, &update) {
         return None;
     }
     let because = "the update request allows only this value, and the create request another";

@@ -1,5 +1,5 @@
-//! Objects that have one of several variants: an optional attribute for each variant, of which exactly one
-//! is given. What tells the variants apart in the API is filled in, and read, by the runtime.
+//! Lowers an object with `oneOf` variants: an optional attribute for each variant, of which exactly one must be set.
+//! The runtime sends and reads the discriminator.
 
 use super::presence::{self, Facts};
 use super::scope::Scope;
@@ -39,15 +39,15 @@ pub fn add(
             read: of(&variants.read),
             created: None,
         };
-        let name = free(&variant.name, scope, attributes);
+        let name = variant_name(&variant.name, scope, attributes);
         let (kind, why_json) = match variant.whole {
             true => {
                 let mut inside = scope.clone();
-                inside.forms += 1;
+                inside.union_depth += 1;
                 kind::lower(api, &shapes, &inside, &name)
             }
             false => {
-                let inside = scope.in_form(&schema.position, &variant.schema, &name);
+                let inside = scope.in_variant(&schema.position, &variant.schema, &name);
                 let mut members = object::lower(api, &shapes, &inside);
                 if let Some(tag) = &variant.tag {
                     add_tag(tag, &mut members);
@@ -59,7 +59,7 @@ pub fn add(
         };
         let configured = shapes.request().is_some();
         let decided = presence::decide(&Facts {
-            is_form: true,
+            is_variant: true,
             ..Facts::of(api, &shapes, &variant.schema, &kind, scope)
         });
         let attribute = Attribute {
@@ -92,19 +92,19 @@ fn reasons(variant: &Variant, why_json: Option<kind::WhyJson>) -> Vec<Reason> {
         .collect()
 }
 
-/// Adds what requests say of the variant, which nobody has to write.
+/// Adds the variant's discriminator as a constant, so that users need not configure it.
 pub fn add_tag(tag: &Tag, members: &mut AttributeMap) {
     let reason = reason(
         "presence.tells_apart",
         "its value selects the object's variant",
     );
     let constant = construct::constant(&tag.property, tag.value.clone(), reason);
-    let name = hidden(&tag.property, members);
+    let name = constant_name(&tag.property, members);
     members.insert(name, constant);
 }
 
-/// The name of a variant, unless something else has it.
-fn free(name: &str, scope: &Scope, attributes: &AttributeMap) -> String {
+/// The attribute name of a variant, with a suffix if the name is taken.
+fn variant_name(name: &str, scope: &Scope, attributes: &AttributeMap) -> String {
     let name = match scope.open.len() <= 1 {
         true => naming::root_attribute(name, &scope.noun).map_or(name.to_owned(), |root| root.name),
         false => name.to_owned(),
@@ -115,8 +115,8 @@ fn free(name: &str, scope: &Scope, attributes: &AttributeMap) -> String {
     }
 }
 
-/// A name for what is not shown.
-fn hidden(property: &str, members: &AttributeMap) -> String {
+/// The name of a discriminator constant, with a suffix if the name is taken.
+fn constant_name(property: &str, members: &AttributeMap) -> String {
     let name = naming::attribute(property).unwrap_or_else(|_| "kind".to_owned());
     match members.contains_key(&name) {
         true => format!("{name}_constant"),

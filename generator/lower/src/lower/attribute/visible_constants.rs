@@ -1,6 +1,7 @@
-//! Optional arguments for discriminators and other properties with one value, which Speakeasy's providers have.
+//! Exposes discriminators and other one-value properties as optional arguments, for compatibility with Speakeasy's
+//! providers.
 //!
-//! The constant stays beside each, because the runtime sends it and selects a variant by it.
+//! The hidden constant stays beside each argument, because the runtime sends it and selects a variant by it.
 
 use super::extensions;
 use crate::infer::keywords::choice;
@@ -9,10 +10,10 @@ use crate::model::{
     Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Returned, Sent, Validator,
 };
 
-/// Adds them to an object with these `shapes`, and to its variants.
+/// Adds the arguments to an object with these `shapes`, and to its variants.
 pub fn add(shapes: &Shapes, attributes: &mut AttributeMap) {
     let is_read = |wire: &str| shapes.read.iter().any(|one| one.property(wire).is_some());
-    show(attributes, is_read, |_| false);
+    expose_constants(attributes, is_read, |_| false);
     // An update without variants, or without the discriminator, cannot switch the variant.
     let is_fixed = |wire: &str| {
         let mut update = shapes.update.iter();
@@ -23,12 +24,12 @@ pub fn add(shapes: &Shapes, attributes: &mut AttributeMap) {
         if let Kind::Object(members) = &mut variant.kind
             && variant.presence != Presence::Computed
         {
-            show(members, |_| is_read, is_fixed);
+            expose_constants(members, |_| is_read, is_fixed);
         }
     }
 }
 
-fn show(
+fn expose_constants(
     attributes: &mut AttributeMap,
     is_read: impl Fn(&str) -> bool,
     is_fixed: impl Fn(&str) -> bool,

@@ -1,7 +1,9 @@
-//! Responses that the mapping reads although the document does not describe them: they have what the requests send.
+//! Assumes a schema for responses that the mapping reads but the document does not describe: they are taken to return
+//! the properties that the create request sends.
 
 use super::{envelope, list_response, template};
 use crate::infer::{self, Proposal, json_pointer, responses};
+use crate::lower::attribute::relocated::is_called;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::reference::response_property::{self, Found};
@@ -13,12 +15,12 @@ use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::cell::LazyCell;
 
-/// What the requests show of a resource's object.
+/// A resource's object, as far as the create request shows it.
 pub struct Object {
     sent: Vec<Property>,
 }
 
-/// The elements of a list that the document does not have as one.
+/// The elements of a response that the mapping calls a list, but the document does not.
 enum Listed {
     /// The document describes one element in place of the list.
     Documented(Position),
@@ -56,7 +58,7 @@ impl Object {
         Self { sent }
     }
 
-    /// Whether `schema` has most of the arguments, so that it is the object and no envelope.
+    /// Whether `schema` has most of the sent properties, so that it is the object and not an envelope.
     pub fn is(&self, api: &Api, schema: &Position) -> bool {
         let schema = infer::flat(api, schema);
         let names = Vec::from_iter(
@@ -69,7 +71,7 @@ impl Object {
             .sent
             .iter()
             .filter(|one| names.contains(&naming::fold(&one.name)));
-        // Only an object has an `id` beside other properties, in whichever sections the rest is.
+        // An envelope has no `id` beside a sent property, even if the other properties are nested.
         2 * shared.count() > self.sent.len()
             || self
                 .sent
@@ -89,8 +91,9 @@ impl Object {
         })
     }
 
-    /// The elements of what the mapping calls a list, unless the document has a list there too.
-    fn listed(&self, api: &Api, list: &Operation, own: &OperationMapping) -> Option<Listed> {
+    /// The elements of the response that the mapping calls a list. `None` if the document agrees, or clearly describes
+    /// something else.
+    fn list_elements(&self, api: &Api, list: &Operation, own: &OperationMapping) -> Option<Listed> {
         let Some(response) = list.success() else {
             return Some(Listed::Undescribed);
         };
@@ -132,7 +135,7 @@ impl Object {
         }
     }
 
-    /// The arguments that are no secrets, and a string for each key that is none of them.
+    /// Derives the assumed schema: the sent properties except secrets, and each key that is not among them.
     fn schema(&self, api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Position {
         let is_public = |one: &&Property| {
             !secrets::is_secret_key(&one.name) && !api.schema(&one.schema).write_only
@@ -153,10 +156,7 @@ impl Object {
                 .attributes
                 .iter()
                 .any(|(name, one)| one.rename.as_ref() == Some(&key) || *name == key && one.extra);
-            if !known.any(|one| template::is_called(one, &key))
-                && !is_declared
-                && !key.contains('.')
-            {
+            if !known.any(|one| is_called(one, &key)) && !is_declared && !key.contains('.') {
                 let schema = api.derive(
                     &own.position,
                     &key,
@@ -213,7 +213,7 @@ fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
         let property = schema
             .properties()
             .iter()
-            .find(|one| template::is_called(&one.name, key))?;
+            .find(|one| is_called(&one.name, key))?;
         Some(api.schema(&property.schema).shape.clone()).filter(infer::is_single)
     };
     [&own.read, &own.delete, &own.update]
@@ -223,7 +223,8 @@ fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
         .unwrap_or(Shape::String)
 }
 
-/// Makes the `unwrap` of each step hold, and gives reads and lists without a usable schema that of the requests.
+/// Marks each `unwrap` that the document lacks as undocumented, and gives reads and lists without a usable schema the
+/// assumed one.
 pub fn complete(
     api: &Api,
     mapping: &Mapping,
@@ -256,7 +257,7 @@ pub fn complete(
         let is_undescribed = |response: &Position| {
             let found = infer::flat(
                 api,
-                &envelope::answer(api, response, &infer::inside(api, proposal), Some(call)).1,
+                &envelope::response(api, response, &infer::inside(api, proposal), Some(call)).1,
             );
             let is_open = api.takes_any_object(&found)
                 && (call.undocumented || call.placeholders().next().is_some())
@@ -284,12 +285,12 @@ pub fn complete(
             .named()
             .and_then(|name| lookup::index(api, name))
             .or(proposal.list));
-        let element =
-            list.filter(|_| is_list)
-                .and_then(|list| match object.listed(api, list, call)? {
-                    Listed::Documented(element) => Some(element),
-                    Listed::Undescribed => Some(Position::clone(&schema)),
-                });
+        let element = list.filter(|_| is_list).and_then(|list| {
+            match object.list_elements(api, list, call)? {
+                Listed::Documented(element) => Some(element),
+                Listed::Undescribed => Some(Position::clone(&schema)),
+            }
+        });
         if let Some(element) = element {
             let array = Schema {
                 shape: Shape::Array(Some(element)),
@@ -306,7 +307,7 @@ pub fn complete(
     }
 }
 
-/// What the operation of the mapping returns inside its envelope, if that is assumed.
+/// The envelope pointer and the assumed schema of the operation's response, if it has one.
 pub fn response(api: &Api, own: Option<&OperationMapping>) -> Option<(String, Position)> {
     let own = own?;
     let returned = api.assumed(&own.position)?;
@@ -316,7 +317,8 @@ pub fn response(api: &Api, own: Option<&OperationMapping>) -> Option<(String, Po
     ))
 }
 
-/// Lets the paths of `own` hold. Beside `undocumented`, a `wrap` that is a name would never be the document's property.
+/// Sets `undocumented`. A `wrap` that is a plain name becomes a pointer, or it would no longer match the document's
+/// property.
 pub fn mark_undocumented(own: &mut OperationMapping) {
     let name = own
         .wrap

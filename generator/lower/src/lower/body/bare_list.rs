@@ -1,4 +1,5 @@
-//! A list that is the whole response of a read, and the whole request or its only list.
+//! Handles a resource whose read returns a bare JSON array, and whose request is that array or has exactly one array
+//! property. The array is wrapped in an object, so that it becomes one attribute.
 
 use crate::infer::{self, json_pointer};
 use crate::lower::field::compatibility;

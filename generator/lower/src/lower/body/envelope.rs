@@ -1,4 +1,5 @@
-//! Unwraps envelopes: by the mapping's `wrap` and `unwrap`, or else as `infer::envelope` recognises them.
+//! Finds the object inside a request or response envelope, such as `{"data": {...}}`: by the mapping's `wrap` and
+//! `unwrap`, or else by `infer::envelope`.
 
 use super::list_response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -49,16 +50,16 @@ fn wrapped(api: &Api, schema: &Position, wrap: &str) -> Option<Position> {
     json_pointer::schema_at(api, schema, wrap).filter(|_| !wrap.split('/').any(is_later))
 }
 
-/// The same of an update. An object that is a field of what a create takes is no envelope.
+/// Like [`request`], for an update. A property that the create's object (`created`) also has is not an envelope.
 pub fn request_of_update(
     api: &Api,
     update: &Operation,
     object: &infer::Inside<'_>,
     own: Option<&OperationMapping>,
-    made: Option<&Schema>,
+    created: Option<&Schema>,
 ) -> (String, Option<Position>) {
     let found = request(api, update, object, own);
-    let is_field = made.is_some_and(|made| made.property(&found.0).is_some());
+    let is_field = created.is_some_and(|created| created.property(&found.0).is_some());
     match is_field && own.is_none_or(|own| own.wrap.is_none()) {
         true => {
             let schema = update.body().and_then(|body| body.schema.clone());
@@ -68,8 +69,8 @@ pub fn request_of_update(
     }
 }
 
-/// Where the object is in an answer, and its schema.
-pub fn answer(
+/// The pointer to the object in a response, and the object's schema.
+pub fn response(
     api: &Api,
     schema: &Position,
     object: &infer::Inside<'_>,
@@ -82,7 +83,7 @@ pub fn answer(
         Some(name) => {
             let pointer = json_pointer::normalize(name);
             let described = match own.is_some_and(|own| own.undocumented) {
-                true => parted(api, schema, &pointer).1,
+                true => split_undocumented(api, schema, &pointer).1,
                 false => &pointer,
             };
             let inner =
@@ -93,8 +94,8 @@ pub fn answer(
     }
 }
 
-/// The steps of an undocumented `pointer` that the schema lacks, the first at least, and the others.
-fn parted<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p str) {
+/// Splits an undocumented `pointer` into the leading steps that the schema lacks (at least one), and the rest.
+fn split_undocumented<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p str) {
     let mut parts = pointer
         .match_indices('/')
         .skip(1)
@@ -104,12 +105,12 @@ fn parted<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p s
         .unwrap_or((pointer, ""))
 }
 
-/// Where a response has what its schema describes; empty where the document is right.
+/// The pointer of an envelope that the document omits; empty if there is none.
 pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapping>) -> String {
     let said = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
     match (said, operation.success(), &api.envelope) {
         (Some((name, true)), Some(schema), _) => {
-            parted(api, schema, &json_pointer::normalize(name))
+            split_undocumented(api, schema, &json_pointer::normalize(name))
                 .0
                 .to_owned()
         }
@@ -118,7 +119,7 @@ pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapp
     }
 }
 
-/// Tells of what the mapping takes off that the document does not have.
+/// Reports a `wrap` or `unwrap` that names no documented property.
 pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, sink: &mut Sink) {
     let Some(own) = own.filter(|own| !own.undocumented) else {
         return;
@@ -154,7 +155,7 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
     }
 }
 
-/// Tells of an `unwrap` of a list that leads to no list of objects.
+/// Reports an `unwrap` of a list operation that does not point at a list of objects.
 pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &mut Sink) {
     let Some(name) = own.unwrap.as_deref() else {
         return;
@@ -164,7 +165,7 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
     }
     let place = own.position.child("unwrap");
     let inner = list.success().and_then(|schema| match own.undocumented {
-        true => Some(answer(api, schema, &"".into(), Some(own)).1),
+        true => Some(response(api, schema, &"".into(), Some(own)).1),
         false => json_pointer::schema_at(api, schema, &json_pointer::normalize(name)),
     });
     match inner {
@@ -185,20 +186,20 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
     }
 }
 
-/// Warns of an answer whose object may be inside a property of it: what the create takes is there, and
-/// none of it beside that. What else stands beside it is no report that is known.
-pub fn doubt(
+/// Warns of a possible unrecognised envelope: a property of the response has the create's fields, and the top level has
+/// none of them.
+pub fn warn_possible_envelope(
     api: &Api,
-    (read, answer): (&Operation, &Position),
+    (read, response): (&Operation, &Position),
     noun: &str,
     (resource, shapes): (&str, &Shapes),
     sink: &mut Sink,
 ) {
-    let Some(possible) = infer::possible(api, answer, noun) else {
+    let Some(possible) = infer::possible(api, response, noun) else {
         return;
     };
     let inner = api.schema(&possible.schema);
-    let outer = api.schema(answer);
+    let outer = api.schema(response);
     let sent = shapes.create.iter().flat_map(|sent| sent.properties());
     let mut inside = 0;
     for sent in sent {

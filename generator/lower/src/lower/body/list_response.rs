@@ -6,7 +6,7 @@ use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
 
-/// The list in an answer: where it is, and the schema of its elements, when these are objects.
+/// The pointer to the array in the response, and the schema of its elements, if these are objects.
 pub fn elements(
     api: &Api,
     list: &Operation,
@@ -16,7 +16,7 @@ pub fn elements(
         .filter(|(_, element)| matches!(infer::flat(api, element).shape, Shape::Object(_)))
 }
 
-/// The same when they are texts, numbers or booleans.
+/// Like [`elements`], for an array of scalars.
 pub fn values(
     api: &Api,
     list: &Operation,
@@ -33,16 +33,15 @@ fn array(
     if let Some((pointer, array)) = super::assumed::response(api, own) {
         return Some((pointer, infer::elements_of_part(api, &array)?.1));
     }
-    let answer = list.success()?;
+    let response = list.success()?;
     let (pointer, element) = match own.and_then(|own| own.unwrap.as_ref()) {
         Some(_) => {
-            let (pointer, inner) = envelope::answer(api, answer, &"".into(), own);
+            let (pointer, inner) = envelope::response(api, response, &"".into(), own);
             let (below, element) = infer::elements_of_part(api, &inner)?;
             (pointer + &below, element)
         }
-        None => {
-            infer::elements(api, answer).or_else(|| responses::named_array(api, list, answer))?
-        }
+        None => infer::elements(api, response)
+            .or_else(|| responses::named_array(api, list, response))?,
     };
     Some((pointer, element))
 }

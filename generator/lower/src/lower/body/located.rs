@@ -1,4 +1,5 @@
-//! Finds the object in a read response by where the request's fields are, whatever its envelope is called.
+//! Finds the object in a read response by looking for the create request's fields, whatever its envelope is called. If
+//! the request has `name` and `size`, and the response is `{"payload": {"name", "size"}}`, the object is at `/payload`.
 
 use crate::infer::places::{self, Place};
 use crate::infer::reason;
@@ -12,10 +13,10 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use tfsdk_conventions::envelope::is_generic;
 
-/// So many runners-up are recorded.
+/// How many runners-up the reason lists.
 const RUNNERS_UP: usize = 3;
 
-/// What is known of the resource.
+/// The inputs of the search.
 pub struct Search<'a> {
     pub api: &'a Api,
     pub noun: &'a str,
@@ -87,11 +88,11 @@ impl Search<'_> {
             || format!("_{}", self.noun).ends_with(&format!("_{noun}"));
         let is_little = 2 * inner.fields.len() < sent
             || inner.fields.len() == 1 && (root.has_id || !inner.has_id);
-        let is_elsewhere = || {
+        let names_other_object = || {
             let collections = self
                 .collections
                 .get_or_init(|| noise::collections(self.api));
-            noise::is_elsewhere(collections, &noun)
+            noise::names_other_object(collections, &noun)
         };
         let may_unwrap_section = self.may_reshape && inner.has_id && (is_named || !root.has_id);
         // What is inside the elements of a list is mostly of other objects.
@@ -103,7 +104,7 @@ impl Search<'_> {
             () if !inner.fields.is_superset(&root.fields) => Some("the root has others"),
             () if inner.is_element() && !may_be_element => Some("it is in a list"),
             () if !is_named && is_little => Some("that may be a coincidence"),
-            () if !is_named && is_elsewhere() => Some("it is named like another object"),
+            () if !is_named && names_other_object() => Some("it is named like another object"),
             () if self.is_section(inner, &name) && !may_unwrap_section => {
                 Some("it is a section of the object")
             }
@@ -113,7 +114,7 @@ impl Search<'_> {
         }
     }
 
-    /// Whether the fields' conventions read the fields from there.
+    /// Whether `field::conventions` would read the fields from `inner` as from a section, such as `settings`.
     fn is_section(&self, inner: &Place, name: &str) -> bool {
         let schema = self.api.schema(&inner.schema);
         let is_plain = matches!(&schema.shape, Shape::Object(one) if one.choice.is_none());
@@ -128,7 +129,8 @@ impl Search<'_> {
             && (conventions::is_section_name(name) || !inner.has_id && inner.fields.len() > 1)
     }
 
-    /// Whether configurations may refer to the envelope. A member of its name would be that attribute instead.
+    /// Whether the previous model has the envelope as an attribute, which configurations may refer to. If `inner` has a
+    /// member of the same name, the attribute stands for that member instead.
     fn is_released(&self, inner: &Place) -> bool {
         let outermost = inner.steps.first().filter(|_| !self.may_reshape);
         outermost.is_some_and(|name| {

@@ -1,4 +1,5 @@
-//! Request and response bodies: media types, envelopes and lists.
+//! Finds the object in request and response bodies: media types, envelopes and lists. Where the mapping contradicts the
+//! document, `restated` and `assumed` give later passes the schemas that the mapping implies.
 
 pub mod assumed;
 pub mod bare_list;

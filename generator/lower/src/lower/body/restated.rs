@@ -1,9 +1,11 @@
-//! Operations of the mapping as the passes take them: each property path a JSON pointer, a template with `"{*}"`
-//! wrapped, and what the document cannot confirm marked as `undocumented`.
+//! Normalises ("restates") the operations of a mapping entry before the passes read them: each property path becomes a
+//! JSON pointer, `wrap` is merged into a body template with `"{*}"` (all other arguments), and paths that the document
+//! cannot confirm are marked `undocumented`.
 
 use super::{assumed, envelope, shared_envelope, template};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, json_pointer};
+use crate::lower::attribute::relocated::is_called;
 use crate::lower::reference::lookup;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::version::Rule;
@@ -15,7 +17,7 @@ use crate::source::{Position, property_path};
 use tfsdk_conventions::placeholder;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Resolves the paths of one mapping.
+/// Resolves the dotted property paths of one mapping.
 #[derive(Clone, Copy)]
 pub struct Paths<'a> {
     api: &'a Api,
@@ -30,8 +32,8 @@ impl<'a> Paths<'a> {
         }
     }
 
-    /// Makes a pointer of `text`, unless one of the `bodies` has a property of that name. Before version 4, that is
-    /// also assumed of a dotted name that is `undocumented`.
+    /// Turns `text` into a JSON pointer, unless one of the `bodies` has a property of that name. Before version 4, an
+    /// `undocumented` dotted name also counts as one property.
     pub fn resolve<'b>(
         self,
         text: &mut String,
@@ -61,6 +63,7 @@ impl<'a> Paths<'a> {
         );
     }
 
+    /// Restates the paths and the body template of one operation.
     fn call(self, operation: &Operation, own: &mut OperationMapping, sink: &mut Sink) {
         let api = self.api;
         let request = operation.body().and_then(|body| body.schema.as_ref());
@@ -111,7 +114,7 @@ impl<'a> Paths<'a> {
     }
 }
 
-/// Moves `wrap` into a template with `"{*}"`, and then points it to that.
+/// Moves `wrap` into a body template that has `"{*}"`, and then sets `wrap` to the location of `"{*}"`.
 fn wrap_others(own: &mut OperationMapping, sink: &mut Sink) {
     let Some(body) =
         template::parse(own).filter(|_| own.template().is_some_and(placeholder::has_others))
@@ -151,7 +154,7 @@ fn refuse_others<'a>(calls: impl IntoIterator<Item = &'a OperationMapping>, sink
     }
 }
 
-fn named<'a>(api: &'a Api, own: &OperationMapping) -> Option<&'a Operation> {
+fn named_operation<'a>(api: &'a Api, own: &OperationMapping) -> Option<&'a Operation> {
     Some(&api.operations[lookup::index(api, own.named()?)?])
 }
 
@@ -173,7 +176,7 @@ pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
         sink,
     );
     for own in mapping.other_calls_mut() {
-        if let Some(operation) = named(api, own) {
+        if let Some(operation) = named_operation(api, own) {
             paths.call(operation, own, sink);
         }
     }
@@ -221,7 +224,7 @@ pub fn resource(
                 .find(|(position, _)| position.as_ref() == Some(&call.position))?
                 .1
         };
-        if let Some(operation) = named(api, call).or_else(inferred) {
+        if let Some(operation) = named_operation(api, call).or_else(inferred) {
             paths.call(operation, call, sink);
         }
     }
@@ -262,7 +265,7 @@ fn respell_update(api: &Api, proposal: &Proposal, own: &mut ResourceMapping) -> 
         let created = create
             .properties()
             .iter()
-            .find(|one| template::is_called(&one.name, name))?;
+            .find(|one| is_called(&one.name, name))?;
         let mut candidates = update
             .properties()
             .iter()

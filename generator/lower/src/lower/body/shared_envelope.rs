@@ -1,4 +1,5 @@
-//! Envelopes that the mapping names once: for all calls of a resource, or for the whole API.
+//! Applies an `unwrap` that the mapping sets once: for all operations of a resource, or under `defaults` for the whole
+//! API.
 
 use super::assumed::Object;
 use super::restated::Paths;
@@ -9,36 +10,36 @@ use crate::mapping::{EnvelopeMapping, Mapping, OperationMapping, ResourceMapping
 use crate::openapi::{Api, Envelope, Operation};
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// `defaults.unwrap`, which inference has to know.
+/// The envelope of `defaults.unwrap`, which inference needs.
 pub fn default_envelope(api: &Api, mapping: &Mapping, sink: &mut Sink) -> Option<Envelope> {
-    let said = &mut mapping.defaults.envelope.clone()?;
+    let envelope = &mut mapping.defaults.envelope.clone()?;
     let responses = api.operations.iter().filter_map(Operation::success);
     Paths::new(api, mapping).resolve(
-        &mut said.unwrap,
+        &mut envelope.unwrap,
         responses,
-        (said.undocumented, &said.position),
+        (envelope.undocumented, &envelope.position),
         sink,
     );
-    report(api, api.operations.iter(), said, sink);
-    let pointer = json_pointer::normalize(&said.unwrap);
-    Some(match said.undocumented {
+    report_unmatched(api, api.operations.iter(), envelope, sink);
+    let pointer = json_pointer::normalize(&envelope.unwrap);
+    Some(match envelope.undocumented {
         true => Envelope::Undocumented(pointer),
         false => Envelope::Documented(pointer),
     })
 }
 
-/// The resource's `unwrap`, as one call would say it.
+/// The resource's `unwrap` as the mapping of one operation.
 pub fn of_call(own: &ResourceMapping) -> Option<OperationMapping> {
-    let said = own.envelope.as_ref()?;
+    let envelope = own.envelope.as_ref()?;
     Some(OperationMapping {
-        unwrap: Some(said.unwrap.clone()),
-        undocumented: said.undocumented,
+        unwrap: Some(envelope.unwrap.clone()),
+        undocumented: envelope.undocumented,
         ..OperationMapping::at(&own.position)
     })
 }
 
-/// Puts the entry's `unwrap` at each call that has this envelope and names no other. If the document shows it
-/// nowhere, those are the calls whose response may have it.
+/// Copies the entry's `unwrap` to each operation whose response has that envelope and that sets no other. If the
+/// document shows it nowhere, it goes to the operations whose response may have it.
 pub fn spread(
     paths: Paths<'_>,
     api: &Api,
@@ -53,27 +54,28 @@ pub fn spread(
         proposal.list,
     ];
     let steps = steps.map(|index| index.map(|index| &api.operations[index]));
-    let Some(said) = &mut own.envelope else {
+    let Some(envelope) = &mut own.envelope else {
         return;
     };
     let responses = steps.iter().flatten().filter_map(|call| call.success());
     paths.resolve(
-        &mut said.unwrap,
+        &mut envelope.unwrap,
         responses,
-        (said.undocumented, &said.position),
+        (envelope.undocumented, &envelope.position),
         sink,
     );
     if own.element.is_some() {
         return;
     }
-    let mut wrapped = steps.map(|call| call.is_some_and(|call| has(api, call, said)));
+    let mut wrapped = steps.map(|call| call.is_some_and(|call| has_envelope(api, call, envelope)));
     if !wrapped.contains(&true) {
-        wrapped = steps
-            .map(|call| call.is_some_and(|call| object.may_be_wrapped(api, call, &said.unwrap)));
+        wrapped = steps.map(|call| {
+            call.is_some_and(|call| object.may_be_wrapped(api, call, &envelope.unwrap))
+        });
         wrapped[3] = false;
     }
     if !wrapped.contains(&true) {
-        report(api, steps.into_iter().flatten(), said, sink);
+        report_unmatched(api, steps.into_iter().flatten(), envelope, sink);
     }
     let slots = [
         ("create", &mut own.create),
@@ -89,32 +91,33 @@ pub fn spread(
         let call = slot.get_or_insert_with(|| OperationMapping::at(&own.position.child(key)));
 
         if call.unwrap.is_none() {
-            call.unwrap = Some(said.unwrap.clone());
-            call.undocumented |= said.undocumented;
+            call.unwrap = Some(envelope.unwrap.clone());
+            call.undocumented |= envelope.undocumented;
         }
     }
 }
 
-fn has(api: &Api, call: &Operation, said: &EnvelopeMapping) -> bool {
+fn has_envelope(api: &Api, call: &Operation, envelope: &EnvelopeMapping) -> bool {
     let inside =
-        |schema| json_pointer::schema_at(api, schema, &json_pointer::normalize(&said.unwrap));
-    said.undocumented || call.success().and_then(inside).is_some()
+        |schema| json_pointer::schema_at(api, schema, &json_pointer::normalize(&envelope.unwrap));
+    envelope.undocumented || call.success().and_then(inside).is_some()
 }
 
-fn report<'a>(
+fn report_unmatched<'a>(
     api: &Api,
     calls: impl Iterator<Item = &'a Operation> + Clone,
-    said: &EnvelopeMapping,
+    envelope: &EnvelopeMapping,
     sink: &mut Sink,
 ) {
-    if calls.clone().any(|call| has(api, call, said)) {
+    if calls.clone().any(|call| has_envelope(api, call, envelope)) {
         return;
     }
-    let name = &said.unwrap;
+    let name = &envelope.unwrap;
     let schemas = calls.filter_map(Operation::success);
     let known = schemas.flat_map(|schema| json_pointer::suggestions(api, schema, name));
-    let line = Suggestion::at(said.position.pointer.parent().segments()).set("undocumented", true);
+    let line =
+        Suggestion::at(envelope.position.pointer.parent().segments()).set("undocumented", true);
     let message =
         format!("no response has a property `{name}` (write {line} if the API has it anyway)");
-    unmatched(sink, &said.position, message, name, known.collect());
+    unmatched(sink, &envelope.position, message, name, known.collect());
 }

@@ -1,16 +1,18 @@
-//! Body templates: where their placeholders are, and the request that they make of the document's.
+//! Reads the mapping's `body` templates, such as `{"item": {"title": "{name}"}}`: finds their placeholders, and derives
+//! the request schema that they imply. The placeholder `"{*}"` stands for all other arguments.
 
 use crate::infer::{self, json_pointer};
+use crate::lower::attribute::relocated::is_called;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
-use crate::naming;
 use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use serde_json::Value;
 use std::rc::Rc;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
-/// The strings in `template`, each with the steps to it. What is spread has the steps of the object around it.
+/// The strings in `template`, each with its path. A string under the spread key `...` has the path of the enclosing
+/// object.
 pub fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
     fn below(step: String, inner: &Value) -> impl Iterator<Item = (Vec<String>, &str)> {
         strings(inner).into_iter().map(move |(mut steps, text)| {
@@ -59,7 +61,7 @@ pub fn wrapped(wrap: &str, inner: Value) -> Value {
     })
 }
 
-/// The object of all other arguments, with these attributes by property.
+/// A template for all other arguments plus the `slots`, which are pairs of property and attribute name.
 pub fn others_with(slots: impl IntoIterator<Item = (String, String)>) -> Value {
     let mut object = serde_json::Map::from_iter(
         slots
@@ -73,25 +75,20 @@ pub fn others_with(slots: impl IntoIterator<Item = (String, String)>) -> Value {
     Value::Object(object)
 }
 
-/// Whether a property gives the attribute `name`.
-pub fn is_called(property: &str, name: &str) -> bool {
-    naming::property(property).is_ok_and(|own| own == name)
-}
-
-/// A request as its template sends it.
+/// A request whose body is given by a template.
 pub struct Request<'a> {
     pub api: &'a Api,
     pub operation: &'a Operation,
     pub own: &'a OperationMapping,
-    /// The resource's bodies so far, whose spelling of a property counts.
+    /// The resource's bodies so far, whose spelling of a property wins.
     pub known: &'a Shapes,
     /// Whether a value that only responses have is sent back, instead of becoming an argument.
     pub echoes: bool,
 }
 
 impl Request<'_> {
-    /// A property for each placeholder, with the document's schema for its place, and with `"{*}"` the other
-    /// properties of `object`.
+    /// The request's schema: a property for each placeholder, typed as the document types that location, and with
+    /// `"{*}"` the other properties of `object`.
     pub fn schema(&self, object: Option<&Rc<Schema>>) -> Option<Rc<Schema>> {
         let template = parse(self.own)?;
         let position = self.own.position.child("body");
@@ -206,7 +203,7 @@ impl Request<'_> {
         slots.iter().filter_map(property).collect()
     }
 
-    /// Whether the placeholder names a member that its described object lacks, at a place that the request lacks too.
+    /// Whether the placeholder names a member that neither its object nor the documented request has.
     fn is_stray(&self, (address, steps): &(&str, &[String]), object: &Shapes) -> bool {
         let name = address.split('.').next().unwrap_or_default();
         let is_described =
@@ -217,7 +214,7 @@ impl Request<'_> {
             && self.slot(steps).is_none()
     }
 
-    /// Whether the document requires the place that `steps` lead to, and its schema.
+    /// Whether the document requires the property at `steps`, and its schema.
     fn slot(&self, steps: &[String]) -> Option<(bool, Position)> {
         let mut root = self.operation.body()?.schema.clone()?;
         if let Some(wrap) = self
@@ -240,7 +237,7 @@ impl Request<'_> {
     }
 }
 
-/// `template` with these attributes by property in place of `"{*}"`.
+/// `template` with `"{*}"` replaced by the `slots`, which are pairs of property and attribute name.
 pub fn spelled_out(template: &str, slots: impl Iterator<Item = (String, String)>) -> String {
     let object = Value::from_iter(slots.map(|(property, name)| (property, format!("{{{name}}}"))));
     template.replace(&format!("\"{OTHERS}\""), &object.to_string())

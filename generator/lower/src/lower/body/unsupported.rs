@@ -1,16 +1,17 @@
-//! Bodies that cannot become attributes: unsupported media types, and schemas that are not objects.
+//! Explains why a body cannot become attributes: its media type is unsupported, or its schema is not an object.
 
 use crate::infer;
 use crate::model::Reason;
 use crate::openapi::{Api, MediaType, Operation, Schema, Shape};
 use crate::source::Position;
 
-/// The answer of a read that is one value, where requests are one value as well.
+/// The media type of the read's response, if both it and the create request are one opaque value, such as a file.
 pub fn body_value<'a>(create: &Operation, read: &'a Operation) -> Option<&'a MediaType> {
     let sent = create.body().is_some_and(|media| media.whole.is_some());
     read.whole_answer().filter(|_| sent)
 }
 
+/// Why the response of `read` cannot be used.
 pub fn unreadable(read: &Operation) -> String {
     match read.unsupported() {
         Some(name) if name.contains("xml") => {
@@ -21,7 +22,7 @@ pub fn unreadable(read: &Operation) -> String {
     }
 }
 
-/// Why a request cannot be sent that the document describes.
+/// Why the provider cannot build the documented request body, if it cannot.
 pub fn unsendable(operation: &Operation) -> Option<String> {
     let content = &operation.request.as_ref()?.content;
     let nothing = operation.body().is_none() && operation.commands().is_none();
@@ -33,8 +34,8 @@ pub fn unsendable(operation: &Operation) -> Option<String> {
     Some(format!("`{}` takes `{name}`, {why}", operation.call()))
 }
 
-/// What a value is that is no object.
-pub fn instead(schema: &Schema) -> &'static str {
+/// Describes a schema that is not an object, for messages.
+pub fn describe_non_object(schema: &Schema) -> &'static str {
     match &schema.shape {
         Shape::Union(choice) if choice.branches.is_empty() => {
             "one of several variants, none of which is an object"
@@ -46,7 +47,7 @@ pub fn instead(schema: &Schema) -> &'static str {
     }
 }
 
-/// Forms of a whole body that are no objects, where others are: an object's attributes have no place for them.
+/// A reason for each non-object variant of a body that also has object variants. Such variants get no attribute.
 pub fn non_object_variants(
     api: &Api,
     operation: &Operation,

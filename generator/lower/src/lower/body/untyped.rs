@@ -1,4 +1,4 @@
-//! Read responses that the document leaves open. They may return whatever the requests send.
+//! Assumes a schema for a read response that is documented as a free-form object: it may return what the requests send.
 
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
@@ -37,7 +37,8 @@ pub fn assumed(api: &Api, shapes: &Shapes, id: Option<&Property>) -> Option<Rc<S
     }))
 }
 
-/// That a request accepts null does not show that the server leaves the value unset.
+/// A sent property as a response is assumed to return it. A request that accepts null does not imply that the server
+/// leaves the value unset.
 pub(super) fn as_returned(api: &Api, sent: &Property) -> Property {
     let mut schema = Schema::clone(&api.schema(&sent.schema));
     let required = std::mem::take(&mut schema.nullable);

@@ -21,7 +21,7 @@ use crate::source::Position;
 use std::rc::Rc;
 use tfsdk_conventions::placeholder;
 
-/// What every type of the provider is lowered with.
+/// The inputs and collectors that every type of the provider is lowered with.
 #[derive(Clone, Copy)]
 pub struct Context<'a> {
     pub api: &'a Api,
@@ -46,20 +46,20 @@ impl<'a> Context<'a> {
             open,
             noun: noun.to_owned(),
             collections: self.mapping.defaults.collections,
-            wishes: entry::wishes(own),
+            overrides: entry::tree_overrides(own),
             objects: self.objects.clone(),
             version: Some(self.mapping.version.unwrap_or_default()),
             ..Scope::default()
         }
     }
 
-    /// Shares nested objects with the types so far. Doing it late would keep thousands of copies in memory.
+    /// Deduplicates nested objects against the types so far. Doing it late would keep thousands of copies in memory.
     pub fn share(self, attributes: &mut Attributes) {
         self.objects.known.borrow_mut().unite(attributes);
     }
 }
 
-/// One proposal with its entry in the mapping.
+/// The type being lowered: a proposal (its inferred operations) and `own`, its entry in the mapping.
 #[derive(Clone, Copy)]
 pub struct Subject<'a> {
     pub context: Context<'a>,
@@ -68,7 +68,7 @@ pub struct Subject<'a> {
 }
 
 impl<'a> Subject<'a> {
-    /// What the user has written. `own` also has what the pairing has found.
+    /// The entry as the user wrote it. `own` also has the keys that `assembly::pairing` found.
     pub fn stated(self) -> Option<&'a ResourceMapping> {
         match self.proposal.is(crate::model::Fact::Paired) {
             true => self.context.mapping.resources.get(&self.proposal.name),

@@ -1,9 +1,9 @@
-//! Why operations that were chosen for a type are not called after all.
+//! Records why operations that inference chose for a type end up unused, for the list of skipped operations.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Why operations that were chosen for something are not called after all.
+/// The reasons, by operation index.
 #[derive(Debug, Default)]
 pub struct Uncalled {
     reasons: RefCell<BTreeMap<usize, String>>,
@@ -24,12 +24,12 @@ impl Uncalled {
         self.reasons.borrow().get(&index).cloned()
     }
 
-    /// Whether it was noted why the operation is not called.
+    /// Whether the operation has a reason.
     pub fn has(&self, index: Option<usize>) -> bool {
         index.is_some_and(|index| self.reasons.borrow().contains_key(&index))
     }
 
-    /// Notes why what was chosen does not call the operation. What is said first stays.
+    /// Records why the operation is not called. The first reason wins.
     pub fn note(&self, index: Option<usize>, because: &str) {
         if let Some(index) = index {
             let mut known = self.reasons.borrow_mut();

@@ -1,4 +1,4 @@
-//! Objects that stay when Terraform destroys them, told as one list.
+//! Collects the resources without a delete operation, and reports them in one warning.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::model::Provider;
@@ -7,19 +7,19 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Places that are shown; the names of all others follow.
-const MOST: usize = 5;
+/// How many resources get a source excerpt; the others are only named.
+const MAX_LABELS: usize = 5;
 
-/// The resources that no operation deletes, and what makes them.
+/// The resources without a delete operation, each with the location of its create.
 #[derive(Debug, Default)]
 pub struct Undeleted {
     creates: RefCell<BTreeMap<String, Position>>,
-    /// The value of `delete`, where an operation seems to do it.
+    /// A suggested value for the mapping's `delete`, where some operation seems to delete the object.
     deletes: RefCell<BTreeMap<String, Value>>,
 }
 
 impl Undeleted {
-    /// Notes that no operation deletes what `create` makes.
+    /// Records that `resource` has no delete operation.
     pub fn note(&self, resource: &str, create: &Position) {
         let mut known = self.creates.borrow_mut();
         known.insert(resource.to_owned(), create.clone());
@@ -31,7 +31,7 @@ impl Undeleted {
             .insert(resource.to_owned(), delete);
     }
 
-    /// Tells of those that are generated.
+    /// Warns of the recorded resources that the provider has.
     pub fn report(self, provider: &Provider, sink: &mut Sink) {
         let all = self.creates.into_inner().into_iter();
         let is_generated = |name: &String| {
@@ -54,7 +54,7 @@ impl Undeleted {
             ),
         };
         let mut warning = Diagnostic::warning(Code::NoDelete, message);
-        for (name, create) in all.iter().take(MOST) {
+        for (name, create) in all.iter().take(MAX_LABELS) {
             let label = match all.len() {
                 1 => "objects created here are never deleted".to_owned(),
                 _ => format!("`{name}` objects created here are never deleted"),
@@ -69,7 +69,7 @@ impl Undeleted {
             let line = entry(name).set("delete", deletes.get(name)?.clone());
             Some(line.to_string())
         });
-        let mut lines = Vec::from_iter(lines.take(MOST));
+        let mut lines = Vec::from_iter(lines.take(MAX_LABELS));
         lines.dedup();
         let lines = lines.join(" and ");
         let forget = entry(first).set("on_destroy", "forget");
@@ -83,7 +83,7 @@ impl Undeleted {
                  leave the objects, write {forget}"
             ),
         };
-        if let Some(others) = all.get(MOST..).filter(|others| !others.is_empty()) {
+        if let Some(others) = all.get(MAX_LABELS..).filter(|others| !others.is_empty()) {
             let others: Vec<String> = others.iter().map(|(name, _)| format!("`{name}`")).collect();
             help.push_str(&format!("; also affected: {}", others.join(", ")));
         }

@@ -1,4 +1,5 @@
-//! One object by its name, from the data source of all: for catalogues, and for resources that are read from a list.
+//! Derives from a plural data source a singular one that finds an object by its name. Used for catalogues (read-only
+//! collections such as regions), and for resources that are read from a list.
 
 use super::{plural, search};
 use crate::infer::{catalogues, reason};
@@ -41,7 +42,7 @@ pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Reso
     }
 }
 
-/// The data source of the list as one of a single element, and the name of the attribute to find that by.
+/// A singular copy of the plural data source, and the name of its lookup attribute.
 fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, String)> {
     let (proposal, noun) = (subject.proposal, &subject.proposal.noun);
     let list = subject.context.operation(proposal.list)?;
@@ -105,7 +106,8 @@ fn narrowed(list: &Operation, arguments: &AttributeMap) -> Option<Operation> {
     is_complete.then_some(list)
 }
 
-/// The list must have the read's key and name, and need nothing that the read does not.
+/// Lets `source` find its id by name in the list `found`. The list must return the read's key and name, and need no
+/// other arguments than the read.
 fn search_before_read(source: &mut DataSource, found: DataSource, by: String) {
     let own = source.read.path_parameters.values();
     let keys = Vec::from_iter(

@@ -1,4 +1,5 @@
-//! Data sources: one object by what identifies it, and all objects of a collection.
+//! Builds data sources: a singular one reads one object by id or name, and a plural one lists a collection.
+//! `infer::catalogues` and `selection::opt_in` choose which are generated.
 
 mod by_name;
 pub mod named_sources;
@@ -28,20 +29,20 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
     {
         return;
     }
-    // The data source of the listed objects has this name.
+    // Here the plural data source already has this name.
     if subject.proposal.is(Fact::WholeSet) {
         return;
     }
     let type_name = subject.type_name(provider);
-    one(provider, &type_name, resource);
+    add_from_read(provider, &type_name, resource);
     if let Some(source) = provider.data_sources.get_mut(&type_name) {
         search::add(subject, resource, source, sink);
     }
 }
 
-/// The data source of one object.
-fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
-    // What is one of a list is looked up by the data source of all of them.
+/// Adds the data source that uses the resource's read operation.
+fn add_from_read(provider: &mut Provider, type_name: &str, resource: &Resource) {
+    // An object that is read from a list is covered by the plural data source.
     let read = resource.operations.read.as_ref();
     let Some(read) = read.filter(|read| read.among.is_empty() || resource.element.is_some()) else {
         return;
@@ -127,8 +128,7 @@ pub fn add_list(
     }
 }
 
-/// Gives a data source arguments of its own for ids that are deep in the object: `metadata.name` is
-/// its `name`.
+/// Gives a data source top-level arguments for nested ids: `metadata.name` becomes `name`.
 pub fn lift_nested_ids(read: &mut Operation, known: &AttributeMap, arguments: &mut AttributeMap) {
     let flat = |name: &str| match name.rsplit_once('.') {
         Some((_, last)) if !known.contains_key(last) && naming::is_legal(last) => last.to_owned(),

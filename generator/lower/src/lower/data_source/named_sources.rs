@@ -1,4 +1,4 @@
-//! The mapping's top-level `data_sources`.
+//! Builds the data sources that the mapping declares under its top-level `data_sources`.
 
 use super::{plural, singular};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -16,7 +16,7 @@ use crate::openapi::Shape;
 /// An entry with the operation that it names, as `read` or as `list`.
 pub type Named<'a> = (Proposal, &'a ResourceMapping);
 
-/// Finds the operations, and takes them from read-only proposals, which would duplicate them.
+/// Resolves each entry's operation, and removes it from the read-only proposals, which would duplicate the data source.
 pub fn claim<'a>(
     context: Context<'a>,
     proposals: &mut Vec<Proposal>,
@@ -51,7 +51,7 @@ pub fn claim<'a>(
         claimed.push(index);
         if let Some(inferred) = proposals.iter().find(|one| one.operations().any(is_it)) {
             proposal.noun.clone_from(&inferred.noun);
-            // Under another name, the one with constants is an addition.
+            // An entry with constants in its path replaces the inferred data source only if it has the same name.
             let names = [inferred.name.clone(), naming::plural(&inferred.name)];
             claimed.extend(origin.filter(|_| names.contains(name)));
         }

@@ -1,4 +1,4 @@
-//! The data source of all objects of a collection.
+//! Builds the plural data source, which lists all objects of a collection (`GET /pets`).
 
 use super::singular;
 use crate::diagnostic::Sink;
@@ -59,11 +59,11 @@ pub fn add(
         .objects
         .pinned
         .free_list_name(&type_name, &mut read, &mut arguments);
-    let items = items(&proposal.noun, &arguments)
+    let list_attribute_name = list_attribute_name(&proposal.noun, &arguments)
         .ok_or("its parameters use every candidate name for the list attribute")?;
     let mut source = DataSource {
         description: description::clean(&list.summary),
-        lookup: Lookup::Many(items),
+        lookup: Lookup::Many(list_attribute_name),
         arguments,
         attributes: tree.attributes.into(),
         read,
@@ -87,7 +87,7 @@ pub fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String,
     }
     Ok(match naming::plural(&proposal.name) {
         _ if own.is_some_and(|own| own.is_data_source) => proposal.name.clone(),
-        // Uncountable: the one and the many must not share a name.
+        // An uncountable noun: the singular and plural data sources must not share a name.
         same if same == proposal.name => format!("{same}_list"),
         plural => plural,
     })
@@ -205,7 +205,7 @@ fn list_request(
         let name = short
             .filter(|short| !arguments.contains_key(short))
             .unwrap_or(name);
-        path_example::suit(api, list, &parameter, &mut value);
+        path_example::fit_example(api, list, &parameter, &mut value);
         value.sensitive = filters::is_sensitive(own, &name);
         let name = renaming::renamed(own, &name).to_owned();
         arguments.insert(name.clone(), value);
@@ -213,7 +213,7 @@ fn list_request(
     }
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
-    list_resource::searches(list, own_list, &mut call);
+    list_resource::set_search_body(list, own_list, &mut call);
     let mut reasons = vec![reason("data_source.list", "the collection can be listed")];
     let version = context.mapping.version.unwrap_or_default();
     reasons.extend(pagination::decide(
@@ -229,13 +229,13 @@ fn list_request(
         sink,
     );
     if let Some(Lookups::By(names)) = own.map(|own| &own.data_sources.many) {
-        filters::asked_for(names, list, &mut call, &mut arguments, sink);
+        filters::keep_named(names, list, &mut call, &mut arguments, sink);
     }
     Ok((call, arguments, reasons))
 }
 
-/// What the list is called: as its objects, unless a parameter has that name.
-fn items(noun: &str, arguments: &AttributeMap) -> Option<String> {
+/// The name of the list attribute: the plural noun, unless an argument has that name.
+fn list_attribute_name(noun: &str, arguments: &AttributeMap) -> Option<String> {
     let own = naming::plural(noun);
     let all = format!("all_{own}");
     let names = [own, "items".to_owned(), "results".to_owned(), all];
@@ -248,7 +248,7 @@ fn rename(attributes: &mut AttributeMap, from: &str, to: &str) {
     }
 }
 
-/// The one attribute of an element that is a single value.
+/// The `value` attribute of a list of scalars.
 fn value(kind: Kind, noun: &str, schema: &openapi::Schema) -> AttributeMap {
     let is_secret = |name: &str| secrets::is_likely(name, schema, &kind);
     let value = Attribute {

@@ -1,4 +1,5 @@
-//! One object by something else than what addresses it: its name, found in the list of all.
+//! Lets a resource's singular data source find the object by another attribute than its id, usually `name`, by
+//! searching the list.
 
 use crate::diagnostic::Sink;
 use crate::infer::catalogues;
@@ -12,7 +13,7 @@ use crate::model::{
     Argument, Attribute, DataSource, Operation, Presence, Reason, Resource, Search, Validator,
 };
 
-/// Lets the data source of one object look for it, where there is a list.
+/// Adds the lookup arguments to `source`, if the resource has a list operation.
 pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, sink: &mut Sink) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     let wanted = own.and_then(|own| match &own.data_sources.one {
@@ -70,7 +71,7 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
     by.sort();
     by.dedup();
     let mut call = listing.call;
-    // Of what the list can be asked for, only what is looked for.
+    // Keep only the filters for the lookup attributes.
     call.query.retain(|_, argument| match argument {
         Argument::Attribute(name) => by.contains(name),
         _ => true,

@@ -1,4 +1,4 @@
-//! Data sources that show all that a GET answers.
+//! Builds a singular data source from a GET that belongs to no resource. Its attributes are the whole response.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
@@ -22,7 +22,7 @@ use crate::openapi::{Api, Operation, Schema, Shape};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Adds the data source, or says why there is none.
+/// Adds the data source, or returns why there is none.
 pub fn add(
     subject: Subject<'_>,
     read: usize,
@@ -33,15 +33,18 @@ pub fn add(
     let (api, read) = (context.api, &context.api.operations[read]);
     let (name, noun) = (&proposal.name, proposal.noun.as_str());
     let type_name = subject.type_name(provider);
-    let answer = read
+    let response = read
         .success()
         .ok_or_else(|| unsupported::unreadable(read))?;
     let own_read = own.and_then(|own| own.read.as_ref());
     envelope::report(api, read, own_read, sink);
-    let (unwraps, answer) = envelope::answer(api, answer, &noun.into(), own_read);
-    let schema = infer::flat(api, &answer);
+    let (unwraps, response) = envelope::response(api, response, &noun.into(), own_read);
+    let schema = infer::flat(api, &response);
     if !matches!(schema.shape, Shape::Object(_)) {
-        return Err(format!("it returns {}", unsupported::instead(&schema)));
+        return Err(format!(
+            "it returns {}",
+            unsupported::describe_non_object(&schema)
+        ));
     }
     let shapes = Shapes::read_only(schema.clone());
     let scope = context.scope(vec![schema.position.clone()], noun, own);
@@ -57,7 +60,7 @@ pub fn add(
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(sink)?;
-    let variants = unsupported::non_object_variants(api, read, "returns", Some(&answer));
+    let variants = unsupported::non_object_variants(api, read, "returns", Some(&response));
     tree::record_dropped(provider, &type_name, &variants);
     let AttributeTree {
         mut attributes,
@@ -117,8 +120,8 @@ fn read_request(
         let name = short
             .filter(|short| is_parent && !attributes.contains_key(short))
             .unwrap_or(name);
-        path_example::suit(api, read, &parameter, &mut value);
-        // An answer's value of the same name is the same thing.
+        path_example::fit_example(api, read, &parameter, &mut value);
+        // A response property of the same name holds the same value.
         attributes
             .entry(name.clone())
             .or_insert_with(|| value.clone());
@@ -142,7 +145,7 @@ fn add_entries(
     attributes: &mut AttributeMap,
 ) -> Result<(), String> {
     for argument in attributes.values_mut() {
-        // Any key may be one of a map; no key is spelled like this.
+        // The braces keep the argument from colliding with a key of the map.
         argument.wire = format!("{{{}}}", argument.wire);
     }
     let plural = naming::plural(noun);
@@ -155,7 +158,7 @@ fn add_entries(
     Ok(())
 }
 
-/// The attribute of an answer that names no property, because all its keys are somebody's.
+/// The map attribute for a response that has only `additionalProperties`.
 fn entries(api: &Api, schema: &Rc<Schema>, scope: &Scope) -> Option<Attribute> {
     let value = Shapes::read_only(keywords::map_value(api, schema)?);
     let (element, _) = kind::lower(api, &value, scope, "entries");

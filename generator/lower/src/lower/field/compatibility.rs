@@ -1,5 +1,5 @@
-//! Where the create and the update describe one value differently. A configuration is checked before
-//! anybody knows which of the two will carry it.
+//! Reconciles the schemas that the create, the update and the read give to one value. Terraform validates a
+//! configuration before it knows which request will send it, so the limits must suit both.
 
 use super::per_body::Shapes;
 use crate::infer::keywords::choice;
@@ -7,7 +7,7 @@ use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
 use std::collections::HashSet;
 use std::rc::Rc;
 
-/// The shapes of an object, where an update that takes any object takes what the create names.
+/// The object's schemas, with the create's schema in place of a free-form update.
 pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
     let mut shapes = shapes.clone();
     if let (Some(create), Some(update)) = (&shapes.create, &mut shapes.update)
@@ -19,7 +19,7 @@ pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
     shapes
 }
 
-/// The shapes of an object, where a response that is a union is its variant that the request takes.
+/// The object's schemas, with a `oneOf` response narrowed to the variant that the request sends.
 pub fn with_sent_variant(api: &Api, shapes: &Shapes) -> Shapes {
     let variant = |sent: &Rc<Schema>, read: &Rc<Schema>| {
         let Shape::Union(union) = &read.shape else {
@@ -40,8 +40,8 @@ pub fn with_sent_variant(api: &Api, shapes: &Shapes) -> Shapes {
     }
 }
 
-/// The schema of the first side, with the wider of each limit that both requests state. A limit that only
-/// one states is taken as forgotten in the other.
+/// The schema to validate against, with the wider of each limit that both requests specify. A limit that only one
+/// specifies is assumed to be forgotten in the other.
 pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
     let (Some(create), Some(update)) = (&shapes.create, &shapes.update) else {
         return shapes.first().cloned();
@@ -52,7 +52,7 @@ pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
         return Some(Rc::clone(create));
     }
     let mut wide = Schema::clone(create);
-    if !create.values.is_empty() && !are_other_constants(create, update) {
+    if !create.values.is_empty() && !are_different_constants(create, update) {
         let known: HashSet<_> = create.values.iter().collect();
         let new = update.values.iter().filter(|value| !known.contains(value));
         wide.values.extend(new.cloned());
@@ -84,7 +84,7 @@ fn widen<T: Clone>(own: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T,
 }
 
 /// Whether each allows one value, and not the same.
-pub fn are_other_constants(create: &Schema, update: &Schema) -> bool {
+pub fn are_different_constants(create: &Schema, update: &Schema) -> bool {
     matches!((&create.values[..], &update.values[..]), ([one], [other]) if one != other)
 }
 
@@ -137,26 +137,26 @@ pub fn type_form_fields(api: &Api, shapes: &mut Shapes) {
     }
 }
 
-/// Whether answers can be read into the type that requests have.
-pub fn agree(api: &Api, sent: &Rc<Schema>, answered: &Rc<Schema>) -> bool {
-    match (&sent.shape, &answered.shape) {
+/// Whether a response's value can be converted to the request's type.
+pub fn agree(api: &Api, sent: &Rc<Schema>, returned: &Rc<Schema>) -> bool {
+    match (&sent.shape, &returned.shape) {
         (Shape::Any | Shape::Union(_), _) | (_, Shape::Any | Shape::Union(_)) => true,
         (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => true,
-        (Shape::Array(Some(sent)), Shape::Array(Some(answered))) => {
-            sent == answered || agree_flat(&api.schema(sent).shape, &api.schema(answered).shape)
+        (Shape::Array(Some(sent)), Shape::Array(Some(returned))) => {
+            sent == returned || agree_flat(&api.schema(sent).shape, &api.schema(returned).shape)
         }
-        (sent, answered) => agree_flat(sent, answered),
+        (sent, returned) => agree_flat(sent, returned),
     }
 }
 
-fn agree_flat(sent: &Shape, answered: &Shape) -> bool {
+fn agree_flat(sent: &Shape, returned: &Shape) -> bool {
     let open = |shape: &Shape| matches!(shape, Shape::Any | Shape::Union(_));
     let numeric = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);
     // Numbers and booleans can be read as text.
     let text = matches!(sent, Shape::String | Shape::Scalar(_));
     open(sent)
-        || open(answered)
-        || (text && Scalars::of(answered).is_some())
-        || (numeric(sent) && numeric(answered))
-        || std::mem::discriminant(sent) == std::mem::discriminant(answered)
+        || open(returned)
+        || (text && Scalars::of(returned).is_some())
+        || (numeric(sent) && numeric(returned))
+        || std::mem::discriminant(sent) == std::mem::discriminant(returned)
 }

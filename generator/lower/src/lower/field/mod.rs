@@ -1,9 +1,9 @@
-//! The field table: for each logical field of an object, its location and shape in each request and
-//! response. The attributes pass builds it once for each object.
+//! Builds the field table of an object. A *field* is one logical value, with its location and schema in the create
+//! request, the update request and the responses. Each field becomes an attribute.
 //!
-//! [`Fields::of`] pairs properties by name, and `conventions` those that differ in name or shape.
-//! `usage` derives from a row whether the field is
-//! sent and read back; presence, drift detection and sensitivity follow from that.
+//! [`Fields::of`] pairs properties by name, and `conventions` pairs those that differ in name or shape. `usage` derives
+//! whether a field is sent and read back; presence, drift detection and sensitivity follow from that. `secrets`
+//! recognises secrets by name.
 
 pub mod compatibility;
 pub mod conventions;

@@ -1,5 +1,5 @@
-//! Secrets that have no attribute of their own: elements of collections and parts of JSON text.
-//! Terraform hides whole attributes only.
+//! Finds secrets that have no attribute of their own: inside a collection of scalars or a JSON string. Terraform hides
+//! only whole attributes, so the containing attribute must be sensitive.
 
 use super::per_body::Shapes;
 use super::secrets::is_certain;
@@ -11,9 +11,9 @@ use std::cell::RefCell;
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::rc::Rc;
 
-/// So many nested schemas are searched, the outermost first. Where schemas refer to each other, all of
-/// the document is somewhere below each of them.
-const MOST: usize = 32;
+/// The most nested schemas to search, outermost first. Where schemas refer to each other, the whole document is
+/// reachable from each.
+const MAX_SCHEMAS: usize = 32;
 
 /// The results of the searches so far, by their schemas and whether a request has them.
 #[derive(Debug, Default)]
@@ -50,7 +50,7 @@ fn search(api: &Api, shapes: &Shapes) -> bool {
     let sent = shapes.request().is_some();
     let mut seen = HashSet::new();
     let mut is_new = |schema: &Schema| {
-        has_parts(schema, sent) && seen.len() < MOST && seen.insert(schema.position.clone())
+        has_parts(schema, sent) && seen.len() < MAX_SCHEMAS && seen.insert(schema.position.clone())
     };
     let mut open: VecDeque<_> = shapes.all().filter(|side| is_new(side)).cloned().collect();
     while let Some(schema) = open.pop_front() {
@@ -75,14 +75,14 @@ fn is_secret(name: &str, schema: &Schema) -> bool {
 
 fn has_parts(schema: &Schema, sent: bool) -> bool {
     match &schema.shape {
-        // In answers, "an id or the object" is the id: the provider asks for no expansion.
+        // In responses, "an id or the object" is the id: the provider asks for no expansion.
         Shape::Union(choice) => sent || choice.wholes.iter().all(|whole| whole.name != "text"),
         Shape::Array(_) | Shape::Object(_) => true,
         _ => false,
     }
 }
 
-/// The schemas of properties with their names, and those of elements and forms without.
+/// The child schemas: properties with their names, and elements and variants with an empty name.
 fn parts(schema: &Schema) -> Vec<(&str, &Position)> {
     let (element, choice) = match &schema.shape {
         Shape::Array(element) => (element.as_ref(), None),

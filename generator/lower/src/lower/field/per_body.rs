@@ -1,4 +1,4 @@
-//! One value for each request and response body of a resource.
+//! [`PerBody`] holds one value, usually a schema, for each request and response body of a resource.
 
 use crate::openapi::Schema;
 use std::rc::Rc;
@@ -68,7 +68,8 @@ impl<T> PerBody<T> {
         }
     }
 
-    /// The same nested part of each. Only root attributes can keep a value from the create response.
+    /// Maps each body to a nested part. `created` is dropped: only top-level attributes can keep a value from the
+    /// create response.
     pub fn map(&self, part: impl Fn(&T) -> Option<T>) -> Self {
         Self {
             create: self.create.as_ref().and_then(&part),

@@ -1,4 +1,5 @@
-//! Property paths that may lead through each element of an array or value of a map: `roles.*.id`.
+//! Follows a property path through schemas. The step `*` selects each element of an array or value of a map:
+//! `roles.*.id` is a list of ids.
 
 use super::Occurrence;
 use crate::infer;
@@ -8,13 +9,13 @@ use tfsdk_conventions::placeholder;
 /// The step for each element of an array.
 pub const EACH: &str = "*";
 
-/// What `path` selects in the object `body`.
+/// The value at `path` in the object `body`.
 pub fn in_body(api: &Api, body: &Schema, path: &[String]) -> Option<Occurrence> {
     let (first, rest) = path.split_first()?;
     follow(api, &body.property(first)?.into(), rest)
 }
 
-/// What `steps` select in `whole`. It is required if everything on the way is.
+/// The value at `steps` in `whole`. It is required if every step is.
 pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurrence> {
     let Some((step, rest)) = steps.split_first() else {
         return Some(whole.clone());

@@ -1,23 +1,23 @@
-//! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
-//! makes the provider is asked.
+//! Recognises secrets by name, description and schema. A *certain* secret is marked sensitive; for a *likely* one, the
+//! generator asks the provider's author to decide.
 
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
 use tfsdk_conventions::secret;
 
-/// Whether the name says that values are secrets. A `token` with listed values, or a limit named
-/// `max_token`, is none.
+/// Whether the name marks a secret. A `token` with enum values, or a limit named `max_token`, is not one.
 pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
     schema.values.is_empty() && may_be_text(kind) && secret::is_certain(name)
 }
 
-/// Whether name or description suggest it.
+/// Whether the name or the description suggests a secret.
 pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
     schema.values.is_empty() && is_suggested(name, &schema.description, kind)
 }
 
-/// The same for a finished attribute, under either of its names, unless it is hidden anyway or the mapping decides.
+/// Whether a finished attribute looks like a secret, by its Terraform or API name, but is neither hidden nor decided by
+/// the mapping.
 pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
     let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
     let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
@@ -74,7 +74,7 @@ pub fn may_hold_secret(kind: &Kind) -> bool {
 
 fn may_be_text(kind: &Kind) -> bool {
     match kind {
-        // The password may be one of several forms, or the `value` of an object that says more of it.
+        // The password may be a variant, or the `value` of an object with details.
         Kind::Object(members) => members
             .iter()
             .any(|(name, one)| (one.whole || name == "value") && one.kind.is_text()),
@@ -82,8 +82,8 @@ fn may_be_text(kind: &Kind) -> bool {
     }
 }
 
-/// Whether a value that answers never have is hidden: texts that may be anything, and what has the name of
-/// a secret. Sizes, choices and lists of what there is are left out of answers for other reasons.
+/// Whether a `writeOnly` value is sensitive: free text, or anything named like a secret. Numbers, enums and lists are
+/// write-only for other reasons.
 pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
     if !schema.values.is_empty() {
         return false;
@@ -95,10 +95,10 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
     }
 }
 
-/// Whether answers show a mask where the value was, as the document's own words have it.
-pub fn is_masked(answer: &Schema) -> bool {
-    let shown = [&answer.example, &answer.default].into_iter().flatten();
-    shown.filter_map(Tree::as_str).any(is_mask) || answer.values.iter().any(is_mask_value)
+/// Whether the response's example, default or enum shows a mask in place of the value.
+pub fn is_masked(response: &Schema) -> bool {
+    let shown = [&response.example, &response.default].into_iter().flatten();
+    shown.filter_map(Tree::as_str).any(is_mask) || response.values.iter().any(is_mask_value)
 }
 
 fn is_mask_value(value: &Tree) -> bool {

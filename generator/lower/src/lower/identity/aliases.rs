@@ -1,4 +1,5 @@
-//! The path parameters of a resource's other operations, which may have other names than those of its item.
+//! Binds the path parameters of a resource's other operations. They may have other names than in the path that
+//! addresses the object (the item path), so they are matched by position.
 
 use super::path_parameters::scalar;
 use crate::infer;
@@ -25,7 +26,7 @@ pub fn bind(
     }
 }
 
-/// The same for one call, which may use a name of the read path for what stands there under another one:
+/// The bindings for one operation, which may use a parameter name of the read's path for another parameter:
 /// `/barns/{id}/cows` beside `/barns/{barn_id}/cows/{id}`.
 pub fn of_call(
     api: &Api,

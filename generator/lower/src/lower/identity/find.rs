@@ -1,4 +1,5 @@
-//! Finds a new or existing object in a list, by configured attributes.
+//! Builds a resource's `find` request, which looks up an object in a list by configured attributes. The provider uses
+//! it when the create response lacks the id, or the object may already exist.
 
 use super::list_match;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -15,13 +16,14 @@ use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// What finding an object needs.
+/// The inputs for building the `find` request.
 #[derive(Clone, Copy, Debug)]
-pub struct Finding<'a> {
+pub struct Finder<'a> {
     pub api: &'a Api,
     pub servers: &'a Servers<'a>,
     pub own: Option<&'a ResourceMapping>,
     pub list: Option<&'a openapi::Operation>,
+    /// The operation whose path addresses the object.
     pub named: &'a openapi::Operation,
     /// The argument that may hold the object, where the request has it beside its parts.
     pub holder: Option<&'a str>,
@@ -29,10 +31,9 @@ pub struct Finding<'a> {
     pub attributes: &'a AttributeMap,
 }
 
-impl Finding<'_> {
-    /// The list in which an object is found by what is configured: the mapping's, or the one of the
-    /// collection, if something that everybody has to configure tells objects apart. `need` says why the
-    /// latter is looked for.
+impl Finder<'_> {
+    /// The mapping's `find`, or else the collection's list, if a required argument is unique. The latter is used only
+    /// with a `need`, which explains why.
     pub fn decide(
         &self,
         need: Option<&str>,
@@ -41,7 +42,7 @@ impl Finding<'_> {
     ) -> Option<Operation> {
         let own = self.own.and_then(|own| own.identity.find.as_ref());
         if let Some(own) = own {
-            return self.said(own, sink);
+            return self.lower_mapped(own, sink);
         }
         let (list, need) = self.list.zip(need)?;
         let own_list = self.own.and_then(|own| own.list.as_ref());
@@ -60,7 +61,7 @@ impl Finding<'_> {
         Some(call)
     }
 
-    /// The property of a list's `element` and the required attribute that tell objects apart.
+    /// The property of a list's `element`, and the required attribute, that identify an object.
     fn key(&self, element: &Position) -> Option<(String, String)> {
         let element = infer::flat(self.api, element);
         let nested = id::UNIQUE
@@ -76,7 +77,7 @@ impl Finding<'_> {
         })
     }
 
-    /// The `find` by the collection's list, if something tells its elements apart.
+    /// A `find` entry to suggest, if the collection's list has an identifying property.
     pub fn entry(&self) -> Option<Value> {
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let list = self.list.filter(|list| self.call(list, None).is_some())?;
@@ -90,7 +91,8 @@ impl Finding<'_> {
         ))
     }
 
-    fn said(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
+    /// Lowers and validates the mapping's `find`.
+    fn lower_mapped(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
         let list = listed(self.api, own, self.list, sink)?;
         let Some((pointer, element)) = list_response::elements(self.api, list, Some(own)) else {
             let message = format!("`{}` does not return a list of objects", list.call());
@@ -124,7 +126,7 @@ impl Finding<'_> {
             return None;
         }
         let element = infer::flat(self.api, &element);
-        let same = list_match::said(
+        let same = list_match::mapped_pairs(
             (own, self.api.assumed(&own.position).is_some()),
             &element,
             self.attributes,
@@ -147,7 +149,7 @@ impl Finding<'_> {
         Some(call)
     }
 
-    /// The call, if an attribute stands for each parameter of its path.
+    /// The list request, if an attribute fills each of its path parameters.
     fn call(&self, list: &openapi::Operation, own: Option<&OperationMapping>) -> Option<Operation> {
         let mut bound = self.bound.clone();
         for (parameter, place) in stated_path::counterparts(self.api, &list.path, &self.named.path)
@@ -165,7 +167,7 @@ impl Finding<'_> {
     }
 }
 
-/// The list that the mapping names, or the one of the collection.
+/// The list operation that the mapping names, or else the collection's.
 pub fn listed<'a>(
     api: &'a Api,
     own: &OperationMapping,

@@ -1,4 +1,5 @@
-//! The rule that picks the id: the attribute that fills the last path parameter.
+//! Picks the id: the attribute that fills the last path parameter, as `id` does in `/pets/{petId}`. The candidate names
+//! come from `infer::id_names`.
 
 use super::id_evidence;
 use super::path_parameters::{self, Paths};
@@ -26,7 +27,7 @@ pub fn pick(
     if preferred.is_some() {
         return preferred;
     }
-    let is_mapped = is_strict && id_evidence::told(paths).is_some();
+    let is_mapped = is_strict && id_evidence::mapped_location(paths).is_some();
     if !is_mapped && is_by_name(paths, parameter, attributes) {
         return Some("name".to_owned());
     }
@@ -54,8 +55,8 @@ pub fn runners_up(
     (parameter, chosen): (&str, &str),
     attributes: &AttributeMap,
 ) -> Option<Reason> {
-    let is_made = attributes.get(chosen)?.is(Fact::PathParameter);
-    if !is_made && naming::fold(parameter).ends_with(&naming::fold(chosen)) {
+    let is_only_in_path = attributes.get(chosen)?.is(Fact::PathParameter);
+    if !is_only_in_path && naming::fold(parameter).ends_with(&naming::fold(chosen)) {
         return None;
     }
     let mut names = vec![chosen.to_owned()];
@@ -92,7 +93,7 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
         path_parameters::scalar(attributes, name)
             && attributes[*name].presence == Presence::Computed
     };
-    match id_evidence::told(paths) {
+    match id_evidence::mapped_location(paths) {
         Some(Told::Answer(pointer)) => attributes
             .iter()
             .filter(|(_, one)| pointer.strip_prefix('/') == Some(&one.wire))

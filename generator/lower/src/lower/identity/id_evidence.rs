@@ -1,5 +1,5 @@
-//! What the document shows about a candidate for the id: whether it fits the parameter, who assigns it, and
-//! whether an update can change it.
+//! Tests a candidate for the id against the document: whether it fits the path parameter, who assigns it, and whether
+//! an update can change it.
 
 use super::missing_id;
 use super::path_parameters::Paths;
@@ -38,7 +38,7 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
         && !is_namesake
         && !is_id_name(name)
         && !has_format(paths, attribute, "uuid");
-    if told(paths).is_some() {
+    if mapped_location(paths).is_some() {
         return attribute.presence != Presence::Required && !is_free_text;
     }
     // An undescribed response may have the id. If not, the provider tries the name.
@@ -57,8 +57,8 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
     !(is_free_text && (is_uuid || is_integer || is_linked))
 }
 
-/// Where the mapping says that the response has the id.
-pub fn told<'a>(paths: &Paths<'a>) -> Option<&'a Told> {
+/// The location of the id in the create response, if the mapping's `id` specifies one.
+pub fn mapped_location<'a>(paths: &Paths<'a>) -> Option<&'a Told> {
     match &paths.subject.own?.identity.id.as_ref()?.value {
         Id::Told(told) => Some(told),
         Id::Attributes(_) => None,

@@ -1,6 +1,6 @@
-//! Where the id of a new object comes from: the configuration, the create response or a list.
+//! Decides where the id of a new object comes from: the configuration, the create response or a list.
 
-use super::find::Finding;
+use super::find::Finder;
 use super::{Identity, missing_id};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -15,6 +15,7 @@ use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Reso
 use crate::openapi::{self, Api, Schema, Shape};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
+/// Sets the id's location in the create response, or a `find` request. Warns if the id has no source.
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -25,7 +26,7 @@ pub fn decide(
 ) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     let (api, create, item) = (context.api, crud.create, crud.reading.named);
-    missing_id::said(api, create, own, sink);
+    missing_id::check_mapped(api, create, own, sink);
     let id = server_assigned(identity, &resource.attributes);
     resource.operations.create.told = in_response(api, own, create, id.is_some());
     let entry = own
@@ -37,7 +38,7 @@ pub fn decide(
         && !is_stated
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
     let is_part = id.is_some() && returns_part(api, shapes);
-    let finding = Finding {
+    let finder = Finder {
         api,
         servers: context.servers,
         own,
@@ -55,18 +56,18 @@ pub fn decide(
         _ if is_part => Some("the create returns a part of the object, with an id of its own"),
         _ => None,
     };
-    resource.find = finding.decide(need, &mut resource.reasons, sink);
+    resource.find = finder.decide(need, &mut resource.reasons, sink);
     if resource.find.is_some() {
         return;
     }
     let on_conflict = own.and_then(|own| own.identity.on_conflict.as_ref());
-    let find = on_conflict.and_then(|_| finding.entry());
+    let find = on_conflict.and_then(|_| finder.entry());
     // The server assigns an optional `id`, and a response that the document omits has it.
     let is_assigned = context.mapping.follows(Rule::ConventionalOperations)
         && id.is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
         && create.success().is_none()
         && !infer::wording::has_status(create, "204");
-    if is_unknown && !is_assigned && !missing_id::may_be_told(api, create, own) {
+    if is_unknown && !is_assigned && !missing_id::may_be_discovered(api, create, own) {
         let id = identity
             .id()
             .and_then(|name| resource.attributes.get_mut(name));
@@ -94,7 +95,7 @@ fn returns_existing(create: &openapi::Operation) -> bool {
     has("200") && has("201") || PHRASES.iter().any(|phrase| text.contains(phrase))
 }
 
-/// Whether the create's response is rather one of the objects in its request than the object that reads return.
+/// Whether the create's response resembles an object nested in its request more than the object that reads return.
 fn returns_part(api: &Api, shapes: &Shapes) -> bool {
     let (Some(request), Some(response), Some(read)) =
         (&shapes.create, &shapes.created, &shapes.read)
@@ -135,27 +136,28 @@ fn is_returned(api: &Api, create: &openapi::Operation, shapes: &Shapes, wire: &s
             .any(|one| has(&infer::flat(api, &one.schema)))
 }
 
-/// Where the answer to a create tells the id: what the mapping says, or an answer that is a single
-/// value and nothing else.
+/// The location of the id in the create response: from the mapping, or the whole body if that is a scalar.
 fn in_response(
     api: &Api,
     own: Option<&ResourceMapping>,
     create: &openapi::Operation,
     is_open: bool,
 ) -> Option<Told> {
-    if let Some(said) = own.and_then(|own| own.identity.id.as_ref()) {
-        return match &said.value {
+    if let Some(stated) = own.and_then(|own| own.identity.id.as_ref()) {
+        return match &stated.value {
             Id::Told(told) => Some(told.clone()),
             Id::Attributes(_) => None,
         };
     }
-    let answer = api.schema(create.success()?);
-    let single = matches!(answer.shape, Shape::String | Shape::Integer | Shape::Number);
+    let response = api.schema(create.success()?);
+    let single = matches!(
+        response.shape,
+        Shape::String | Shape::Integer | Shape::Number
+    );
     (single && is_open).then(|| Told::Answer(String::new()))
 }
 
-/// An update by the call that creates, after which the object may have another id, tells it as the
-/// create does.
+/// If the update is the create operation and may change the id, it reads the new id from the same location.
 pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
     let (create, read) = (&operations.create, &operations.read);
     let moves = read.iter().flat_map(|read| read.path_parameters.values());
@@ -171,7 +173,7 @@ pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
 
 /// Reports `on_conflict` of a resource whose existing objects cannot be looked up.
 fn refuse_on_conflict(subject: Subject<'_>, find: Option<Value>, sink: &mut Sink) {
-    if let Some(said) = subject
+    if let Some(stated) = subject
         .own
         .and_then(|own| own.identity.on_conflict.as_ref())
     {
@@ -186,7 +188,7 @@ fn refuse_on_conflict(subject: Subject<'_>, find: Option<Value>, sink: &mut Sink
         let message = "an existing object cannot be looked up, because the API assigns its id";
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
-                .at(&said.position, "")
+                .at(&stated.position, "")
                 .help(help),
         );
     }

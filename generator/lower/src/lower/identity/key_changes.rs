@@ -1,14 +1,15 @@
-//! Whether a request that has a key of the object in its body sets that key, or finds the object by it.
+//! Decides whether a follow-up request (the mapping's `then`) that has a key of the object in its body changes that
+//! key, or only finds the object by it.
 
 use super::Identity;
 use crate::model::{AttributeMap, Operation, Presence, Then};
 
 /// The attributes by which the object is found again.
 pub struct Keys {
-    /// Its own key, unless it is one of its kind.
+    /// The object's own key; `None` for a singleton.
     own: Option<String>,
     parents: Vec<String>,
-    /// What picks it from a list, beside those.
+    /// Other attributes that select the object from a list.
     compared: Vec<String>,
 }
 
@@ -40,7 +41,7 @@ impl Keys {
             .filter_map(|one| Some(one.attribute()?.as_str()));
         let (outside, body) = (Vec::from_iter(in_path.chain(in_parameters)), then.carried());
         let is_parent = |name: &str| self.parents.iter().any(|own| own == name);
-        // No user can have changed it, so it is the object's address.
+        // A computed value cannot have been changed by the user, so it addresses the object.
         let is_assigned = |other: &&str| {
             let found = attributes.find(other).filter(|_| !is_parent(other));
             found.is_some_and(|one| one.presence == Presence::Computed)
@@ -51,7 +52,7 @@ impl Keys {
             .is_some_and(|own| outside.contains(&own));
         let has_assigned = outside.iter().chain(&body).any(is_assigned);
         if is_parent(name) {
-            // A move has nothing else to set.
+            // A request that moves the object to another parent sets nothing else.
             let mut values = body.iter().filter(|one| !is_assigned(one));
             !((has_own_key || has_assigned) && values.all(|one| is_parent(one)))
         } else {

@@ -1,4 +1,4 @@
-//! Which element of a list is the object, where no operation reads it alone.
+//! Decides how to recognise the object among the elements of a list, where no operation reads it alone.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, id_names};
@@ -12,8 +12,8 @@ use crate::openapi::{Operation, Schema};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// What tells which element is the object: property → attribute. The mapping's word comes first, then
-/// the property that the path's last parameter is found by.
+/// The element properties to compare, each with its attribute: the mapping's `where`, or else the property for the last
+/// path parameter.
 pub fn among(
     reading: &Reading,
     element: &Schema,
@@ -22,7 +22,7 @@ pub fn among(
     (own, is_assumed, sink): (Option<&OperationMapping>, bool, &mut Sink),
 ) -> Result<BTreeMap<String, String>, String> {
     if let Some(own) = own.filter(|own| !own.same.is_empty()) {
-        return Ok(said((own, is_assumed), element, attributes, sink));
+        return Ok(mapped_pairs((own, is_assumed), element, attributes, sink));
     }
     let parameters = infer::parameters(&reading.named.path);
     let last = parameters.last().map(String::as_str).unwrap_or_default();
@@ -52,8 +52,8 @@ pub fn among(
     }
 }
 
-/// Where no path names the object, what finds it in the list is all that identifies it: written with
-/// another value, it would be a second object beside the first.
+/// If no path addresses the object, makes the compared attributes force replacement: writing another value would create
+/// a second object.
 pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mut AttributeMap) {
     let parameters = |call: &Operation| infer::parameters(&call.path).len();
     if parameters(reading.named) > parameters(reading.call) {
@@ -71,8 +71,8 @@ pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mu
     }
 }
 
-/// The properties of an element of which any may have the value of a parameter that takes an "ID or name".
-/// Empty unless the element has each of them: what is not found counts as gone.
+/// The properties of an element that may hold the value of a parameter that takes an "ID or name". Empty unless the
+/// element has all of them, because an object that is not found counts as deleted.
 pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) -> Vec<String> {
     let declared = operation
         .parameters
@@ -117,8 +117,8 @@ pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) ->
         .collect()
 }
 
-/// What the mapping says that tells an element.
-pub fn said(
+/// Validates the mapping's `where`, and returns its pairs of property and attribute.
+pub fn mapped_pairs(
     (own, is_assumed): (&OperationMapping, bool),
     element: &Schema,
     attributes: &AttributeMap,
@@ -150,7 +150,7 @@ pub fn said(
     same
 }
 
-/// Why the list is read.
+/// The reason to record if the object is read from a list.
 pub fn reason(reading: &Reading) -> Option<Reason> {
     reading.listed.as_ref()?;
     Some(infer::reason(

@@ -1,4 +1,5 @@
-//! Ids that the mapping names, and ids inside `metadata`.
+//! Rebinds the last path parameters after inference: to the attributes under the mapping's `id`, or to an id inside
+//! `metadata`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names};
@@ -8,8 +9,8 @@ use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence};
 use std::collections::BTreeMap;
 
-/// Lets the last parameters of the path stand for the attributes that the mapping names. `before`
-/// are the attributes as they were when nothing stood for anything.
+/// Binds the last path parameters to the attributes that the mapping's `id` names. `before` are the attributes as they
+/// were before any binding.
 pub fn rebind(
     own: Option<&ResourceMapping>,
     parameters: &[String],
@@ -18,11 +19,11 @@ pub fn rebind(
     bound: &mut BTreeMap<String, String>,
     sink: &mut Sink,
 ) {
-    let said = own.and_then(|own| own.identity.id.as_ref());
-    let (Some(said), Some(before)) = (said, before) else {
+    let stated = own.and_then(|own| own.identity.id.as_ref());
+    let (Some(stated), Some(before)) = (stated, before) else {
         return;
     };
-    let Id::Attributes(names) = &said.value else {
+    let Id::Attributes(names) = &stated.value else {
         return;
     };
     if names.len() > parameters.len() {
@@ -33,7 +34,7 @@ pub fn rebind(
         );
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
-                .at(&said.position, "")
+                .at(&stated.position, "")
                 .help("list one attribute for each parameter, in path order"),
         );
         return;
@@ -46,7 +47,13 @@ pub fn rebind(
                 continue;
             }
             let known = address::id_addresses(&before, "");
-            unmatched(sink, &said.position, lacks("attribute", name), name, known);
+            unmatched(
+                sink,
+                &stated.position,
+                lacks("attribute", name),
+                name,
+                known,
+            );
             continue;
         }
         let old = bound.insert(parameter.clone(), name.clone());
@@ -72,8 +79,8 @@ pub fn rebind(
     }
 }
 
-/// An id that was found one level deep: nothing at the root stands for the last parameter.
-pub fn nested(
+/// Binds `parameter` to an attribute in `metadata`, if no top-level property matched it.
+pub fn bind_in_metadata(
     parameter: &str,
     noun: &str,
     attributes: &mut AttributeMap,
@@ -107,7 +114,7 @@ pub fn nested(
     }
 }
 
-/// What stands in the path cannot be changed by a request to that path.
+/// Marks an attribute as a key: it keeps its value in plans, and a change forces replacement.
 pub fn identify(attribute: &mut Attribute) {
     match attribute.presence {
         Presence::Required => attribute.replaces = true,

@@ -1,4 +1,5 @@
-//! Ids that nothing tells: an object would be made that no later call could name.
+//! Handles a create whose new id has no known source. The provider would create an object that no later request could
+//! address.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -12,20 +13,19 @@ use crate::source::Position;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Tells that neither the answer to `create`, nor a header of it, nor the configuration has what
-/// stands for the last parameter of `named`'s path.
+/// Warns that the last path parameter of `named` is in neither the configuration nor the response of `create`.
 pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), sink: &mut Sink) {
     let (resource, own) = (&subject.proposal.name, subject.own);
     let parameters = infer::parameters(&named.path);
     let Some(parameter) = parameters.last() else {
         return;
     };
-    // An entry that is wrong may be the one which says where it is.
+    // An invalid mapping entry may be the one that locates the id.
     if sink.has_errors() {
         return;
     }
 
-    let said = own.and_then(|own| own.identity.id.as_ref());
+    let stated = own.and_then(|own| own.identity.id.as_ref());
     let label = match create.unsupported().filter(|media| !media.is_empty()) {
         Some(media) => {
             format!("it returns `{media}`, which is not JSON, so `{{{parameter}}}` cannot be read")
@@ -42,8 +42,8 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         ),
     )
     .at(&create.position, label);
-    if let Some(said) = said {
-        diagnostic = diagnostic.at(&said.position, "not found here either");
+    if let Some(stated) = stated {
+        diagnostic = diagnostic.at(&stated.position, "not found here either");
     }
     let others = "set `id` to an attribute, a header or a property path of the response, or name a list \
         that returns the object under `find`";
@@ -78,12 +78,12 @@ fn new_id(subject: Subject<'_>, create: &Operation) -> Option<String> {
     Some(only.name.clone())
 }
 
-/// Whether a run may learn the id in a way that no schema shows.
-pub fn may_be_told(api: &Api, create: &Operation, own: Option<&ResourceMapping>) -> bool {
-    own.is_some_and(looks_it_up) || has_location(create) || may_tell(api, create.success())
+/// Whether the provider may learn the id at run time in a way that no schema shows.
+pub fn may_be_discovered(api: &Api, create: &Operation, own: Option<&ResourceMapping>) -> bool {
+    own.is_some_and(looks_it_up) || has_location(create) || is_open_response(api, create.success())
 }
 
-/// Requires an id that a create may take and that nothing else tells. Whether it is such a one.
+/// Makes an optional id that the create accepts required. Returns whether it did.
 pub fn require(id: &mut Attribute) -> bool {
     let is_taken = id.presence == Presence::OptionalComputed
         && matches!(id.sent, Sent::Always | Sent::OnCreate);
@@ -97,49 +97,49 @@ pub fn require(id: &mut Attribute) -> bool {
     is_taken
 }
 
-/// Tells of a place of the id that the answer to the create does not have.
-pub fn said(api: &Api, create: &Operation, own: Option<&ResourceMapping>, sink: &mut Sink) {
-    let Some(said) = own.and_then(|own| own.identity.id.as_ref()) else {
+/// Reports a mapping `id` that names a header or property which the create response lacks.
+pub fn check_mapped(api: &Api, create: &Operation, own: Option<&ResourceMapping>, sink: &mut Sink) {
+    let Some(stated) = own.and_then(|own| own.identity.id.as_ref()) else {
         return;
     };
-    match &said.value {
+    match &stated.value {
         Id::Told(Told::Header(name)) => {
-            response_property::header(create, name, &said.position, sink)
+            response_property::header(create, name, &stated.position, sink)
         }
         Id::Told(Told::Answer(_))
             if own
                 .and_then(|own| own.create.as_ref())
                 .is_some_and(|one| one.undocumented) => {}
         Id::Told(Told::Answer(pointer)) => {
-            let answer = (create, create.success());
-            let told = (pointer.as_str(), &said.position);
-            response_property::report(api, answer, told, Wanted::Single, sink);
+            let response = (create, create.success());
+            let location = (pointer.as_str(), &stated.position);
+            response_property::report(api, response, location, Wanted::Single, sink);
         }
         Id::Attributes(_) => {}
     }
 }
 
-/// Whether the mapping says how the object is found or what has to be awaited for that.
+/// Whether the mapping has a `find` or a wait, either of which may yield the id.
 fn looks_it_up(own: &ResourceMapping) -> bool {
     own.identity.find.is_some() || own.waiting.waits.is_some()
 }
 
-/// Runs read the header unasked, so a document that names it tells the id.
+/// Whether the create documents a `Location` header, which the runtime reads the id from by default.
 pub fn has_location(create: &Operation) -> bool {
-    let made = create
+    let successes = create
         .responses
         .iter()
         .filter(|response| response.status.starts_with('2'));
-    let mut headers = made.flat_map(|response| &response.headers);
+    let mut headers = successes.flat_map(|response| &response.headers);
     headers.any(|name| name.eq_ignore_ascii_case("location"))
 }
 
-/// Whether an answer may have what the document does not name.
-fn may_tell(api: &Api, answer: Option<&Position>) -> bool {
-    let Some(answer) = answer else {
+/// Whether a response may have properties that the document does not name.
+fn is_open_response(api: &Api, response: Option<&Position>) -> bool {
+    let Some(response) = response else {
         return false;
     };
-    let schema = infer::flat(api, answer);
+    let schema = infer::flat(api, response);
     let schema = match &schema.shape {
         Shape::Array(Some(element)) => infer::flat(api, element),
         _ => schema,

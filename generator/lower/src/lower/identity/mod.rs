@@ -1,7 +1,9 @@
-//! The identity pass: which attributes address an object.
+//! The identity pass: decides which attributes address an object, going by the properties as the document declares
+//! them.
 //!
-//! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source`
-//! decides where its value comes from after a create.
+//! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source` decides where
+//! its value comes from after a create. A key in the query or the body counts as a further path parameter (see
+//! `operation::keys`), so the pass is the same for every API style.
 
 pub mod aliases;
 mod find;
@@ -79,7 +81,7 @@ impl Identity {
         let candidates = picked
             .and_then(|id| id_attribute::runners_up(&paths, (id, bound.get(id)?), attributes));
         if let Some(id) = parameters.last().filter(|_| !is_mapped) {
-            mapped_id::nested(id, &proposal.noun, attributes, &mut bound);
+            mapped_id::bind_in_metadata(id, &proposal.noun, attributes, &mut bound);
         }
         mapped_id::rebind(own, &parameters, unbound, attributes, &mut bound, sink);
         let mut identity = Self {

@@ -1,4 +1,5 @@
-//! A parent that only the create's path has, and that responses expand: an import finds it there.
+//! Reads back a parent that only the create's path has from the expanded parent object in responses, so that an import
+//! finds it.
 
 use super::path_parameters::Paths;
 use crate::infer::{self, json_pointer};

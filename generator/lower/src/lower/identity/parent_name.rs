@@ -1,4 +1,5 @@
-//! The attribute for a parent that either of two keys identifies: `{organization_id_or_slug}` is `organization`.
+//! Shortens the attribute name of a parent that either of two keys identifies: `{organization_id_or_slug}` becomes
+//! `organization`.
 
 use crate::lower::context::Subject;
 use crate::mapping::version::Rule;

@@ -1,11 +1,11 @@
-//! Examples for string attributes that fill a path parameter with a stricter schema, such as an integer.
+//! Chooses examples for string attributes that fill a path parameter with a stricter schema, such as an integer.
 
 use crate::lower::operation::parameter;
 use crate::lower::schema::{formats, suggested};
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Validator};
 use crate::openapi::{Api, Location, Operation};
 
-/// What examples show for a string that has no example.
+/// The default example of a string.
 const PLAIN: &str = "example";
 const UUID: &str = "6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d";
 const USUAL: [&str; 6] = [
@@ -18,7 +18,7 @@ const USUAL: [&str; 6] = [
 ];
 
 /// Gives `attribute` an example that the parameter `name` accepts, unless it would show one anyway.
-pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attribute) {
+pub fn fit_example(api: &Api, operation: &Operation, name: &str, attribute: &mut Attribute) {
     let mut parameters = operation.parameters.iter();
     let Some(declared) = parameters.find(|one| one.name == name && one.location == Location::Path)
     else {

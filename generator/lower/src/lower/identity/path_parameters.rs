@@ -1,4 +1,5 @@
-//! How the parameters of a resource's path become attributes, or are filled from those it has.
+//! Binds each parameter of a resource's path to an existing attribute, or adds an attribute for it. The *item* path is
+//! the one that addresses a single object: `/teams/{team}/pets/{id}`.
 
 use super::{
     Identity, aliases, id_attribute, id_evidence, parent_in_response, parent_name, path_example,
@@ -56,9 +57,9 @@ impl Paths<'_> {
     pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
         let (api, proposal) = (self.subject.context.api, self.subject.proposal);
         let parameters = infer::parameters(&self.item.path);
-        let foreign = self.foreign();
+        let create_only_parents = self.create_only_parents();
         let mut of_create = infer::parameters(&self.create.path);
-        of_create.retain(|parameter| !foreign.contains(parameter));
+        of_create.retain(|parameter| !create_only_parents.contains(parameter));
         let mixed = match stated_path::are_mixed(api, &self.item.path, &self.create.path) {
             true => stated_path::counterparts(api, &self.item.path, &self.create.path),
             false => Vec::new(),
@@ -101,13 +102,13 @@ impl Paths<'_> {
             if !name.contains('.') {
                 attributes
                     .entry(name.clone())
-                    .or_insert_with(|| made(self.create, parameter, false));
+                    .or_insert_with(|| new_attribute(self.create, parameter, false));
             }
             address::find_mut(attributes, &name)
                 .into_iter()
                 .for_each(require);
         }
-        for parameter in foreign
+        for parameter in create_only_parents
             .into_iter()
             .filter(|one| !of_create.contains_key(one))
         {
@@ -121,7 +122,7 @@ impl Paths<'_> {
                 &proposal.noun,
             ) {
                 if let Some(attribute) = attributes.get_mut(&name) {
-                    path_example::suit(api, self.create, &parameter, attribute);
+                    path_example::fit_example(api, self.create, &parameter, attribute);
                     parent_in_response::read_back(self, &parameter, attribute);
                 }
                 let key = match is_namesake {
@@ -131,7 +132,7 @@ impl Paths<'_> {
                 bound.insert(key, name);
             }
         }
-        for other in self.beside_item() {
+        for other in self.other_operations() {
             aliases::bind(api, (other, self.item), attributes, &mut bound);
         }
         Identity {
@@ -161,7 +162,7 @@ impl Paths<'_> {
     }
 
     /// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
-    fn foreign(&self) -> Vec<String> {
+    fn create_only_parents(&self) -> Vec<String> {
         let (create, read) = (self.create, self.item);
         let api = self.subject.context.api;
         if stated_path::are_mixed(api, &create.path, &read.path) {
@@ -188,7 +189,7 @@ impl Paths<'_> {
         own.filter(|parameter| !known.contains(parameter)).collect()
     }
 
-    fn beside_item(&self) -> impl Iterator<Item = &Operation> {
+    fn other_operations(&self) -> impl Iterator<Item = &Operation> {
         [self.create]
             .into_iter()
             .chain(self.others.iter().flatten().copied())
@@ -238,11 +239,11 @@ impl Paths<'_> {
                 .map_or(&*name, |own| renaming::original(own, attributes, &name))
                 .to_owned();
             if attributes.find(&name).is_none() && !name.contains('.') {
-                attributes.insert(name.clone(), made(item, parameter, by_server));
+                attributes.insert(name.clone(), new_attribute(item, parameter, by_server));
             }
             return (name, None);
         }
-        let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
+        let all: Vec<_> = [item].into_iter().chain(self.other_operations()).collect();
         let marked = || Some((self.marked.clone().filter(|_| by_server)?, "x-terraform-id"));
         let (matched, extension) = extensions::binding(api, &all, position, attributes, sink)
             .or_else(marked)
@@ -278,7 +279,7 @@ impl Paths<'_> {
             if attributes.contains_key(&name) {
                 name.push_str("_in_path");
             }
-            attributes.insert(name.clone(), made(item, parameter, by_server));
+            attributes.insert(name.clone(), new_attribute(item, parameter, by_server));
             name
         });
         (name, extension)
@@ -319,7 +320,7 @@ impl Paths<'_> {
             attribute.sent = Sent::Never;
         }
         for operation in [self.create, self.item] {
-            path_example::suit(self.subject.context.api, operation, parameter, attribute);
+            path_example::fit_example(self.subject.context.api, operation, parameter, attribute);
         }
         let rule = match slot.is_id {
             true => "identity.path_parameter",
@@ -352,7 +353,7 @@ fn parent_of_create(
         if attributes.contains_key(&name) {
             name.push_str("_in_path");
         }
-        attributes.insert(name.clone(), made(create, parameter, false));
+        attributes.insert(name.clone(), new_attribute(create, parameter, false));
     }
     let attribute = attributes.get_mut(&name)?;
     require(attribute);
@@ -376,7 +377,7 @@ pub fn leave_to_server(attribute: &mut Attribute) {
         .push(Fact::ServerAssignedId.because(because));
 }
 
-/// What stands in the path must be configured, and no request to that path can change it.
+/// Makes a path attribute required. A change forces replacement, because no request to that path can change it.
 fn require(attribute: &mut Attribute) {
     if attribute.presence == Presence::Computed {
         // No request's body has it; only the path does.
@@ -412,7 +413,7 @@ pub fn scalar(attributes: &AttributeMap, name: &str) -> bool {
         .is_some_and(|one| address::is_id_kind(&one.kind))
 }
 
-/// The parameter as an attribute is called: a parent's bare `id` says whose it is.
+/// The name for a parameter's attribute. A parent's bare `id` gets its collection's noun as a prefix.
 fn spelled(read: &Operation, position: usize, parameter: &str, last: bool) -> String {
     if last || !id::KEYS.contains(&naming::fold(parameter).as_str()) {
         return parameter.to_owned();
@@ -440,7 +441,7 @@ fn after_collection(read: &Operation, position: usize, parameter: &str) -> Strin
 }
 
 /// An attribute for a parameter that no body has.
-fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
+fn new_attribute(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
     let mut attribute = construct::path_parameter(read, parameter);
     if by_server {
         attribute.presence = Presence::Computed;

@@ -1,5 +1,5 @@
-//! Keys that the mapping sends elsewhere than in the item's path: the attributes in the read's query, headers and
-//! body, in its `where`, and under `id`.
+//! Adds to a resource's identity the keys that the mapping sends outside the object's path: the attributes in the
+//! read's query, headers and body, in its `where`, and under `id`.
 
 use super::{Identity, mapped_id};
 use crate::infer::{self, json_pointer};
@@ -14,7 +14,8 @@ use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, 
 use crate::source::property_path;
 use tfsdk_conventions::placeholder;
 
-/// The entry with an `id` that is a path resolved: to an attribute, or else to a place in the create's response.
+/// The mapping entry with each property path under `id` resolved: to an attribute, or else to a location in the create
+/// response.
 pub fn with_resolved_id(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -148,7 +149,8 @@ fn identify(attribute: &mut Attribute, is_own: bool) {
         .push(Fact::Key.because("the mapping addresses the object by it"));
 }
 
-/// In a response, a member that is named by anything but a known key is the only one: a renamed object is not gone.
+/// Replaces a placeholder in an `unwrap` path with `*` (the only member), unless it is a known key. Otherwise a renamed
+/// object would seem deleted.
 pub fn settle_envelopes(resource: &mut Resource) {
     let Resource {
         operations,

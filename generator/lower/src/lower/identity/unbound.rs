@@ -3,7 +3,7 @@
 use crate::infer;
 use crate::model::Operations;
 
-/// Why an operation cannot be called: nothing says what stands in its path.
+/// Fails if an operation has a path parameter that no attribute fills.
 pub fn unbound(operations: &Operations) -> Result<(), String> {
     let all = [
         Some(&operations.create),

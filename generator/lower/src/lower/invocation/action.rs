@@ -1,13 +1,14 @@
-//! Actions: the calls that the mapping lists, and those that only do something.
+//! Lowers Terraform actions: the operations under the mapping's `actions`, and with `actions: auto` the unused POSTs
+//! that create no object, such as `POST /servers/{id}/reboot`.
 
-use super::{Answer, configured};
+use super::{Response, keep_arguments};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, reason};
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
 use crate::lower::field::secrets;
 use crate::lower::invocation;
-use crate::lower::lifecycle::polling::Begun;
+use crate::lower::lifecycle::polling::Polling;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
 use crate::mapping::{ActionMapping, Extent, OperationMapping, Placed};
@@ -17,14 +18,13 @@ use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
 use std::collections::BTreeMap;
 
-/// Twenty minutes, as for everything else that is waited for.
-const LIMIT: u64 = 20 * 60;
+/// The default timeout in seconds, as for resources.
+const DEFAULT_TIMEOUT: u64 = 20 * 60;
 
-/// What is told of an answer where the mapping does not say.
-const TELLING: [&str; 6] = ["message", "detail", "status", "state", "result", "id"];
+/// The response properties that an action prints unless the mapping sets `tell`.
+const PRINTED_BY_DEFAULT: [&str; 6] = ["message", "detail", "status", "state", "result", "id"];
 
-/// Adds all actions. `used` is told which operations became one; `is_open` says of which one may
-/// still be made that nobody has listed.
+/// Adds all actions, and marks their operations in `used`. `is_open` says whether an unlisted operation may become one.
 pub fn add(
     context: Context<'_>,
     provider: &mut Provider,
@@ -92,10 +92,10 @@ fn lower(
         context,
         (name, index),
         (stated, own.map(|own| &own.about)),
-        Answer::Told,
+        Response::Printed,
         sink,
     )?;
-    configured(&mut invocation.attributes);
+    keep_arguments(&mut invocation.attributes);
     let rule = match own {
         Some(_) => ("action.mapping", "the mapping lists it under `actions`"),
         None => (
@@ -105,13 +105,13 @@ fn lower(
     };
     let mut reasons = vec![reason(rule.0, rule.1)];
     reasons.extend(invocation.dropped);
-    let begun = Begun {
+    let polling = Polling {
         api: context.api,
         calls: &[operation],
         attributes: &invocation.attributes,
     };
     for wait in own.iter().flat_map(|own| &own.waits) {
-        begun.report(wait, sink);
+        polling.report(wait, sink);
     }
     let waits: Vec<_> = own
         .into_iter()
@@ -126,15 +126,15 @@ fn lower(
         ));
     }
     let limit = own.and_then(|own| own.timeout);
-    let limit = limit.or((!waits.is_empty()).then_some(LIMIT));
+    let limit = limit.or((!waits.is_empty()).then_some(DEFAULT_TIMEOUT));
     let tells = match own.and_then(|own| own.tell.as_ref()) {
         Some(places) => {
             for place in places {
-                check(context.api, operation, place, sink);
+                check_printed(context.api, operation, place, sink);
             }
             places.iter().map(|place| place.value.clone()).collect()
         }
-        None => telling(context.api, (name, operation), stated),
+        None => default_printed(context.api, (name, operation), stated),
     };
     Ok(Action {
         description: description::first([&operation.summary, &operation.description]),
@@ -149,31 +149,35 @@ fn lower(
     })
 }
 
-/// What an answer says of its own accord.
-fn telling(
+/// The paths of the response properties to print by default.
+fn default_printed(
     api: &Api,
     (name, operation): (&str, &Operation),
     own: &OperationMapping,
 ) -> Vec<String> {
-    let Some(answer) = operation.success() else {
+    let Some(response) = operation.success() else {
         return Vec::new();
     };
-    let (pointer, answer) = envelope::answer(api, answer, &name.into(), Some(own));
-    let places = single(
+    let (pointer, response) = envelope::response(api, response, &name.into(), Some(own));
+    let places = scalar_paths(
         api,
-        &answer,
+        &response,
         &pointer.trim_start_matches('/').replace('/', "."),
     );
     let plain = places.iter().filter(|(_, secret)| !**secret);
     let last = |place: &str| place.rsplit('.').next().unwrap_or(place).to_owned();
-    let mut told: Vec<&String> = plain.map(|(place, _)| place).collect();
-    told.retain(|place| TELLING.contains(&last(place).as_str()));
-    told.sort_by_key(|place| TELLING.iter().position(|one| *one == last(place)));
-    told.into_iter().cloned().collect()
+    let mut printed: Vec<&String> = plain.map(|(place, _)| place).collect();
+    printed.retain(|place| PRINTED_BY_DEFAULT.contains(&last(place).as_str()));
+    printed.sort_by_key(|place| {
+        PRINTED_BY_DEFAULT
+            .iter()
+            .position(|one| *one == last(place))
+    });
+    printed.into_iter().cloned().collect()
 }
 
-/// The places of single values below `at`, and whether they are secret.
-fn single(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool> {
+/// The dotted paths of the scalar properties of `schema`, which is at `at`, and whether each may be a secret.
+fn scalar_paths(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool> {
     let schema = infer::flat(api, schema);
     let of = |property: &crate::openapi::Property| {
         let value = api.schema(&property.schema);
@@ -194,8 +198,8 @@ fn single(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool> {
     schema.properties().iter().filter_map(of).collect()
 }
 
-/// Whether the answer has what the mapping wants told, and may tell it.
-fn check(api: &Api, operation: &Operation, place: &Placed<String>, sink: &mut Sink) {
+/// Reports a path under `tell` that is not a scalar of the response, or may be a secret.
+fn check_printed(api: &Api, operation: &Operation, place: &Placed<String>, sink: &mut Sink) {
     let (mut schema, mut at) = (operation.success().cloned(), String::new());
     let mut parts: Vec<&str> = place.value.split('.').collect();
     parts.pop();
@@ -208,7 +212,7 @@ fn check(api: &Api, operation: &Operation, place: &Placed<String>, sink: &mut Si
         };
     }
     let known = schema
-        .map(|schema| single(api, &schema, &at))
+        .map(|schema| scalar_paths(api, &schema, &at))
         .unwrap_or_default();
     match known.get(&place.value) {
         Some(false) => {}

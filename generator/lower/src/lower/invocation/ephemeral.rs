@@ -1,6 +1,7 @@
-//! Ephemeral resources: what a call obtains for one run, how it is kept, and how it is given back.
+//! Lowers ephemeral resources: the operation that opens one (such as a token), those that renew and close it, and the
+//! attribute with its expiry time.
 
-use super::Answer;
+use super::Response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names, reason};
 use crate::lower::attribute::address;
@@ -18,8 +19,8 @@ use crate::model::{
 };
 use std::collections::BTreeMap;
 
-/// Names of what tells an end.
-const ENDS: [&str; 8] = [
+/// Attribute names that hold an expiry time.
+const EXPIRY_NAMES: [&str; 8] = [
     "expires_at",
     "expires_in",
     "expires",
@@ -30,7 +31,7 @@ const ENDS: [&str; 8] = [
     "valid_until",
 ];
 
-/// Adds all that the mapping lists.
+/// Adds the ephemeral resources that the mapping lists.
 pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sink: &mut Sink) {
     if context.mapping.generate.ephemeral == Extent::None {
         return;
@@ -85,10 +86,10 @@ pub fn lower(
         context,
         (name, index),
         (&own.open, Some(&own.about)),
-        Answer::Kept,
+        Response::Kept,
         sink,
     )?;
-    let following = Following {
+    let following = FollowUp {
         context,
         name,
         bound: &invocation.bound,
@@ -122,8 +123,8 @@ pub fn lower(
     }))
 }
 
-/// A call for what is open already.
-struct Following<'a> {
+/// Lowers the renew and close requests of an opened resource.
+struct FollowUp<'a> {
     context: Context<'a>,
     name: &'a str,
     /// Attributes by parameters of the opening call's path.
@@ -131,7 +132,7 @@ struct Following<'a> {
     about: &'a ResourceMapping,
 }
 
-impl Following<'_> {
+impl FollowUp<'_> {
     fn lower(
         &self,
         own: &OperationMapping,
@@ -177,7 +178,7 @@ impl Following<'_> {
         let mut lowered = request::lower(api, servers, call, &bound, Some(own));
         request::wrap(&mut lowered, wrap);
         if own.body.is_none() {
-            // Not all that the opening took: nobody shows a password twice.
+            // Send only the properties that this request declares, so that a password is not sent again.
             let sent = sent.map(|schema| infer::flat(api, &schema));
             let carried: Vec<String> = attributes
                 .iter()
@@ -195,9 +196,9 @@ impl Following<'_> {
             };
         }
         if own.unwrap.is_none()
-            && let Some(answer) = call.success()
+            && let Some(response) = call.success()
         {
-            lowered.unwraps = envelope::answer(api, answer, &self.name.into(), Some(own)).0;
+            lowered.unwraps = envelope::response(api, response, &self.name.into(), Some(own)).0;
         }
         let parameters = Parameters {
             api,
@@ -212,7 +213,7 @@ impl Following<'_> {
     }
 }
 
-/// What tells the end: what the mapping says, or a name that can mean nothing else.
+/// The attribute with the expiry time: the mapping's `expires`, or one with an unambiguous name.
 fn expires(
     own: &EphemeralMapping,
     attributes: &AttributeMap,
@@ -220,28 +221,28 @@ fn expires(
     sink: &mut Sink,
 ) -> Option<Expires> {
     let found = match &own.expires {
-        Some(said) => {
+        Some(stated) => {
             let single = |name: &str| {
                 let attribute = attributes.get(name);
                 attribute.is_some_and(|attribute| address::is_id_kind(&attribute.kind))
             };
-            if !single(&said.value) {
-                let message = format!("there is no scalar attribute `{}`", said.value);
+            if !single(&stated.value) {
+                let message = format!("there is no scalar attribute `{}`", stated.value);
                 let known = attributes.keys().filter(|name| single(name));
                 let known = known.cloned().collect();
-                unmatched(sink, &said.position, message, &said.value, known);
+                unmatched(sink, &stated.position, message, &stated.value, known);
                 return None;
             }
-            said.value.clone()
+            stated.value.clone()
         }
         None => {
-            let answered = |name: &&&str| {
+            let is_returned = |name: &&&str| {
                 let attribute = attributes.get(**name);
                 attribute.is_some_and(|attribute| {
                     attribute.presence == Presence::Computed && address::is_id_kind(&attribute.kind)
                 })
             };
-            let name = ENDS.iter().find(answered)?;
+            let name = EXPIRY_NAMES.iter().find(is_returned)?;
             reasons.push(reason(
                 "expires.name",
                 format!("`{name}` in the response is named like an expiry time"),

@@ -1,6 +1,6 @@
-//! Actions and ephemeral resources: one operation, with attributes for its parameters and bodies.
+//! Lowers actions and ephemeral resources. Both invoke one operation, with attributes for its parameters and bodies.
 //!
-//! They are inferred only on request, because a verb may do anything and an unclosed session stays open.
+//! They are inferred only on request, because an arbitrary POST may do anything and an unclosed session stays open.
 
 pub mod action;
 pub mod ephemeral;
@@ -26,7 +26,7 @@ use crate::openapi::{self, Location, Shape};
 use crate::{infer, naming};
 use std::collections::BTreeMap;
 
-/// What a call takes, and what its answer has if that is wanted.
+/// A lowered operation with the attributes of its request and, if kept, of its response.
 pub struct Invocation {
     pub attributes: AttributeMap,
     pub call: Operation,
@@ -36,20 +36,20 @@ pub struct Invocation {
     pub dropped: Vec<Reason>,
 }
 
-/// Whether the answer's properties become attributes too.
+/// Whether the response's properties become attributes too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum Response {
     Kept,
-    /// Terraform has no place for it.
-    Told,
+    /// An action has no result attributes; it can only print values.
+    Printed,
 }
 
-/// The call, or why it cannot be made of attributes.
+/// Lowers the operation at `index`, or returns why its request cannot be built from attributes.
 pub fn lower(
     context: Context<'_>,
     (name, index): (&str, usize),
     (own, about): (&OperationMapping, Option<&ResourceMapping>),
-    answer: Answer,
+    response: Response,
     sink: &mut Sink,
 ) -> Result<Invocation, String> {
     let Context { api, servers, .. } = context;
@@ -69,11 +69,11 @@ pub fn lower(
             call.call()
         ));
     }
-    let answered = call.success().map(|schema| {
-        let (pointer, schema) = envelope::answer(api, schema, &name.into(), Some(own));
+    let returned = call.success().map(|schema| {
+        let (pointer, schema) = envelope::response(api, schema, &name.into(), Some(own));
         (pointer, infer::flat(api, &schema))
     });
-    let kept = answered.as_ref().filter(|_| answer == Answer::Kept);
+    let kept = returned.as_ref().filter(|_| response == Response::Kept);
     let shapes = Shapes {
         create: sent.clone(),
         read: kept.map(|(_, schema)| schema.clone()),
@@ -100,7 +100,7 @@ pub fn lower(
     if sent.is_none() && own.body.is_none() {
         lowered.body = Body::None;
     }
-    if let Some((pointer, _)) = answered.filter(|_| answer == Answer::Kept) {
+    if let Some((pointer, _)) = returned.filter(|_| response == Response::Kept) {
         lowered.unwraps = pointer;
     }
     filters::add(
@@ -112,7 +112,7 @@ pub fn lower(
         &mut attributes,
         sink,
     );
-    plain(&mut attributes);
+    drop_lifecycle(&mut attributes);
     settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
     if let Some(about) = about {
@@ -120,8 +120,8 @@ pub fn lower(
         renaming::follow_call(&mut lowered, about);
         bound.clone_from(&lowered.path_parameters);
     }
-    // What is obtained for one run, Terraform shows to nobody.
-    if answer == Answer::Told {
+    // Terraform never shows the values of an ephemeral resource.
+    if response == Response::Printed {
         likely_secrets::report_under("actions", &scope, name, about, sink);
     }
     Ok(Invocation {
@@ -170,17 +170,18 @@ fn in_path(
     let Some(parameter) = declared else {
         return construct::path_argument(call, wire, noun);
     };
-    let mut made = parameter::attribute(context.api, parameter, &name, Presence::Required, None);
-    let single = address::is_scalar(&made.kind);
+    let mut attribute =
+        parameter::attribute(context.api, parameter, &name, Presence::Required, None);
+    let single = address::is_scalar(&attribute.kind);
     if !single {
-        made.kind = Kind::String;
-        made.validators.clear();
+        attribute.kind = Kind::String;
+        attribute.validators.clear();
     }
-    Some((name, made))
+    Some((name, attribute))
 }
 
-/// Without what is said of an object's later life, which there is none of.
-fn plain(attributes: &mut AttributeMap) {
+/// Removes the decisions about plans, updates and replacement, which apply only to resources.
+fn drop_lifecycle(attributes: &mut AttributeMap) {
     let later = [Topic::PLAN, Topic::REPLACE, Topic::SENT];
     for attribute in attributes.values_mut() {
         Topic::retract(&later, &mut attribute.reasons);
@@ -191,16 +192,16 @@ fn plain(attributes: &mut AttributeMap) {
         attribute.replaces = false;
         attribute.write_only = false;
         if let Some(members) = attribute.kind.object_mut() {
-            plain(members);
+            drop_lifecycle(members);
         }
     }
 }
 
-/// Leaves what can be configured: nobody would see the rest.
-pub fn configured(attributes: &mut AttributeMap) {
+/// Removes the computed attributes, which an action cannot have.
+pub fn keep_arguments(attributes: &mut AttributeMap) {
     attributes.retain(|_, attribute| attribute.presence != Presence::Computed);
     for attribute in attributes.values_mut() {
-        // Nobody reads answers, so nothing needs to be said of them.
+        // The response is not read, so `returned` takes its default.
         attribute.returned = Returned::Always;
         if attribute.presence == Presence::OptionalComputed {
             attribute.presence = Presence::Optional;
@@ -209,10 +210,10 @@ pub fn configured(attributes: &mut AttributeMap) {
             attribute.equality = Equality::Exact;
         }
         if let Some(members) = attribute.kind.object_mut() {
-            configured(members);
+            keep_arguments(members);
             for member in members.values_mut() {
                 if member.presence == Presence::Optional {
-                    // The server has the same one.
+                    // The server applies the same default.
                     member.default = None;
                 }
             }

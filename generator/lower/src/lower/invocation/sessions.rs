@@ -1,4 +1,5 @@
-//! Ephemeral resources that nobody has listed: sessions and tokens that end, or can be given back.
+//! Infers ephemeral resources that the mapping does not list: a POST that returns a session or token which expires or
+//! can be deleted.
 
 use super::ephemeral;
 use crate::diagnostic::Sink;
@@ -10,7 +11,7 @@ use crate::model::{Fact, Presence, Provider};
 use crate::naming;
 use crate::openapi::{Api, Method};
 
-/// Adds them where `generate` says `ephemeral: auto`. `is_open` says which operations may be called.
+/// Adds them if the mapping has `generate: {ephemeral: auto}`. `is_open` says which operations may be used.
 pub fn add(
     context: Context<'_>,
     provider: &mut Provider,
@@ -43,7 +44,7 @@ pub fn add(
             .at(Method::Delete, &item)
             .filter(|index| is_open(*index));
         let own = entry(api, open, close);
-        // What cannot be one is no fault of a mapping; it stays under `skipped`.
+        // A failure is not the mapping's fault: the operation stays under `skipped`.
         let mut trial = Sink::default();
         let Ok(Some(tried)) = ephemeral::lower(context, &name, &own, &mut trial) else {
             continue;
@@ -57,23 +58,23 @@ pub fn add(
         {
             continue;
         }
-        let Ok(Some(mut made)) = ephemeral::lower(context, &name, &own, sink) else {
+        let Ok(Some(mut session)) = ephemeral::lower(context, &name, &own, sink) else {
             continue;
         };
-        made.reasons.retain(|one| !one.is(Fact::MappedEphemeral));
-        made.reasons.push(infer::reason(
+        session.reasons.retain(|one| !one.is(Fact::MappedEphemeral));
+        session.reasons.push(infer::reason(
             "ephemeral.session",
             "a POST returns a secret that expires or can be revoked",
         ));
-        context.share(&mut made.attributes);
-        provider.ephemeral.insert(type_name, made);
+        context.share(&mut session.attributes);
+        provider.ephemeral.insert(type_name, session);
         for index in close.into_iter().chain([open]) {
             used[index] = true;
         }
     }
 }
 
-/// What a mapping would say.
+/// The mapping entry that would declare this ephemeral resource.
 fn entry(api: &Api, open: usize, close: Option<usize>) -> EphemeralMapping {
     let call = |index: usize| {
         let operation = &api.operations[index];

@@ -1,4 +1,5 @@
-//! What becomes of an object when Terraform destroys it.
+//! Decides what happens when Terraform destroys a resource: delete, forget or reset the object. Also adds
+//! `deletion_protection`, and the body of the delete request.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form};
@@ -12,8 +13,8 @@ use crate::model::{
 };
 use crate::openapi::{Api, Method, Operation};
 
-/// The policy. An API that cannot delete leaves objects behind, so that is told unless the mapping
-/// says it; settings which always exist are no loss.
+/// The destroy policy. Without a delete operation objects are left behind, which is reported unless the mapping sets
+/// `on_destroy` or the resource is a singleton.
 pub fn decide(
     subject: Subject<'_>,
     create: &Operation,
@@ -42,7 +43,7 @@ pub fn decide(
 /// The name of the attribute that protects objects.
 const PROTECTION: &str = "deletion_protection";
 
-/// Makes the attribute that protects objects, if the mapping wants one, and tells its name.
+/// Adds the `deletion_protection` attribute if the mapping sets `protect`. Returns its name, or an empty string.
 pub fn protect(
     attributes: &mut AttributeMap,
     own: Option<&ResourceMapping>,
@@ -84,7 +85,8 @@ pub fn protect(
     PROTECTION.to_owned()
 }
 
-/// What a delete sends, and what the mapping says of all operations on an object that exists.
+/// Sets the body of the delete, and the mapping's `gone` (how the API reports a missing object) on read, update and
+/// delete.
 pub fn settle(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
     let Context { api, mapping, .. } = subject.context;
     let Resource {
@@ -114,8 +116,7 @@ pub fn settle(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut R
     }
 }
 
-/// What a delete has to send: the attributes that its body names, where it must have one or is a
-/// verb that takes one.
+/// The body of a delete: the attributes that its schema names, if the body is required or the method is not `DELETE`.
 fn body(api: &Api, delete: &Operation, attributes: &AttributeMap) -> Body {
     let is_delete = delete.method == Method::Delete;
     let needed = delete

@@ -1,4 +1,4 @@
-//! Where code of the author's own steps in: the places that the mapping lists, checked.
+//! Validates the mapping's `hooks`: the points at which a resource calls hand-written Rust code.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
@@ -9,7 +9,7 @@ use crate::mapping::Placed;
 use crate::model::{NESTED_HOOKS, Presence, Resource};
 use std::collections::BTreeSet;
 
-/// Places of one attribute.
+/// The hook points of a single attribute.
 const OF_ATTRIBUTES: [&str; 2] = ["encode", "decode"];
 
 /// The hook points of the whole object that it has an operation for.
@@ -31,7 +31,7 @@ fn points(proposal: &Proposal, resource: &Resource) -> impl Iterator<Item = &'st
     there.map(|(place, _)| place)
 }
 
-/// The places, sorted.
+/// The resource's valid hook points, sorted. Reports the others.
 pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec<String> {
     let mut places = BTreeSet::new();
     for place in subject.own.into_iter().flat_map(|own| &own.hooks) {
@@ -97,7 +97,7 @@ fn report_same_function(earlier: &BTreeSet<String>, hook: &Placed<String>, sink:
     }
 }
 
-/// The name of `resource` where its hooks belong to the data sources of the same objects, too.
+/// `type_name` if `resource` has read hooks, which its data sources must run too; otherwise empty.
 pub fn of_data_source(type_name: &str, resource: Option<&Resource>) -> String {
     let places = resource.into_iter().flat_map(|resource| &resource.hooks);
     let mut places = places.map(String::as_str);

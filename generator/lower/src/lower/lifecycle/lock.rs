@@ -1,4 +1,5 @@
-//! What is worked on by one at a time.
+//! Validates a resource's `lock` in the mapping: a key template such as `stand/{stand}`. Writes with the same key run
+//! one at a time.
 
 use crate::diagnostic::Sink;
 use crate::infer;
@@ -7,24 +8,24 @@ use crate::lower::reference::lookup::unmatched;
 use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Reason};
 
-/// The key that the mapping gives, whose names are those of attributes with a single value.
+/// The template, or an empty string. Reports placeholders that name no scalar attribute.
 pub fn decide(
     own: Option<&ResourceMapping>,
     (name, attributes): (&str, &AttributeMap),
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> String {
-    let Some(said) = own.and_then(|own| own.waiting.lock.as_ref()) else {
+    let Some(lock) = own.and_then(|own| own.waiting.lock.as_ref()) else {
         return String::new();
     };
     let known = address::scalars(attributes);
-    let named = said.value.split('{').skip(1);
+    let named = lock.value.split('{').skip(1);
     for attribute in named.filter_map(|part| Some(part.split_once('}')?.0)) {
         if !known.iter().any(|known| known == attribute) {
             let text = format!("`{name}` has no scalar attribute `{attribute}`");
-            unmatched(sink, &said.position, text, attribute, known.clone());
+            unmatched(sink, &lock.position, text, attribute, known.clone());
         }
     }
     reasons.push(infer::reason("mapping.lock", "the mapping sets `lock`"));
-    said.value.clone()
+    lock.value.clone()
 }

@@ -1,6 +1,7 @@
-//! Sets whose elements are added and removed by one request each.
+//! Lowers the mapping's `members`: a set attribute whose elements are added and removed by one request each, such as
+//! `PUT` and `DELETE /teams/{id}/users/{user}`.
 
-use super::then::Followed;
+use super::then::FollowUps;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lower::body::list_response;
@@ -17,7 +18,7 @@ use crate::openapi::{Api, Location, Method, Operation, Property, Shape};
 use crate::source::Position;
 use serde_json::{Value as Json, json};
 
-/// Where a read has the members.
+/// Where responses list the members.
 struct Listing<'a> {
     /// The property of the object that holds them.
     property: String,
@@ -26,7 +27,7 @@ struct Listing<'a> {
     part: Option<Part<'a>>,
 }
 
-impl<'a> Followed<'a> {
+impl<'a> FollowUps<'a> {
     /// Adds the attribute `name`, and returns the requests that list, add and remove its elements.
     pub(super) fn members(
         &self,
@@ -74,7 +75,7 @@ impl<'a> Followed<'a> {
         Some(requests)
     }
 
-    /// The same for a list of the object, by operations that the mapping does not name.
+    /// Like [`Self::members`], for a list attribute whose add and remove operations were inferred.
     pub(super) fn inferred_members(
         &self,
         name: &str,
@@ -152,7 +153,7 @@ impl<'a> Followed<'a> {
 
     fn listing_in_object(&self, name: &str) -> Option<Listing<'a>> {
         let api = self.subject.context.api;
-        let object = infer::flat(api, self.answer);
+        let object = infer::flat(api, self.read_schema);
         let is_named = |one: &&Property| naming::fold(&one.name) == naming::fold(name);
         let property = object.properties().iter().find(is_named)?;
         match &infer::flat(api, &property.schema).shape {
@@ -165,7 +166,7 @@ impl<'a> Followed<'a> {
         }
     }
 
-    /// The request for one element. The mapping writes `{NAME}` for it.
+    /// The request that adds or removes one element. The mapping writes `{NAME}` for the element.
     fn edit(
         &self,
         (name, edit): (&str, &str),
@@ -292,7 +293,7 @@ fn key(
     None
 }
 
-/// Leaving the set out of the configuration leaves its elements to others.
+/// The set attribute. If it is not configured, Terraform does not manage its elements.
 fn attribute(known: Option<&Attribute>, wire: String, element: Kind, reason: Reason) -> Attribute {
     let is_created = |one: &&Attribute| {
         one.presence != Presence::Computed

@@ -27,6 +27,7 @@ use crate::mapping::version::Rule;
 use crate::model::Resource;
 use crate::openapi::{Operation, Schema};
 
+/// Runs the lifecycle decisions on a resource whose attributes and identity are final.
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -66,7 +67,8 @@ pub fn add_safeguards(own: Option<&ResourceMapping>, resource: &mut Resource, si
         ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
 }
 
-/// Waits, timeouts and the lock, then the layout, which includes the timeouts. `object` is what a read returns.
+/// Waits, timeouts and the lock key, then the block layout, which includes the timeouts. `object` is what a read
+/// returns.
 pub fn add_waits(
     subject: Subject<'_>,
     (create, update, delete): (&Operation, Option<&Operation>, Option<&Operation>),
@@ -82,7 +84,7 @@ pub fn add_waits(
         create,
         update,
         delete,
-        answer: object,
+        read_schema: object,
         attributes: &resource.attributes,
         operations: &resource.operations,
     };

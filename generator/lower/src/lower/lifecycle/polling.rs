@@ -1,4 +1,5 @@
-//! Operations that the mapping waits for: what it names of them is held against the document.
+//! Validates a `wait` of the mapping that polls an asynchronous operation: its URL, fields and status values must exist
+//! in the document.
 
 use crate::diagnostic::{Sink, nearest};
 use crate::infer::{self, json_pointer, keywords};
@@ -9,16 +10,16 @@ use crate::mapping::Placed;
 use crate::model::{AttributeMap, Sign, Wait};
 use crate::openapi::{Api, Method, Operation};
 
-/// What may begin an operation, and what its address may be made of.
+/// The operations that may start the asynchronous one, and the attributes that its URL may use.
 #[derive(Clone, Copy)]
-pub struct Begun<'a> {
+pub struct Polling<'a> {
     pub api: &'a Api,
     pub calls: &'a [&'a Operation],
     pub attributes: &'a AttributeMap,
 }
 
-impl Begun<'_> {
-    /// Tells of what the document does not have.
+impl Polling<'_> {
+    /// Reports the parts of `wait` that the document does not have.
     pub fn report(&self, wait: &Placed<Wait>, sink: &mut Sink) {
         let url = wait.position.child("operation").child("url");
         match &wait.value.sign {
@@ -31,21 +32,21 @@ impl Begun<'_> {
             Sign::Answer(text) => {
                 let pointer = response_property::pointer(text);
                 let has = |call: &&&Operation| {
-                    let answer = call.success();
-                    let found =
-                        answer.map(|answer| response_property::find(self.api, answer, &pointer));
+                    let response = call.success();
+                    let found = response
+                        .map(|response| response_property::find(self.api, response, &pointer));
                     matches!(found, Some(Found::At(_)))
                 };
                 if let Some(call) = self.calls.iter().find(has) {
-                    let told = (pointer.as_str(), &url);
+                    let location = (pointer.as_str(), &url);
                     response_property::report(
                         self.api,
                         (call, call.success()),
-                        told,
+                        location,
                         Wanted::Text,
                         sink,
                     );
-                } else if !self.answers(text) {
+                } else if !self.may_return(text) {
                     let message = format!("no documented response has `{text}`");
                     let help =
                         "check the name, because the provider does not poll if a response lacks it";
@@ -58,7 +59,7 @@ impl Begun<'_> {
             Sign::Path(path) => {
                 for name in infer::parameters(path) {
                     let known = address::has_scalar(self.attributes, &name);
-                    if !known && !self.answers(&name) {
+                    if !known && !self.may_return(&name) {
                         let message = format!(
                             "`{{{name}}}` is neither an attribute nor a property of a documented \
                              response"
@@ -71,28 +72,29 @@ impl Begun<'_> {
                         );
                     }
                 }
-                self.shown(path, wait, sink);
+                self.check_fields(path, wait, sink);
             }
         }
     }
 
-    /// Whether an answer may have a value there.
-    fn answers(&self, text: &str) -> bool {
+    /// Whether a response may have a value at the property path `text`.
+    fn may_return(&self, text: &str) -> bool {
         let pointer = response_property::pointer(text);
-        let mut answers = self
+        let mut may_return = self
             .calls
             .iter()
             .filter_map(|call| call.success())
             .peekable();
-        // Of an answer without a schema nothing is known.
-        let unknown = answers.peek().is_none();
+        // A response without a schema may have anything.
+        let unknown = may_return.peek().is_none();
         unknown
-            || answers
-                .any(|answer| response_property::find(self.api, answer, &pointer) != Found::Missing)
+            || may_return.any(|response| {
+                response_property::find(self.api, response, &pointer) != Found::Missing
+            })
     }
 
-    /// Holds what is read of the operation against the document, where that has the path.
-    fn shown(&self, path: &str, wait: &Placed<Wait>, sink: &mut Sink) {
+    /// Validates the fields of `wait` against the response of the GET at `path`.
+    fn check_fields(&self, path: &str, wait: &Placed<Wait>, sink: &mut Sink) {
         let place = wait.position.child("operation");
         let key = infer::key(path);
         let reads = |one: &&Operation| one.method == Method::Get;
@@ -124,13 +126,13 @@ impl Begun<'_> {
             ("error", error, Wanted::Anything),
             ("result", result, Wanted::Anything),
         ] {
-            let Some(answer) = call.success().filter(|_| !text.is_empty()) else {
+            let Some(response) = call.success().filter(|_| !text.is_empty()) else {
                 continue;
             };
             let (pointer, place) = (response_property::pointer(text), place.child(key));
-            if response_property::find(self.api, answer, &pointer) == Found::Missing {
+            if response_property::find(self.api, response, &pointer) == Found::Missing {
                 let message = format!("the response of `{}` has no property `{text}`", call.call());
-                let known = json_pointer::suggestions(self.api, answer, &pointer);
+                let known = json_pointer::suggestions(self.api, response, &pointer);
                 let help = format!("use one that the document lists: `{}`", known.join("`, `"));
                 sink.push(
                     response_property::doubt(message, &help)
@@ -138,19 +140,20 @@ impl Begun<'_> {
                 );
                 continue;
             }
-            let told = (pointer.as_str(), &place);
-            response_property::report(self.api, (call, Some(answer)), told, wanted, sink);
+            let location = (pointer.as_str(), &place);
+            response_property::report(self.api, (call, Some(response)), location, wanted, sink);
         }
-        self.states(call, wait, sink);
+        self.check_statuses(call, wait, sink);
     }
 
-    fn states(&self, call: &Operation, wait: &Placed<Wait>, sink: &mut Sink) {
+    /// Validates `done` and `fail` against the enum of the status field.
+    fn check_statuses(&self, call: &Operation, wait: &Placed<Wait>, sink: &mut Sink) {
         let field = &wait.value.field;
-        let Some(answer) = call.success().filter(|_| !field.is_empty()) else {
+        let Some(response) = call.success().filter(|_| !field.is_empty()) else {
             return;
         };
         let Found::At(found) =
-            response_property::find(self.api, answer, &response_property::pointer(field))
+            response_property::find(self.api, response, &response_property::pointer(field))
         else {
             return;
         };
@@ -159,8 +162,8 @@ impl Begun<'_> {
             return;
         }
         let place = wait.position.child("operation");
-        for (key, states) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
-            for (index, state) in states.iter().enumerate() {
+        for (key, check_statuses) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
+            for (index, state) in check_statuses.iter().enumerate() {
                 if !values.contains(state) {
                     let text = format!(
                         "the document does not allow the value `{state}` for `{field}` in the \

@@ -1,7 +1,8 @@
-//! Renames of an object that its name addresses: by the update's `name` or `new_name`, or at a subpath.
+//! Infers how to rename an object whose name is its id, so that a new name does not force replacement: by the update's
+//! `name` or `new_name`, or by an operation at a subpath.
 
 use super::subpaths::update_in_place;
-use super::then::Followed;
+use super::then::FollowUps;
 use crate::infer::{self, Form, prose};
 use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Kind, Operations, Presence, Returned, Sent};
@@ -10,7 +11,7 @@ use crate::openapi::{Method, Operation, Property, Schema};
 use serde_json::json;
 use tfsdk_conventions::id;
 
-impl<'a> Followed<'a> {
+impl<'a> FollowUps<'a> {
     pub(super) fn infer_rename(&self, operations: &mut Operations, attributes: &mut AttributeMap) {
         let Some((name, key)) = self.chosen_key(operations, attributes) else {
             return;
@@ -62,7 +63,7 @@ impl<'a> Followed<'a> {
         let (attribute, body) = (attributes.get_mut(name)?, self.shapes.update.as_ref()?);
         let property = body.property(&attribute.request_property())?;
         let schema = self.subject.context.api.schema(&property.schema);
-        // A body that repeats the object says nothing about renames.
+        // A body that just repeats the object is no evidence of renaming.
         let mut others = [&self.shapes.create, &self.shapes.read]
             .into_iter()
             .flatten();

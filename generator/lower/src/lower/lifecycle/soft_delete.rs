@@ -1,4 +1,5 @@
-//! The property that marks a deleted object which can still be read.
+//! Finds the property that marks a soft-deleted object, such as `deleted_at`. The provider treats such an object as
+//! gone, although it can still be read.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, keywords};
@@ -97,7 +98,7 @@ fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<Strin
     (!values.is_empty()).then_some(values)
 }
 
-/// The attribute may be one that the mapping ignores.
+/// Validates the mapping's `soft_delete`. It may name a property whose attribute the mapping ignores.
 fn mapped(
     api: &Api,
     stated: &Placed<SoftDelete>,
@@ -120,9 +121,9 @@ fn mapped(
             let found = read.map(|read| response_property::find(api, read, &field));
             if let Some(Found::At(found)) = found {
                 let known = keywords::enum_values(api, &found);
-                let strange = stated.value.values.iter().enumerate();
-                let strange = strange.filter(|(_, value)| !known.contains(value));
-                for (index, value) in strange.filter(|_| !known.is_empty()) {
+                let unknown = stated.value.values.iter().enumerate();
+                let unknown = unknown.filter(|(_, value)| !known.contains(value));
+                for (index, value) in unknown.filter(|_| !known.is_empty()) {
                     let name = &stated.value.field;
                     let message =
                         format!("the document does not allow the value `{value}` for `{name}`");

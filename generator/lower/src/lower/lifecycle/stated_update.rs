@@ -1,4 +1,4 @@
-//! What the mapping states about updates holds, whatever the document's request has.
+//! Applies the mapping's statements about updates, which hold even if the documented update request lacks the property.
 
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
@@ -48,7 +48,7 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
         {
             attribute.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
-            release_members(attribute);
+            make_members_updatable(attribute);
         }
     }
 }
@@ -71,21 +71,21 @@ pub fn update_in_place(attributes: &mut AttributeMap, address: &str) {
     }
     if let Some(attribute) = address::find_mut(attributes, address) {
         attribute.replaces = false;
-        release_members(attribute);
+        make_members_updatable(attribute);
     }
 }
 
-/// What is inside a value is sent with it.
-fn release_members(attribute: &mut Attribute) {
-    let is_held = |one: &Attribute| one.replaces || one.sent == Sent::OnCreate;
-    fn holds(attribute: &Attribute, is_held: &dyn Fn(&Attribute) -> bool) -> bool {
-        attribute
-            .kind
-            .object()
-            .is_some_and(|all| all.values().any(|one| is_held(one) || holds(one, is_held)))
+/// Lets the members of an updatable attribute be updated too, since they are sent with it.
+fn make_members_updatable(attribute: &mut Attribute) {
+    let is_create_only = |one: &Attribute| one.replaces || one.sent == Sent::OnCreate;
+    fn has_member(attribute: &Attribute, is_create_only: &dyn Fn(&Attribute) -> bool) -> bool {
+        attribute.kind.object().is_some_and(|all| {
+            all.values()
+                .any(|one| is_create_only(one) || has_member(one, is_create_only))
+        })
     }
     // Nested objects are shared until they are changed.
-    if !holds(attribute, &is_held) {
+    if !has_member(attribute, &is_create_only) {
         return;
     }
     for member in attribute
@@ -99,6 +99,6 @@ fn release_members(attribute: &mut Attribute) {
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);
         }
         member.replaces &= member.is_mapped();
-        release_members(member);
+        make_members_updatable(member);
     }
 }

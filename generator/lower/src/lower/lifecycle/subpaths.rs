@@ -1,7 +1,7 @@
-//! Properties that have their own operations below the object: `PUT /pets/{id}/name` sets one, and `POST` and
-//! `DELETE /pets/{id}/tags` add and remove the elements of another.
+//! Infers in-place updates for properties that have their own operations below the object: `PUT /pets/{id}/name` sets
+//! one, and `POST` and `DELETE /pets/{id}/tags` add and remove the elements of another.
 
-use super::then::Followed;
+use super::then::FollowUps;
 use crate::infer::{self, evidence::sets_property};
 use crate::lower::operation::request;
 use crate::lower::reference::lookup;
@@ -14,8 +14,8 @@ use crate::naming;
 use crate::openapi::{Location, Method, Operation, Property, Shape};
 use serde_json::{Value as Json, json};
 
-impl<'a> Followed<'a> {
-    /// Adds the requests for what the update cannot change.
+impl<'a> FollowUps<'a> {
+    /// Adds follow-up requests for the attributes that the update cannot change.
     pub(super) fn infer_subpaths(
         &self,
         operations: &mut Operations,

@@ -1,4 +1,5 @@
-//! Calls that follow the making or changing of an object, and the attributes that they set.
+//! Lowers follow-up requests (the mapping's `then`), which the provider sends beside a create, update or delete, and
+//! makes the attributes that they send configurable.
 
 use super::members;
 use super::stated_update;
@@ -30,14 +31,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tfsdk_conventions::placeholder;
 
-/// The resource whose calls are followed.
+/// A resource while its follow-up requests are lowered. `members`, `subpaths` and `rename` add methods.
 #[derive(Clone, Copy)]
-pub struct Followed<'a> {
+pub struct FollowUps<'a> {
     pub subject: Subject<'a>,
     pub parameters: Parameters<'a>,
     pub read: &'a Operation,
-    /// The schema of what a read answers.
-    pub answer: &'a Position,
+    /// The schema of the read response.
+    pub read_schema: &'a Position,
     pub parts: &'a [Part<'a>],
     pub shapes: &'a Shapes,
     /// Attributes by parameters of queries, headers and cookies.
@@ -62,9 +63,8 @@ pub fn used(api: &Api, own: Option<&ResourceMapping>) -> Vec<usize> {
         .collect()
 }
 
-impl<'a> Followed<'a> {
-    /// The calls that follow, as the mapping says. Attributes that only they set become such that
-    /// can be configured.
+impl<'a> FollowUps<'a> {
+    /// Adds the mapping's follow-up requests, then the inferred ones. Attributes that only they send become arguments.
     pub fn lower(
         &self,
         operations: &mut Operations,
@@ -85,7 +85,7 @@ impl<'a> Followed<'a> {
             }
             if let Some(index) = find(self.subject.context.api, &entry.operation, sink) {
                 let call = &self.subject.context.api.operations[index];
-                let then = self.one(call, entry, operations, attributes, sink);
+                let then = self.lower_entry(call, entry, operations, attributes, sink);
                 operations.then.push(then);
             }
         }
@@ -100,9 +100,9 @@ impl<'a> Followed<'a> {
             });
             names.map(str::to_owned).collect::<BTreeSet<String>>()
         };
-        let (changed, made) = (carried(true), carried(false));
+        let (changed, on_create) = (carried(true), carried(false));
         for (name, attribute) in &mut *attributes {
-            attribute.replaces |= made.contains(name) && attribute.sent == Sent::Never;
+            attribute.replaces |= on_create.contains(name) && attribute.sent == Sent::Never;
         }
         for address in &changed {
             stated_update::update_in_place(attributes, address);
@@ -185,7 +185,7 @@ impl<'a> Followed<'a> {
         bound
     }
 
-    fn one(
+    fn lower_entry(
         &self,
         call: &Operation,
         entry: &ThenMapping,
@@ -207,22 +207,22 @@ impl<'a> Followed<'a> {
             }
             .schema(object.as_ref())
         });
-        let offered = self.offered(stated.or(object));
+        let accepted = self.accepted(stated.or(object));
         let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
         let body = match &own.body {
             Some(Body::Fixed(text)) if placeholder::has_others(text) => {
                 let is_other =
                     |name: &&String| !in_path(name) && !mentioned(text).contains(&name.as_str());
-                let others = offered.iter().filter(|(name, _)| is_other(name));
+                let others = accepted.iter().filter(|(name, _)| is_other(name));
                 Body::Fixed(template::spelled_out(
                     text,
                     others.map(|(name, one)| (one.request_property(), name.clone())),
                 ))
             }
             Some(body) => body.clone(),
-            None if offered.is_empty() || entry.when.is_of_deletion() => Body::None,
+            None if accepted.is_empty() || entry.when.is_of_deletion() => Body::None,
             None => Body::Only(
-                offered
+                accepted
                     .keys()
                     .filter(|name| !in_path(name))
                     .cloned()
@@ -243,22 +243,22 @@ impl<'a> Followed<'a> {
         };
         let mut keys = Vec::new();
         for name in &names {
-            // What is in the path already says whose it is, and a deletion sets nothing.
-            let is_told = in_path(name) || entry.when.is_of_deletion();
+            // A path attribute only identifies the object, and a request on delete sets nothing.
+            let is_not_set = in_path(name) || entry.when.is_of_deletion();
             let is_part = name.contains('.')
                 && attributes.contains_key(name.split('.').next().unwrap_or_default());
-            if is_part || is_told && attributes.find(name).is_some() {
+            if is_part || is_not_set && attributes.find(name).is_some() {
                 continue;
             }
             let taken = match entry.when.is_of_deletion() {
                 true => None,
-                false => take(name, &offered, attributes),
+                false => make_configurable(name, &accepted, attributes),
             };
             match taken {
                 Some(_) if self.keys.is_compared(name) => keys.push(name),
                 Some(attribute) => set(attribute),
                 None => {
-                    let known = attributes.keys().chain(offered.keys()).cloned().collect();
+                    let known = attributes.keys().chain(accepted.keys()).cloned().collect();
                     let message = format!("there is no attribute `{name}`");
                     unmatched(sink, &own.position.child("body"), message, name, known);
                 }
@@ -292,8 +292,8 @@ impl<'a> Followed<'a> {
         then
     }
 
-    /// The attributes of what a call takes, as an update would.
-    fn offered(&self, schema: Option<Rc<Schema>>) -> AttributeMap {
+    /// The attributes of a follow-up's request body, lowered as for an update.
+    fn accepted(&self, schema: Option<Rc<Schema>>) -> AttributeMap {
         let api = self.subject.context.api;
         let Some(schema) = schema else {
             return AttributeMap::default();
@@ -301,7 +301,7 @@ impl<'a> Followed<'a> {
         let shapes = Shapes {
             update: Some(schema.clone()),
             read: match self.parts {
-                [] => Some(infer::flat(api, self.answer)),
+                [] => Some(infer::flat(api, self.read_schema)),
                 _ => self.shapes.read.clone(),
             },
             ..Shapes::default()
@@ -310,7 +310,7 @@ impl<'a> Followed<'a> {
             objects: Rc::default(),
             ..self
                 .subject
-                .scope(&api.schema(self.answer).position, Updatable::Yes)
+                .scope(&api.schema(self.read_schema).position, Updatable::Yes)
         };
         let mut all = object::lower(api, &shapes, &scope);
         all.retain(|_, attribute| schema.property(&attribute.request_property()).is_some());
@@ -331,15 +331,15 @@ fn after_nouns(path: &str) -> Vec<(String, String)> {
     all
 }
 
-/// The attribute `name`, which can be configured from here on.
-fn take<'a>(
+/// Makes the attribute `name` configurable, taking it from `accepted` if it is missing or computed.
+fn make_configurable<'a>(
     name: &str,
-    offered: &AttributeMap,
+    accepted: &AttributeMap,
     attributes: &'a mut AttributeMap,
 ) -> Option<&'a mut Attribute> {
     let computed = |attribute: &Attribute| attribute.presence == Presence::Computed;
     let open = attributes.get(name).is_none_or(computed);
-    if let Some(found) = offered.get(name).filter(|_| open) {
+    if let Some(found) = accepted.get(name).filter(|_| open) {
         let mut found = found.clone();
         found.sent = Sent::Never;
         found.reasons.retain(|one| !one.is(Fact::SentOnUpdate));
@@ -354,7 +354,7 @@ fn take<'a>(
     Some(attribute)
 }
 
-/// Keeps what a following call sends out of the main one.
+/// Removes an attribute that a follow-up sends from the main request.
 fn leave_out(attribute: &mut Attribute, when: When, is_updated: bool) {
     let in_create = matches!(attribute.sent, Sent::Always | Sent::OnCreate);
     let in_update = matches!(attribute.sent, Sent::Always | Sent::OnUpdate) && is_updated;

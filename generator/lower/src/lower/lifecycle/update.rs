@@ -1,4 +1,5 @@
-//! How changes are told: as commands, with a mask, by attributes of one's own.
+//! Decides how an update request is sent: as a JSON Patch or merge patch, with a field mask, and with which unchanged
+//! attributes.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
@@ -11,7 +12,7 @@ use crate::mapping::OperationMapping;
 use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
 use crate::openapi::{Location, Operation, Schema, Shape};
 
-/// What the body of an update is, and where it says what changes.
+/// Sets the update's body format, field mask and parameters.
 pub fn settle(
     parameters: &Parameters<'_>,
     (update, own): (&Operation, Option<&OperationMapping>),
@@ -37,7 +38,7 @@ pub fn settle(
         }
         None => None,
     };
-    // A parameter that has a value already becomes no attribute.
+    // A temporary constant keeps the mask parameter from becoming an attribute.
     if let Some(name) = &parameter {
         let taken = model::Argument::Constant(String::new());
         call.query.insert(name.clone(), taken);
@@ -61,7 +62,7 @@ fn prefer_merge_patch(update: &Operation, call: &mut model::Operation) {
     }
 }
 
-/// A POST below the item changes only the fields that it gets, and may refuse those that it cannot change.
+/// A POST below the object's path sends only changed fields: it may reject those that it cannot change.
 pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operations) {
     if let Some(call) = &mut operations.update
         && proposal.is(Fact::UpdateBelow)
@@ -71,7 +72,7 @@ pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operation
     }
 }
 
-/// An upsert has one schema for both steps, so only descriptions tell what an update must not have.
+/// An upsert has one schema for create and update, so only descriptions can mark a property as create-only.
 pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) {
     let create = &operations.create;
     if operations
@@ -114,7 +115,7 @@ fn is_create_only(description: &str) -> bool {
 /// Sends required properties with every partial body: servers that validate would refuse it otherwise.
 pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &AttributeMap) {
     if let Some(call) = &mut operations.update {
-        call.always = demanded(call, shapes.update.as_deref(), attributes);
+        call.always = required_in_partial(call, shapes.update.as_deref(), attributes);
         let repeated = repeated_from_path(call, shapes.update.as_deref(), attributes);
         call.always.extend(repeated);
         call.always
@@ -123,7 +124,8 @@ pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &
         call.always.extend(by_convention);
     }
     // A constant is never a change, so a create by PATCH would lack it.
-    let mut constants = demanded(&operations.create, shapes.create.as_deref(), attributes);
+    let mut constants =
+        required_in_partial(&operations.create, shapes.create.as_deref(), attributes);
     constants.retain(|name| attributes[name.as_str()].presence == Presence::Constant);
     operations.create.always = constants;
 }
@@ -154,7 +156,7 @@ fn repeated_by_convention(call: &model::Operation, attributes: &AttributeMap) ->
 }
 
 /// The attributes that a partial body must have, because the document requires their properties.
-fn demanded(
+fn required_in_partial(
     call: &model::Operation,
     schema: Option<&Schema>,
     attributes: &AttributeMap,
@@ -169,23 +171,25 @@ fn demanded(
     let Some(schema) = schema.filter(|_| partial && !patch) else {
         return Vec::new();
     };
-    let of_all_forms = |attribute: &model::Attribute| {
+    let in_all_variants = |attribute: &model::Attribute| {
         keywords::choice(schema).is_some_and(|choice| choice.required.contains(&attribute.wire))
     };
-    let demanded = attributes.iter().filter(|(_, attribute)| {
-        let travels = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
+    let required_in_partial = attributes.iter().filter(|(_, attribute)| {
+        let is_sent = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
         let configured = attribute.presence != Presence::Computed;
         let alone = !attribute.inline && !attribute.write_only;
         let property = schema.property(&attribute.request_property());
         let required =
-            property.is_some_and(|property| property.required) || of_all_forms(attribute);
+            property.is_some_and(|property| property.required) || in_all_variants(attribute);
         let holds_required = match &attribute.kind {
-            model::Kind::Object(members) => attribute.inline && members.values().any(of_all_forms),
+            model::Kind::Object(members) => {
+                attribute.inline && members.values().any(in_all_variants)
+            }
             _ => false,
         };
-        travels && configured && (alone && required || holds_required)
+        is_sent && configured && (alone && required || holds_required)
     });
-    demanded.map(|(name, _)| name.clone()).collect()
+    required_in_partial.map(|(name, _)| name.clone()).collect()
 }
 
 /// The attributes of path parameters that the body requires too, without describing them.

@@ -1,5 +1,5 @@
-//! A property of the body that names the version which an update is meant for. The provider sends back
-//! what it has read, so nobody configures it.
+//! Finds the body property for optimistic locking, such as `version`. The provider sends back the value that it last
+//! read, so the attribute is computed.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, server_fields::is_version};
@@ -10,7 +10,7 @@ use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, IfMatch, PlanRule, Presence, Resource, Sent};
 
-/// Takes the field that the mapping names, or the one that leaves no doubt.
+/// Uses the field that the mapping's `etag` names, or else an unambiguous one.
 pub fn settle(
     own: Option<&ResourceMapping>,
     shapes: &Shapes,
@@ -23,19 +23,19 @@ pub fn settle(
         reasons,
         ..
     } = resource;
-    let said = own.and_then(|own| own.etag.as_ref());
-    let (name, because) = match said.map(|said| (said, &said.value)) {
-        Some((said, Etag::Field(name))) => {
+    let etag = own.and_then(|own| own.etag.as_ref());
+    let (name, because) = match etag.map(|etag| (etag, &etag.value)) {
+        Some((etag, Etag::Field(name))) => {
             let known = address::scalars(attributes);
             if !known.contains(name) {
                 let text = format!("there is no scalar attribute `{name}`");
-                return unmatched(sink, &said.position.child("field"), text, name, known);
+                return unmatched(sink, &etag.position.child("field"), text, name, known);
             }
             if operations.update.is_none() {
                 let text = "`etag` does not apply: this resource has no update operation";
                 return sink.push(
                     Diagnostic::error(Code::MappingUnmatched, text)
-                        .at_value(&said.position, "set here")
+                        .at_value(&etag.position, "set here")
                         .help("remove `etag`"),
                 );
             }

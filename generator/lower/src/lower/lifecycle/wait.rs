@@ -1,6 +1,8 @@
-//! What takes its time: as the mapping says, or as the document shows beyond doubt.
+//! Decides what a resource waits for after a create, update or delete, and its timeouts. The waits are the mapping's,
+//! or else those that the document clearly shows: a 202, a status enum (see `tfsdk_conventions::status`), or a
+//! long-running operation (see `infer::long_running`).
 
-use super::polling::Begun;
+use super::polling::Polling;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, keywords, long_running, receipt};
@@ -15,7 +17,7 @@ use crate::openapi::{Api, Operation, Schema};
 use std::collections::BTreeMap;
 use tfsdk_conventions::status::{self, State};
 
-/// What is known of a resource.
+/// The inputs of the decision.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub api: &'a Api,
@@ -25,16 +27,16 @@ pub struct Facts<'a> {
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
     pub delete: Option<&'a Operation>,
-    /// What a read finds.
-    pub answer: &'a Schema,
+    /// The schema of the read response.
+    pub read_schema: &'a Schema,
     pub attributes: &'a AttributeMap,
     pub operations: &'a Operations,
 }
 
-/// Twenty minutes, as providers by hand have it.
-const LIMIT: u64 = 20 * 60;
+/// The default timeout in seconds, as in hand-written providers.
+const DEFAULT_TIMEOUT: u64 = 20 * 60;
 
-/// What is waited for, and how long.
+/// The resource's waits, timeouts and lock key.
 pub fn decide(
     facts: Facts<'_>,
     mapping: &Mapping,
@@ -42,13 +44,13 @@ pub fn decide(
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> Waiting {
-    let whole = own;
+    let entry = own;
     let own = own.map(|own| &own.waiting);
     let waits: Vec<Wait> = match own.and_then(|own| own.waits.as_ref()) {
         Some(waits) => {
             for wait in waits {
                 check(facts, wait, sink);
-                check_polling(facts, whole, wait, sink);
+                check_polling(facts, entry, wait, sink);
             }
             waits.iter().map(|wait| wait.value.clone()).collect()
         }
@@ -63,13 +65,13 @@ pub fn decide(
     } else {
         receipts
     };
-    let default = (waits.len() > untimed).then_some(LIMIT);
-    let timeouts = timeouts(facts, mapping, whole, default, reasons, sink);
+    let default = (waits.len() > untimed).then_some(DEFAULT_TIMEOUT);
+    let timeouts = timeouts(facts, mapping, entry, default, reasons, sink);
     let named = (facts.name, facts.attributes);
     Waiting {
         waits,
         timeouts,
-        lock: lock::decide(whole, named, reasons, sink),
+        lock: lock::decide(entry, named, reasons, sink),
         consistency: own.and_then(|own| own.consistency),
     }
 }
@@ -77,7 +79,7 @@ pub fn decide(
 /// Validates a mapped wait against the operations that start it.
 fn check_polling(
     facts: Facts<'_>,
-    whole: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     wait: &Placed<Wait>,
     sink: &mut Sink,
 ) {
@@ -88,26 +90,26 @@ fn check_polling(
         LifeStep::Read => None,
     };
     let mut calls: Vec<_> = wait.value.after.iter().filter_map(begins).collect();
-    let following = then::used(facts.api, whole).into_iter();
+    let following = then::used(facts.api, entry).into_iter();
     calls.extend(following.map(|index| &facts.api.operations[index]));
-    let begun = Begun {
+    let polling = Polling {
         api: facts.api,
         calls: &calls,
         attributes: facts.attributes,
     };
-    begun.report(wait, sink);
+    polling.report(wait, sink);
 }
 
 /// The timeout of each step in seconds.
 fn timeouts(
     facts: Facts<'_>,
     mapping: &Mapping,
-    whole: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     default: Option<u64>,
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> BTreeMap<LifeStep, u64> {
-    let own = whole.map(|own| &own.waiting);
+    let own = entry.map(|own| &own.waiting);
     let has = |step: LifeStep| match step {
         LifeStep::Create | LifeStep::Read => true,
         LifeStep::Update => facts.operations.update.is_some(),
@@ -160,7 +162,7 @@ fn timeouts(
             );
         }
         timeouts.clear();
-        collision::timeouts(facts.name, whole, sink);
+        collision::timeouts(facts.name, entry, sink);
         reasons.push(infer::reason(
             "timeouts.taken",
             "the API itself has an attribute `timeouts`",
@@ -169,7 +171,7 @@ fn timeouts(
     timeouts
 }
 
-/// Attributes that a wait names exist, and have the states that it names.
+/// Reports attributes and status values in a mapped wait that do not exist.
 fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
     let Sign::Attribute(field) = &wait.value.sign else {
         return;
@@ -204,15 +206,15 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
     }
 }
 
-/// The values that a property of the answer may have.
+/// The enum values of a response property.
 fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
-    let property = facts.answer.property(wire);
+    let property = facts.read_schema.property(wire);
     property.map_or_else(Vec::new, |property| {
         keywords::enum_values(facts.api, &property.schema)
     })
 }
 
-/// The attribute in which the API says why `status` is as it is.
+/// The attribute that explains `status`, such as `status_message`.
 fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
     let words = ["message", "reason", "detail", "details"];
     let mut names = [status, "error", "failure"]
@@ -225,8 +227,7 @@ fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
     })
 }
 
-/// What is certain: a state that only the API sets and that names the making of the object, and a
-/// deletion that is only accepted.
+/// The waits that are certain: for a computed status that has a "creating" value, and for an asynchronous deletion.
 fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     let mut waits = of_operations(facts, reasons);
     let accepted = |operation: &Operation| {
@@ -239,8 +240,8 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         let is_text = attribute.kind == Kind::String;
         (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
     });
-    let mut going = None;
-    let mut ends = facts.operations.read.is_some();
+    let mut slow_delete = None;
+    let mut disappears = facts.operations.read.is_some();
     if let Some((name, attribute)) = status {
         let states = states(facts, &attribute.wire);
         let of = |kind: State| -> Vec<String> {
@@ -249,19 +250,19 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
                 .filter(|state| status::of_object(state) == kind);
             some.cloned().collect()
         };
-        let (making, mut pending, mut done) =
+        let (creating, mut pending, mut done) =
             (of(State::Creating), of(State::Changing), of(State::Settled));
         match accepted(facts.create) {
             true => pending.extend(of(State::Open)),
             false => done.extend(of(State::Open)),
         }
-        let is_certain = !making.is_empty() || accepted(facts.create) && !pending.is_empty();
-        going = of(State::Deleting)
+        let is_certain = !creating.is_empty() || accepted(facts.create) && !pending.is_empty();
+        slow_delete = of(State::Deleting)
             .pop()
             .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
-        ends = of(State::Deleted).is_empty();
+        disappears = of(State::Deleted).is_empty();
         if is_certain && !done.is_empty() {
-            let sign = match making.first().or(pending.first()) {
+            let sign = match creating.first().or(pending.first()) {
                 Some(state) => format!("`{name}`, which only the API sets, may be `{state}`"),
                 None => String::new(),
             };
@@ -281,14 +282,14 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     let may_be_accepted =
         |delete| facts.is_conventional && infer::wording::has_status(delete, "202");
     if facts.delete.is_some_and(may_be_accepted) {
-        going = Some("the deletion may return 202, and is still in progress then".to_owned());
+        slow_delete = Some("the deletion may return 202, and is still in progress then".to_owned());
     }
     if facts.delete.is_some_and(accepted) {
-        going = Some("the delete returns 202, so deletion is asynchronous".to_owned());
+        slow_delete = Some("the delete returns 202, so deletion is asynchronous".to_owned());
     }
-    if let Some(because) = going
+    if let Some(because) = slow_delete
         && facts.operations.delete.is_some()
-        && ends
+        && disappears
     {
         reasons.push(infer::reason("wait.gone", because));
         waits.push(gone());
@@ -306,6 +307,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     waits
 }
 
+/// The waits for the asynchronous operations that the create, update and delete return.
 fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     let steps = [
         (LifeStep::Create, Some(facts.create)),
@@ -328,7 +330,7 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             Some(found) => ("wait.operation", found),
             None => (
                 Fact::WaitsForReceipt.rule(),
-                receipt::wait(api, call, facts.answer, blank())?,
+                receipt::wait(api, call, facts.read_schema, blank())?,
             ),
         };
         reasons.push(infer::reason(rule, because));
@@ -337,6 +339,7 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     waits.collect()
 }
 
+/// The wait until a deleted object is gone.
 fn gone() -> Wait {
     Wait {
         after: vec![LifeStep::Delete],

@@ -1,4 +1,5 @@
-//! The guesses behind a resource that the mapping has not settled.
+//! Collects the *doubts* about a resource: guesses of inference that the mapping has not confirmed. Each has a
+//! confidence level, and mapping lines that would settle it.
 
 use super::{reasons, unused_delete};
 use crate::infer::{self, Form, Proposal, line, responses};
@@ -14,7 +15,7 @@ use crate::naming::fold;
 use crate::openapi::{Location, Method};
 use tfsdk_conventions::id;
 
-/// The doubts that remain.
+/// The resource's doubts, except those that its mapping entry settles.
 pub fn doubts(
     context: Context<'_>,
     proposal: &Proposal,

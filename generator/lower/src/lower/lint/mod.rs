@@ -1,4 +1,5 @@
-//! The lints pass: reasons, doubts and warnings about finished types. Nothing here changes a schema.
+//! The lints pass: completes the reasons (explanations) and doubts (unconfirmed guesses) of finished types, and reports
+//! warnings. Nothing here changes a schema.
 
 pub mod confidence;
 mod reasons;
@@ -90,7 +91,7 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
             .filter(|doubt| doubt.confidence == Confidence::Low)
         {
             let lines = doubt.alternatives.iter();
-            let lines = lines.filter_map(|one| whole_line(provider.entry_of(name), one));
+            let lines = lines.filter_map(|one| parse_suggestion(provider.entry_of(name), one));
             let lines = Vec::from_iter(lines.map(|line| line.to_string()));
             let help = match lines.is_empty() {
                 true => "list it under `resources`, or add it to `ignore`".to_owned(),
@@ -104,8 +105,9 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
     }
 }
 
-/// An alternative of a doubt, which the model stores as a line of the resource's entry.
-fn whole_line(entry: &str, alternative: &str) -> Option<Suggestion> {
+/// Parses an alternative of a doubt, which the model stores as YAML, into a suggestion for the resource's mapping
+/// entry.
+fn parse_suggestion(entry: &str, alternative: &str) -> Option<Suggestion> {
     fn value(json: Json) -> Value {
         match json {
             Json::Null => Value::Null,
@@ -123,7 +125,7 @@ fn whole_line(entry: &str, alternative: &str) -> Option<Suggestion> {
     }))
 }
 
-/// Warns of each delete of the mapping that cannot tell one object from its siblings.
+/// Warns of each mapped delete that does not identify a single object.
 pub fn report_deletes(provider: &Provider, mapping: &Mapping, sink: &mut Sink) {
     for (name, own) in &mapping.resources {
         let resource = provider.resources.get(&format!("{}_{name}", provider.name));

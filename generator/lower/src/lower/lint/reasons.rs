@@ -1,4 +1,5 @@
-//! Completes the reasons of a resource, so that each decision about it as a whole has one.
+//! Completes the reasons of a resource (the explanations that `gen explain` prints), so that each resource-level
+//! decision has one.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, reason};
@@ -38,7 +39,7 @@ pub fn record(
     }
     if let (Some(list), Some(read)) = (proposal.list, &resource.operations.read) {
         let (list, own) = (&api.operations[list], own.and_then(|own| own.list.as_ref()));
-        // Only the reason is wanted: the calls have their pages, and faults are reported.
+        // Only the reason is needed: pagination was already decided, and its errors reported.
         let paged = pagination::decide(
             api,
             version,
@@ -53,7 +54,7 @@ pub fn record(
     resource.reasons = reasons;
 }
 
-/// Replaces the scores of operations that the mapping has overruled.
+/// Replaces the reasons for inferred operations that the mapping has overruled.
 fn operations(
     api: &Api,
     proposal: &Proposal,
@@ -69,8 +70,8 @@ fn operations(
         (Topic::LIST, proposal.list),
     ];
     for (position, (step, chosen)) in steps.into_iter().enumerate() {
-        let said = mapped.and_then(|all| all[position].as_ref());
-        let is_named = said.is_some_and(|said| said.call.is_some());
+        let stated = mapped.and_then(|all| all[position].as_ref());
+        let is_named = stated.is_some_and(|stated| stated.call.is_some());
         if is_named || chosen.is_none() {
             reasons.retain(|one| !(one.is_about(step) && proposal.reasons.contains(one)));
         }

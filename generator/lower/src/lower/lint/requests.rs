@@ -3,7 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::evidence::fields::{self, Input};
 use crate::infer::{self, Form};
-use crate::lower::body::template;
+use crate::lower::attribute::relocated::is_called;
 use crate::lower::context::Subject;
 use crate::lower::identity::stated_keys;
 use crate::lower::operation::crud::Crud;
@@ -42,7 +42,7 @@ impl Lint<'_> {
         Suggestion::at(self.own.position.pointer.segments())
     }
 
-    /// Each named read, update and delete must send the key, if it takes anything.
+    /// Each read, update and delete that the mapping names must send the object's key.
     fn keys(&self, sink: &mut Sink) {
         let (own, crud, operations) = (self.own, self.crud, &self.resource.operations);
         let read = operations
@@ -145,7 +145,7 @@ impl Lint<'_> {
         named.or(only.map(|(name, _)| name.as_str()))
     }
 
-    /// Any value that tells this object from its siblings will do, such as an id beside a name.
+    /// Whether `call` sends any value that identifies the object, such as an id beside a name.
     fn sends_key(&self, call: &model::Operation, step: &str) -> bool {
         let Resource {
             operations,
@@ -209,6 +209,7 @@ impl Lint<'_> {
         inputs.pop().filter(|_| inputs.is_empty())
     }
 
+    /// The mapping line that would send `key` as `input`.
     fn with_key(
         &self,
         step: &str,
@@ -320,12 +321,7 @@ impl Lint<'_> {
                 .get(&renaming::followed(name, self.own));
             let is_lost = attribute.is_some_and(|one| one.presence == Presence::Computed);
             if let Some(property) = is_lost
-                .then(|| {
-                    created
-                        .own
-                        .iter()
-                        .find(|one| template::is_called(one, name))
-                })
+                .then(|| created.own.iter().find(|one| is_called(one, name)))
                 .flatten()
             {
                 let own = Suggestion::at(entry.position.pointer.segments());

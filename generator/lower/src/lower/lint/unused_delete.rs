@@ -1,4 +1,5 @@
-//! An operation beside the create that seems to delete the object, although inference could not address it.
+//! Suggests a `delete` for a resource without one: an operation beside the create that seems to delete objects,
+//! although inference could not bind its key.
 
 use crate::infer::Proposal;
 use crate::infer::evidence::fields;

@@ -1,4 +1,4 @@
-//! Every operation of the document is called by something of the provider, or the model says why not.
+//! Lists each operation that the provider does not call under `skipped` in the model, with the reason.
 
 use crate::infer;
 use crate::infer::evidence::miss::{self, Miss};
@@ -12,19 +12,18 @@ use crate::model::{Provider, Skipped};
 use crate::openapi::{self, Api, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was decided of the operations of the document before, by index.
+/// Earlier decisions about the document's operations, by index.
 #[derive(Clone, Copy)]
-pub struct Before<'a> {
-    /// Whether something was to call it.
+pub struct Decisions<'a> {
+    /// Whether it was chosen for some type.
     pub chosen: &'a [bool],
-    /// Why a person, or what the document says, wants no call of it.
+    /// Why the mapping or the document deliberately excludes it.
     pub decided: &'a [Option<&'static str>],
-    /// What was called before the mapping's `generate` took things away.
+    /// The operations in use before the mapping's `generate` removed types.
     pub called: &'a BTreeSet<Call>,
 }
 
-/// Tells of all operations that nothing in the provider calls.
-pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>) {
+pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'_>) {
     let Context {
         api,
         mapping,
@@ -87,7 +86,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
         }));
 }
 
-/// What the unused creates lack. A read that is only a data source might still be theirs.
+/// What each unused create lacks to become a resource. A read that only a data source uses counts as available.
 fn misses(
     api: &Api,
     provider: &Provider,
@@ -102,7 +101,7 @@ fn misses(
     miss::misses(api, open.collect())
 }
 
-/// Why no group of operations has it.
+/// Why the operation belongs to no type.
 fn unused(api: &Api, operation: &openapi::Operation) -> String {
     let body = operation.body().and_then(|body| body.schema.as_ref());
     let in_bulk = body.is_some_and(|body| matches!(api.schema(body).shape, Shape::Array(_)));
@@ -112,7 +111,7 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     if let Some(union) = body.map(|body| infer::flat(api, body))
         && matches!(union.shape, Shape::Union(_))
     {
-        return format!("it takes {}", unsupported::instead(&union));
+        return format!("it takes {}", unsupported::describe_non_object(&union));
     }
     let last = infer::fixed_segments(&operation.path)
         .last()

@@ -1,4 +1,5 @@
-//! The schemas at a property path of one request or response, through unions, lists and maps.
+//! Looks up the schemas at a property path of one request or response, through unions, lists and maps. Used to check
+//! whether an attribute of the previous model still fits the document.
 
 use crate::infer::{json_pointer, keywords};
 use crate::lower::schema::values;
@@ -11,7 +12,7 @@ use tfsdk_conventions::placeholder;
 /// Levels of unions within unions that are searched.
 const DEEPEST: usize = 6;
 
-/// The schemas at one place of one body. A value has any of them.
+/// The schemas at one property path of one body. A value matches any of them; none means that the path does not exist.
 #[derive(Clone, Default)]
 pub struct Body {
     pub schemas: Vec<Rc<Schema>>,
@@ -94,7 +95,7 @@ impl Body {
             true => Pointer::parse(place),
             false => Pointer::root().child(place),
         };
-        // The constants of an object that the runtime puts around the value, and nothing else fills.
+        // The constants of a wrapper object that the runtime puts around the value. Nothing else can be sent in it.
         let mut wrapper: Option<String> = None;
         for step in steps.segments() {
             if let Some(constants) = wrapper.take()
@@ -235,7 +236,7 @@ impl Body {
                 let place = body.at(
                     api,
                     if is_request {
-                        request_place(member)
+                        request_location(member)
                     } else {
                         &member.wire
                     },
@@ -341,16 +342,16 @@ fn requires(api: &Api, schema: &Schema, name: &str, depth: usize) -> bool {
         })
 }
 
-pub fn request_place(attribute: &Attribute) -> &str {
+pub fn request_location(attribute: &Attribute) -> &str {
     match attribute.sent_at.as_str() {
         "" => &attribute.wire,
         place => place,
     }
 }
 
-/// The same as a JSON pointer.
+/// [`request_location`] as a JSON pointer.
 pub fn request_pointer(attribute: &Attribute) -> String {
-    json_pointer::normalize(request_place(attribute))
+    json_pointer::normalize(request_location(attribute))
 }
 
 /// Whether a request body has a value that the configuration or the provider chooses.

@@ -1,12 +1,13 @@
-//! Keeps the data sources of the lock: their arguments, their attributes, and those that inference no longer gives.
+//! Keeps the data sources of the previous model (the lock) compatible: their arguments, their attributes, and whole
+//! data sources that inference no longer gives.
 
 use super::attribute::{Merge, Usage, as_locked, hidden, keep_limits, moved_properties};
 use super::body::Body;
-use super::entry::{self, Changed, Lines};
+use super::entry::{self, Changed, Digests};
 use super::index::is_same_call;
 use super::place::Place;
 use super::request::Request;
-use super::{Locked, short};
+use super::{Locked, without_prefix};
 use crate::check;
 use crate::compare::equivalence;
 use crate::infer::Proposal;
@@ -17,7 +18,7 @@ use crate::model::{
 };
 use crate::naming;
 
-/// `excluded` tells the operations that the mapping has taken out.
+/// Merges or restores each locked data source. `excluded` says whether the mapping has removed an operation.
 pub fn keep(
     context: Context<'_>,
     locked: &Locked<'_>,
@@ -29,7 +30,7 @@ pub fn keep(
         return;
     };
     for former in previous.model.data_sources.keys() {
-        let name = short(previous.model, former);
+        let name = without_prefix(previous.model, former);
         let type_name = format!("{}_{name}", provider.name);
         let inferred = provider.data_sources.get(&type_name);
         let is_same = |old: &DataSource| inferred.is_some_and(|new| is_same(old, new));
@@ -43,7 +44,7 @@ pub fn keep(
             name,
             old,
             own,
-            changed: Lines::of_data_source(context, own).changed_since(&old.reasons),
+            changed: Digests::of_data_source(context, own).changed_since(&old.reasons),
         };
         let has_operation = locked
             .index
@@ -80,7 +81,7 @@ struct Source<'a> {
 }
 
 impl Source<'_> {
-    /// Whether it is gone by inference alone: the mapping has neither changed its lines nor renamed its resource.
+    /// Whether only inference has dropped it: the mapping has neither changed its keys nor renamed its resource.
     fn is_wanted(&self, proposals: &[Proposal]) -> bool {
         let mapping = self.context.mapping;
         let index = self.locked.index.all(&self.old.read);
@@ -132,7 +133,7 @@ impl Source<'_> {
         calls.all(|call| self.request(call).is_some_and(Request::is_allowed))
     }
 
-    /// Whether each of its configurations is one of `new`, apart from an argument whose type the API has changed.
+    /// Whether each of its configurations is valid for `new`, except for an argument whose type the API has changed.
     fn is_served_by(&self, new: &DataSource) -> bool {
         let (api, old) = (self.context.api, &self.old.arguments);
         let operation = self.locked.index.operation(api, &self.old.read);
@@ -182,7 +183,7 @@ impl Source<'_> {
     fn restored(&self) -> Option<DataSource> {
         let mut kept = self.is_allowed().then(|| self.old.clone())?;
         kept.attributes = self.attributes(&kept, &Attributes::default());
-        mark(&mut kept);
+        mark_kept(&mut kept);
         Some(kept)
     }
 
@@ -233,12 +234,12 @@ impl Source<'_> {
             .map(|(name, one)| (name.clone(), one.clone()))
             .collect();
         kept.attributes = self.attributes(&kept, &returned);
-        mark(&mut kept);
+        mark_kept(&mut kept);
         kept
     }
 }
 
-/// Holds back the new limits of arguments.
+/// Drops the new validators of existing arguments.
 fn keep_arguments(locked: &AttributeMap, inferred: &mut AttributeMap) {
     for (name, argument) in inferred {
         let former = locked
@@ -250,7 +251,7 @@ fn keep_arguments(locked: &AttributeMap, inferred: &mut AttributeMap) {
     }
 }
 
-fn mark(source: &mut DataSource) {
+fn mark_kept(source: &mut DataSource) {
     for argument in source.arguments.values_mut() {
         *argument = as_locked(argument.clone());
     }

@@ -1,9 +1,9 @@
-//! Which lines of the mapping have changed since the lock was written.
+//! Detects which keys of a type's mapping entry have changed since the previous model (the lock) was written.
 //!
-//! The lock has the effect of an unchanged line already. So each type records a digest of the lines that shape it, and
-//! a line that is new, changed or gone gives decisions back to the mapping and to inference.
+//! The lock already has the effect of an unchanged key. So each type records a digest of each key that shapes it, and a
+//! key that is new, changed or removed gives its decisions back to the mapping and to inference.
 
-use super::short;
+use super::without_prefix;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::reference::{lookup, operation_index};
@@ -39,7 +39,7 @@ const RECORDED: [&str; 22] = [
     "body",
 ];
 
-/// Those that do not apply to its data sources.
+/// The keys that do not apply to a resource's data sources.
 const OF_WRITES: [&str; 12] = [
     "create",
     "defaults.timeouts",
@@ -55,7 +55,7 @@ const OF_WRITES: [&str; 12] = [
     "wait",
 ];
 
-/// Those that may add, remove or reshape any attribute.
+/// The keys that may add, remove or reshape any attribute.
 const RESHAPING: [&str; 6] = [
     "element",
     "etag",
@@ -65,7 +65,7 @@ const RESHAPING: [&str; 6] = [
     "variants",
 ];
 
-/// Those that apply to every request of a type.
+/// The keys that apply to every request of a type.
 const OF_REQUESTS: [&str; 5] = [
     "defaults.unwrap",
     "parameters",
@@ -76,7 +76,7 @@ const OF_REQUESTS: [&str; 5] = [
 
 const STEPS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
 
-/// The keys whose lines are new, changed or gone.
+/// The keys that are new, changed or removed.
 #[derive(Debug, Default)]
 pub struct Changed(BTreeSet<String>);
 
@@ -99,26 +99,26 @@ impl Changed {
     }
 }
 
-/// Digests by key.
+/// The digest of each key's value.
 #[derive(Debug, Default)]
-pub struct Lines(BTreeMap<String, String>);
+pub struct Digests(BTreeMap<String, String>);
 
-impl Lines {
-    /// Those of the entry at `position`, and those that apply to all types.
+impl Digests {
+    /// The digests of the entry at `position`, and of the settings that apply to all types.
     pub fn of_entry(context: Context<'_>, position: Option<&Position>) -> Self {
-        let (mapping, mut lines) = (context.mapping, Self::default());
+        let (mapping, mut digests) = (context.mapping, Self::default());
         if let Some(position) = position {
             let file = context.api.sources.file(position.file);
             file.at(&position.pointer)
-                .inspect(|entry| lines.add_entry(entry));
+                .inspect(|entry| digests.add_entry(entry));
         }
         let defaults = &mapping.defaults;
         if defaults.collections != Collections::default() {
             let Collections { arrays, unique } = defaults.collections;
-            lines.add("defaults.order", &format!("{arrays:?} {unique:?}"));
+            digests.add("defaults.order", &format!("{arrays:?} {unique:?}"));
         }
         if defaults.server_defaults != ServerDefaults::default() {
-            lines.add(
+            digests.add(
                 "defaults.server_defaults",
                 &format!("{:?}", defaults.server_defaults),
             );
@@ -129,18 +129,18 @@ impl Lines {
                 .keys()
                 .map(|step| step.as_str().to_owned()),
         );
-        lines.add_all("defaults.timeouts", timeouts.iter());
+        digests.add_all("defaults.timeouts", timeouts.iter());
         if let Some(envelope) = &context.api.envelope {
-            lines.add("defaults.unwrap", &format!("{envelope:?}"));
+            digests.add("defaults.unwrap", &format!("{envelope:?}"));
         }
         let shared = mapping.parameters.iter().map(|one| &one.value);
-        lines.add_all("shared parameters", shared);
-        lines.add_all("provider.parameters", mapping.provider.parameters.keys());
-        lines.add_all("extensions", mapping.extensions.iter());
-        lines
+        digests.add_all("shared parameters", shared);
+        digests.add_all("provider.parameters", mapping.provider.parameters.keys());
+        digests.add_all("extensions", mapping.extensions.iter());
+        digests
     }
 
-    /// The operation that a step names is in the model, and attributes record their own lines.
+    /// Skips operation names, which the model has, and `attributes`, which record their own keys.
     fn add_entry(&mut self, entry: &Tree) {
         let mut templates = Vec::new();
         let is_template = |body: &&Tree| body.as_str().is_none_or(|word| word.contains('{'));
@@ -172,17 +172,19 @@ impl Lines {
         own: Option<&ResourceMapping>,
         resource: &Resource,
     ) -> Self {
-        let mut lines = Self::of_entry(context, own.map(|own| &own.position));
+        let mut digests = Self::of_entry(context, own.map(|own| &own.position));
         if resource.operations.delete.is_none() && has_ignored_delete(context, resource) {
-            lines.add("ignore", "delete");
+            digests.add("ignore", "delete");
         }
-        lines
+        digests
     }
 
-    /// Its arguments follow the attributes of its resource, and record nothing.
+    /// A data source's arguments follow its resource's attributes and record no keys, so those are added here.
     pub fn of_data_source(context: Context<'_>, own: Option<&ResourceMapping>) -> Self {
-        let mut lines = Self::of_entry(context, own.map(|own| &own.position));
-        lines.0.retain(|key, _| !OF_WRITES.contains(&key.as_str()));
+        let mut digests = Self::of_entry(context, own.map(|own| &own.position));
+        digests
+            .0
+            .retain(|key, _| !OF_WRITES.contains(&key.as_str()));
         let entries = own.into_iter().flat_map(|own| &own.attributes);
         let entries = entries.filter(|(address, one)| {
             !address.contains('.') && (one.ignore || one.hide || one.rename.is_some())
@@ -191,21 +193,21 @@ impl Lines {
             Vec::from_iter(entries.map(|(name, one)| {
                 format!("{name} {}", one.rename.as_deref().unwrap_or_default())
             }));
-        lines.add_all("attributes", entries.iter());
+        digests.add_all("attributes", entries.iter());
         let rules = context.mapping.rules.iter().filter(|rule| {
             let settings = &rule.settings;
             settings.ignore || settings.hide || settings.rename.is_some()
         });
-        lines.add_all("rules", rules.map(|rule| &rule.selector));
-        lines
+        digests.add_all("rules", rules.map(|rule| &rule.selector));
+        digests
     }
 
     pub fn recorded(reasons: &[Reason]) -> Self {
         let found = reasons.iter().find(|one| one.is(Fact::EntryDigests));
         let names = Vec::from_iter(found.into_iter().flat_map(Reason::names));
-        let lines = names.chunks_exact(2);
+        let digests = names.chunks_exact(2);
         Self(
-            lines
+            digests
                 .map(|line| (line[0].to_owned(), line[1].to_owned()))
                 .collect(),
         )
@@ -241,13 +243,13 @@ impl Lines {
 
     fn write(&self, reasons: &mut Vec<Reason>) {
         reasons.retain(|one| !one.is(Fact::EntryDigests));
-        let lines = Vec::from_iter(
+        let digests = Vec::from_iter(
             self.0
                 .iter()
                 .map(|(key, digest)| format!("`{key}` is `{digest}`")),
         );
-        if !lines.is_empty() {
-            reasons.push(Fact::EntryDigests.because(lines.join(", ")));
+        if !digests.is_empty() {
+            reasons.push(Fact::EntryDigests.because(digests.join(", ")));
         }
     }
 }
@@ -305,36 +307,41 @@ pub fn of_resource<'a>(
     context.mapping.resources.get(name)
 }
 
-/// Lets each type record its lines, for the next run.
+/// Stores each type's digests among its reasons, for the next run.
 pub fn record(context: Context<'_>, proposals: &[Proposal], provider: &mut Provider) {
     let mut resources = std::mem::take(&mut provider.resources);
     for (name, one) in &mut resources {
-        let own = of_resource(context, short(provider, name), one);
-        Lines::of_resource(context, own, one).write(&mut one.reasons);
+        let own = of_resource(context, without_prefix(provider, name), one);
+        Digests::of_resource(context, own, one).write(&mut one.reasons);
     }
     provider.resources = resources;
     let mut sources = std::mem::take(&mut provider.data_sources);
     for (name, one) in &mut sources {
-        let own = of_data_source(context, proposals, short(provider, name), &one.read);
-        Lines::of_data_source(context, own).write(&mut one.reasons);
+        let own = of_data_source(
+            context,
+            proposals,
+            without_prefix(provider, name),
+            &one.read,
+        );
+        Digests::of_data_source(context, own).write(&mut one.reasons);
     }
     provider.data_sources = sources;
     for (name, own) in &context.mapping.actions {
         let found = provider
             .actions
             .get_mut(&format!("{}_{name}", provider.name));
-        let lines = Lines::of_entry(context, Some(&own.operation.position));
+        let digests = Digests::of_entry(context, Some(&own.operation.position));
         found
             .into_iter()
-            .for_each(|one| lines.write(&mut one.reasons));
+            .for_each(|one| digests.write(&mut one.reasons));
     }
     for (name, own) in &context.mapping.ephemeral {
         let found = provider
             .ephemeral
             .get_mut(&format!("{}_{name}", provider.name));
-        let lines = Lines::of_entry(context, Some(&own.position));
+        let digests = Digests::of_entry(context, Some(&own.position));
         found
             .into_iter()
-            .for_each(|one| lines.write(&mut one.reasons));
+            .for_each(|one| digests.write(&mut one.reasons));
     }
 }

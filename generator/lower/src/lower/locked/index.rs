@@ -1,4 +1,4 @@
-//! Finds the operations of a model in the document.
+//! Finds the operations of a previous model in the current document, by method and path.
 
 use crate::infer;
 use crate::lower::reference::operation_index;

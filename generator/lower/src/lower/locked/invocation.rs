@@ -1,11 +1,11 @@
-//! Keeps the attributes of actions and ephemeral resources.
+//! Keeps the attributes of actions and ephemeral resources compatible with the previous model (the lock).
 
 use super::attribute::{Merge, hidden, moved_properties};
 use super::body::Body;
-use super::entry::Lines;
+use super::entry::Digests;
 use super::index::is_same_call;
 use super::place::Place;
-use super::{Locked, short};
+use super::{Locked, without_prefix};
 use crate::compare::equivalence;
 use crate::lower::context::Context;
 use crate::mapping::ResourceMapping;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 pub fn keep(context: Context<'_>, locked: &Locked<'_>, provider: &mut Provider) {
     let mut actions = std::mem::take(&mut provider.actions);
     for (type_name, new) in &mut actions {
-        let name = short(provider, type_name);
+        let name = without_prefix(provider, type_name);
         let is_same =
             |old: &crate::model::Action| equivalence::attributes(&old.arguments, &new.arguments);
         let Some(old) = locked.differing(name, |model| &model.actions, is_same) else {
@@ -49,7 +49,7 @@ pub fn keep(context: Context<'_>, locked: &Locked<'_>, provider: &mut Provider) 
     provider.actions = actions;
     let mut ephemeral = std::mem::take(&mut provider.ephemeral);
     for (type_name, new) in &mut ephemeral {
-        let name = short(provider, type_name);
+        let name = without_prefix(provider, type_name);
         let is_same = |old: &crate::model::Ephemeral| {
             equivalence::attributes(&old.attributes, &new.attributes)
         };
@@ -100,7 +100,7 @@ fn without_computed(arguments: &mut Attributes) {
     }
 }
 
-/// The locked form of either.
+/// An action or ephemeral resource as the lock has it.
 struct Former<'a> {
     call: &'a Operation,
     attributes: &'a Attributes,
@@ -110,7 +110,8 @@ struct Former<'a> {
 }
 
 impl Former<'_> {
-    /// The first of `calls` has the attributes. Returns the new names; `None` if it has another operation.
+    /// Merges `attributes`, which belong to the first of `calls`. Returns the renames; `None` if the operation or its
+    /// envelopes have changed.
     fn merge(
         &self,
         context: Context<'_>,
@@ -127,7 +128,7 @@ impl Former<'_> {
             read: Body::response(api, documented, &call.unwraps),
             ..Place::nowhere(api)
         };
-        let changed = Lines::of_entry(context, self.entry.map(|(position, _)| position))
+        let changed = Digests::of_entry(context, self.entry.map(|(position, _)| position))
             .changed_since(self.reasons);
         let hides = |address: &str| {
             hidden(

@@ -1,8 +1,17 @@
-//! Inference proposes, and the lock decides: a type of the previous model stays as it is while the document allows that.
+//! Keeps regenerated types compatible with the previous model, the *lock* (`model.yaml`): a type stays as it is while
+//! the document allows that. The precedence is: the mapping, the lock, inference. No rule of inference knows about
+//! this.
 //!
-//! No rule of inference knows about this. A locked resource gets its `operations` back before it is lowered. Each
-//! lowered type is then compared with its locked form, and where they differ, `place` asks the document whether the
-//! locked decision still works. The mapping outranks the lock: `entry` and `attribute::stated` tell what it decides.
+//! 1. `operations` gives each proposal its locked operations, below the mapping's entry.
+//! 2. `resource` lowers the resource. If its envelopes differ, it lowers it again with the locked ones.
+//! 3. `resource::merge`, `attribute` and `data_source` pair the locked attributes with the inferred ones, and merge
+//! them.
+//! 4. `place` and `body` check in the document whether a locked decision still works; the lock has no copy of the old
+//! one.
+//! 5. `entry` and `attribute::stated` determine which decisions belong to the mapping.
+//!
+//! A type that equals its locked form skips the merge, and the lock's descriptions are read only once a type differs. A
+//! merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would change.
 
 mod attribute;
 mod body;
@@ -76,7 +85,7 @@ pub struct Locked<'a> {
 }
 
 impl<'a> Locked<'a> {
-    /// Another mapping version gives all decisions back to inference.
+    /// The lock is ignored if it was written for another mapping version.
     pub fn new(api: &Api, mapping: &Mapping, previous: Option<Previous<'a>>) -> Self {
         let version = mapping.version.unwrap_or_default().recorded();
         let previous = previous.filter(|one| one.model.mapping_version == version);
@@ -92,7 +101,7 @@ impl<'a> Locked<'a> {
         self.previous.is_some()
     }
 
-    /// Whether the type differs from its locked form, so that a line may be needed to overrule that.
+    /// Whether the type differs from its locked form, so that a mapping key may be needed to overrule the lock.
     pub fn is_contested(&self, name: &str) -> bool {
         self.contested.borrow().contains(name)
     }
@@ -124,7 +133,7 @@ impl<'a> Locked<'a> {
 }
 
 /// A type's name without the prefix of its provider.
-fn short<'n>(provider: &Provider, type_name: &'n str) -> &'n str {
+fn without_prefix<'n>(provider: &Provider, type_name: &'n str) -> &'n str {
     let rest = type_name.strip_prefix(provider.name.as_str());
     rest.and_then(|rest| rest.strip_prefix('_'))
         .unwrap_or(type_name)

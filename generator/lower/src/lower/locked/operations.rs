@@ -1,7 +1,8 @@
-//! Gives the proposals the operations of the locked resources. The mapping's entries go on top of them.
+//! Gives each proposal (an inferred group of operations) the operations that its resource has in the previous model
+//! (the lock). Runs before the mapping's entries are applied, so those still win.
 
-use super::entry::Lines;
-use super::{Locked, short};
+use super::entry::Digests;
+use super::{Locked, without_prefix};
 use crate::infer::{self, Form, Proposal, safety};
 use crate::lower::context::Context;
 use crate::model::{self, Fact, Reason, Resource, Topic};
@@ -25,7 +26,7 @@ const FACTS: [(Fact, Topic); 14] = [
     (Fact::DeleteByEvidence, Topic::DELETE),
 ];
 
-/// Returns the proposals that this has changed, as inference had them.
+/// Restores the locked operations. Returns the proposals that changed, as inference had them.
 pub fn restore(
     context: Context<'_>,
     locked: &Locked<'_>,
@@ -40,7 +41,7 @@ pub fn restore(
     let creates = all.clone().map(|(_, one)| &one.operations.create);
     let creates = BTreeSet::from_iter(creates.flat_map(|call| locked.index.all(call)).copied());
     for (type_name, resource) in all {
-        let name = short(previous.model, type_name);
+        let name = without_prefix(previous.model, type_name);
         let former = Former {
             context,
             locked,
@@ -161,9 +162,9 @@ impl Former<'_> {
         self.index(call.filter(|_| !is_mapped)?, inferred)
     }
 
-    /// Whether a destroy left the object in place for lack of a delete, and the mapping says nothing else.
+    /// Whether the locked resource had no delete operation, and the mapping does not change that.
     fn lacks_delete(&self) -> bool {
-        let then = Lines::recorded(&self.resource.reasons);
+        let then = Digests::recorded(&self.resource.reasons);
         let mut entries = self.context.mapping.resources.iter();
         let is_mapped = entries.any(|(name, own)| {
             let is_at = own
@@ -187,7 +188,7 @@ impl Former<'_> {
         match &operations.read {
             Some(list) if !list.among.is_empty() => {
                 // A mapping that names the list leaves no reason.
-                let is_mapped = Lines::recorded(&self.resource.reasons).has("read");
+                let is_mapped = Digests::recorded(&self.resource.reasons).has("read");
                 if let Some(list) = self.step(Topic::READ, Some(list), kept.list)
                     && !is_mapped
                 {
@@ -226,7 +227,7 @@ impl Former<'_> {
         (!is_harmful || is_confirmed).then_some(kept)
     }
 
-    /// A locked write that would do harm gives way to the inferred one.
+    /// Screens the proposal with `infer::safety`: a locked write that would do harm gives way to the inferred one.
     fn screened(&self, mut kept: Proposal, inferred: &Proposal) -> Proposal {
         let before = [kept.update, kept.delete];
         safety::screen(self.context.api, std::slice::from_mut(&mut kept));

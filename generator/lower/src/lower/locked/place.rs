@@ -1,12 +1,13 @@
-//! What the document has at the place of an attribute: the evidence that tells a change of the API from a new guess.
+//! Looks up an attribute's property in all bodies of the current document. When inference disagrees with the previous
+//! model, this shows whether the API has changed or only the guess.
 
-use super::body::{Body, is_sent, request_place};
+use super::body::{Body, is_sent, request_location};
 use super::index::Index;
 use crate::lower::schema::description;
 use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence, Resource};
 use crate::openapi::Api;
 
-/// One place in all the bodies of a type.
+/// The schemas at one property path, in each body of a type.
 #[derive(Clone)]
 pub struct Place<'a> {
     pub api: &'a Api,
@@ -93,7 +94,7 @@ impl<'a> Place<'a> {
             // A reference is sent with its id, which the schema of its target often marks as read-only.
             _ if is_request && attribute.sent_at.contains("/{") => body.at(api, &attribute.sent_at),
             _ if is_request => {
-                (body.at(api, request_place(attribute))).without(|one| one.read_only)
+                (body.at(api, request_location(attribute))).without(|one| one.read_only)
             }
             _ => body.at(api, &attribute.wire).without(|one| one.write_only),
         })
@@ -109,7 +110,7 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// The create request, or the update request for what only that has.
+    /// The create request, or the update request if only that has the property.
     fn request(&self) -> &Body {
         match self.create.exists() {
             true => &self.create,
@@ -121,7 +122,7 @@ impl<'a> Place<'a> {
         self.request().exists()
     }
 
-    /// What only an update takes is optional whatever its schema says.
+    /// A property that only an update takes is optional, whatever its schema says.
     pub fn is_required(&self) -> bool {
         self.create.exists() && self.create.is_required
     }

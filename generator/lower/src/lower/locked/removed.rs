@@ -1,8 +1,9 @@
-//! Reports what the API has removed since the lock. A mapping line that still names it has no misspelling.
+//! Reports operations and properties that the API has removed since the previous model (the lock). An error about a
+//! mapping key that still names one is reworded, so that it does not suggest a misspelling.
 
 use super::index::{Index, is_same_call};
 use super::place::Place;
-use super::{Previous, short};
+use super::{Previous, without_prefix};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, Target};
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
@@ -29,7 +30,7 @@ pub fn report(
         return removed.note_operations(sink);
     }
     for one in std::mem::take(sink).diagnostics() {
-        sink.push(removed.explained(one).unwrap_or_else(|| one.clone()));
+        sink.push(removed.reworded(one).unwrap_or_else(|| one.clone()));
     }
 }
 
@@ -82,8 +83,8 @@ impl Removed<'_> {
         }
     }
 
-    /// The error about a mapping line, if that names what the lock has and the API does not.
-    fn explained(&self, error: &Diagnostic) -> Option<Diagnostic> {
+    /// The reworded error, if its mapping key names something that the lock has and the API does not.
+    fn reworded(&self, error: &Diagnostic) -> Option<Diagnostic> {
         let is_unmatched = matches!(
             error.code,
             Code::MappingUnmatched | Code::ResourceIncomplete
@@ -100,7 +101,7 @@ impl Removed<'_> {
         })
     }
 
-    /// A line that has the method and the path of an operation.
+    /// The message and help for a key whose value is the method and path of a removed operation.
     fn of_line(&self, position: &Position) -> Option<(String, String)> {
         let file = self.api.sources.file(position.file);
         let line = file.at(&position.pointer)?;
@@ -130,7 +131,8 @@ impl Removed<'_> {
         })
     }
 
-    /// The entry of a resource or of an attribute, or an operation that an entry names by its id.
+    /// The message and help for the entry of a resource or attribute, or for an operation that an entry names by its
+    /// id.
     fn of_entry(&self, position: &Position) -> Option<(String, String)> {
         let keys = Vec::from_iter(position.pointer.segments());
         let keys = Vec::from_iter(keys.iter().map(String::as_str));
@@ -141,7 +143,7 @@ impl Removed<'_> {
         let (_, old) = model
             .resources
             .iter()
-            .find(|(one, _)| short(model, one) == *name)?;
+            .find(|(one, _)| without_prefix(model, one) == *name)?;
         let gone = |wanted: &[&str]| {
             steps(old).find(|(step, call)| wanted.contains(step) && self.is_gone(call))
         };

@@ -1,13 +1,14 @@
-//! Lets an operation send and read what its locked form did.
+//! Restores a request of the previous model (the lock): its parameters, body style and envelopes, as far as the
+//! document still allows them.
 
-use super::body::{Body, is_sent, request_place};
+use super::body::{Body, is_sent, request_location};
 use super::index::is_same_call;
 use crate::infer;
 use crate::model::{Argument, AttributeMap, Kind, Operation, Sent};
 use crate::openapi::{self, Api, Location, Parameter};
 use std::collections::BTreeMap;
 
-/// A locked operation with its present description.
+/// A locked request with its operation in the current document.
 #[derive(Clone, Copy)]
 pub struct Request<'a> {
     pub api: &'a Api,
@@ -41,7 +42,7 @@ impl Request<'_> {
             });
             for (name, value) in before {
                 let is_paging = call.paging.as_ref().is_some_and(|one| one.uses(name));
-                // Another constant is the document's, and an attribute that is gone has been renamed.
+                // A changed constant comes from the document, and an attribute that is gone was renamed.
                 let is_followed =
                     now.get(name)
                         .is_some_and(|one| match (value.attribute(), one.attribute()) {
@@ -97,13 +98,13 @@ impl Request<'_> {
         })
     }
 
-    /// Whether the response has the locked attributes in the locked envelope, as much as in that of `call`.
+    /// Whether the response's locked envelope has at least as many of the locked attributes as the envelope of `call`.
     pub fn keeps_unwraps(self, call: &Operation) -> bool {
         let body = |unwraps: &str| Body::response(self.api, Some(self.documented), unwraps);
         self.keeps([&self.locked.unwraps, &call.unwraps], body, false)
     }
 
-    /// The same for the request.
+    /// Like [`Self::keeps_unwraps`], for the request.
     pub fn keeps_wraps(self, call: &Operation) -> bool {
         let body = |wraps: &str| Body::request(self.api, Some(self.documented), wraps);
         let envelope = self.locked.wraps.trim_start_matches('/').split('/').next();
@@ -140,7 +141,9 @@ impl Request<'_> {
                 (_, true) if one.sent == other => 0,
                 (kind, _) if one.whole => usize::from(body.fits(api, kind, !is_request)),
                 (Kind::Object(members), _) if one.inline => self.count(body, members, is_request),
-                (_, true) => usize::from(is_sent(one) && body.at(api, request_place(one)).exists()),
+                (_, true) => {
+                    usize::from(is_sent(one) && body.at(api, request_location(one)).exists())
+                }
                 (_, false) => usize::from(one.is_readable() && body.at(api, &one.wire).exists()),
             });
         counts.sum()

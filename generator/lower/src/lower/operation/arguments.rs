@@ -1,5 +1,5 @@
-//! Parameters of queries, headers and cookies that become attributes of a resource: those that an
-//! operation cannot do without, and those that the mapping asks for.
+//! Turns query, header and cookie parameters into attributes of a resource: those that an operation requires, and those
+//! that the mapping lists under `parameters`.
 
 use super::parameter_names::{Names, Owner};
 use super::{conditional_headers, import_id, parameter};
@@ -15,7 +15,7 @@ use crate::model::{
 use crate::naming;
 use crate::openapi::{self, Api, Location, Parameter};
 
-/// What decides about the parameters of a resource.
+/// The inputs for binding the parameters of one resource.
 #[derive(Clone, Copy, Debug)]
 pub struct Parameters<'a> {
     pub api: &'a Api,
@@ -34,9 +34,9 @@ impl<'a> Parameters<'a> {
         }
     }
 
-    /// Binds what `operation` requires or the mapping wants, and no constant sets.
+    /// Binds each parameter that `operation` requires or the mapping lists, unless it already has a value.
     ///
-    /// A parameter that can have but one value, or that names a default, needs no attribute.
+    /// A parameter with only one allowed value, or with a default, becomes a constant instead.
     pub fn bind(
         &self,
         operation: &openapi::Operation,
@@ -78,7 +78,7 @@ impl<'a> Parameters<'a> {
             };
             let attribute = attributes
                 .entry(name.clone())
-                .and_modify(|known| set(known, presence, &reason))
+                .and_modify(|known| require_for_parameter(known, presence, &reason))
                 .or_insert_with(|| {
                     let reason = Some(reason.clone());
                     parameter::attribute(self.api, parameter, &name, presence, reason)
@@ -88,7 +88,7 @@ impl<'a> Parameters<'a> {
         }
     }
 
-    /// Binds the parameters of a create, read, update and delete, and adds to `import` what reading needs.
+    /// Binds the parameters of the create, read, update and delete, and adds the read's to the import ID.
     pub fn bind_all(
         &self,
         calls: [Option<&openapi::Operation>; 4],
@@ -118,7 +118,7 @@ impl<'a> Parameters<'a> {
         import_id::complete(import, operations, attributes);
     }
 
-    /// Whether a value has to come from somewhere that nobody else sets.
+    /// Whether the parameter needs a value that neither the runtime nor the provider block supplies.
     fn is_needed(&self, parameter: &Parameter) -> bool {
         let needed = parameter.required || self.wants(parameter);
         let filled = conditional_headers::fills(parameter) && !self.wants(parameter);
@@ -170,7 +170,7 @@ impl<'a> Parameters<'a> {
             && headers.any(|name| name.eq_ignore_ascii_case(&parameter.name))
     }
 
-    /// Tells of entries of the resource that name no parameter of its operations.
+    /// Reports entries under the resource's `parameters` that match no parameter of its operations.
     pub fn report(&self, used: &[&openapi::Operation], sink: &mut Sink) {
         let all = || {
             let parameters = used.iter().flat_map(|operation| &operation.parameters);
@@ -190,7 +190,7 @@ impl<'a> Parameters<'a> {
     }
 }
 
-/// Tells of entries for all resources that name no parameter at all.
+/// Reports entries under the top-level `parameters` that match no parameter.
 pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     let all = || {
         let parameters = api.operations.iter().flat_map(|o| &o.parameters);
@@ -208,7 +208,7 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     }
 }
 
-/// Headers have names in any case.
+/// Header names are case-insensitive.
 fn is_named(entry: &Placed<String>, parameter: &Parameter) -> bool {
     match parameter.location {
         Location::Header => entry.value.eq_ignore_ascii_case(&parameter.name),
@@ -223,22 +223,22 @@ fn is_parameter(attribute: &Attribute) -> bool {
     first.is_some_and(|one| one.is(Fact::RequiredParameter) || one.is(Fact::MappedParameter))
 }
 
-/// An attribute that is there for another reason: what a call requires, somebody has to say.
-fn set(known: &mut Attribute, presence: Presence, reason: &Reason) {
-    let made = is_parameter(known);
+/// Makes an existing attribute required if the parameter that it fills is.
+fn require_for_parameter(known: &mut Attribute, presence: Presence, reason: &Reason) {
+    let is_only_parameter = is_parameter(known);
     let open = known.presence != Presence::Required;
     if !open || presence != Presence::Required {
         return;
     }
     if known.presence == Presence::Computed {
-        // No request's body has it.
+        // No request body has it.
         known.sent = Sent::Never;
         known.replaces = true;
     }
     known.presence = Presence::Required;
     known.plan = PlanRule::AsConfigured;
     known.default = None;
-    match made {
+    match is_only_parameter {
         true => known.reasons = vec![reason.clone()].into(),
         false => known.reasons.push(reason.clone()),
     }

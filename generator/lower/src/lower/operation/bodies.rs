@@ -1,4 +1,4 @@
-//! The bodies pass: the object in each request and response of a resource, without envelopes.
+//! The bodies pass: finds the object's schema in each request and response of a resource, without envelopes.
 
 use super::crud::Crud;
 use super::further_reads::{self, Part};
@@ -23,7 +23,7 @@ use std::rc::Rc;
 
 /// The bodies of one resource.
 pub struct Bodies<'a> {
-    /// What the object is recognised by inside an envelope.
+    /// The names that identify the object inside an envelope.
     pub inside: infer::Inside<'a>,
     pub create: RequestBody,
     pub update: RequestBody,
@@ -37,7 +37,7 @@ pub struct Bodies<'a> {
     pub batch_pointer: Option<String>,
     /// The property with the operations, if the update takes a JSON Patch; empty for the whole body.
     pub json_patch: Option<String>,
-    /// Where the update takes its values, if evidence has chosen it.
+    /// Where the update takes its values, if `infer::evidence` chose that operation.
     pub values: Option<Values>,
     pub shapes: Shapes,
     /// The reads after the main one. `shapes.read` includes their properties.
@@ -48,7 +48,7 @@ pub struct Bodies<'a> {
     pub reasons: Vec<Reason>,
     /// Set if the read response is a list that stands for one attribute.
     bare_list: Option<BareList>,
-    /// Whether the request's fields have shown the envelope, which no name did.
+    /// Whether the envelope was found by the request's fields instead of by its name.
     is_located: bool,
     /// Whether the document leaves the read response open, so that `object` is assumed.
     pub is_assumed: bool,
@@ -63,7 +63,7 @@ pub struct RequestBody {
 }
 
 impl RequestBody {
-    /// The update's object where the evidence has it, unless an envelope is known.
+    /// The update's object at the location in `values`, unless an envelope is already known.
     fn placed(self, values: Option<&Values>, create: &Self) -> Self {
         let (wrap, schema) = match values {
             Some(Values::Body { pointer, schema }) if self.wrap.is_empty() => {
@@ -94,7 +94,7 @@ impl<'a> Bodies<'a> {
             .reading
             .listed
             .clone()
-            .unwrap_or_else(|| envelope::answer(api, &crud.response, &inside, own_read));
+            .unwrap_or_else(|| envelope::response(api, &crud.response, &inside, own_read));
         let (read_pointer, position) = crud.keep_own_field(subject, read_pointer, position);
         let (create, batch_pointer) = create_request(subject, crud.create, &inside, &position);
         let located = locate(subject, crud, &create, (&read_pointer, &position));
@@ -162,7 +162,7 @@ impl<'a> Bodies<'a> {
 
         if bodies.read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
             let resource = (subject.entry(), &bodies.shapes);
-            envelope::doubt(
+            envelope::warn_possible_envelope(
                 api,
                 (read, &bodies.position),
                 &proposal.noun,
@@ -179,7 +179,7 @@ impl<'a> Bodies<'a> {
             Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
                 "its GET returns {}",
-                unsupported::instead(&bodies.object)
+                unsupported::describe_non_object(&bodies.object)
             )),
         }
     }
@@ -256,7 +256,7 @@ impl<'a> Bodies<'a> {
         json_pointer::schema_at(api, response, &self.read_pointer).filter(|_| self.is_located)
     }
 
-    /// Takes the request of a whole set for its response, whose elements are other objects.
+    /// Uses the request schema as the response schema of a whole set, whose real response lists other objects.
     fn read_as_sent(&mut self, api: &Api, crud: &Crud<'_>) {
         self.whole_set = whole_set::ids(api, crud.create, crud.reading.call);
         if let (Some(_), Some(request)) = (&self.whole_set, &self.shapes.create) {
@@ -307,7 +307,7 @@ impl<'a> Bodies<'a> {
             Some(object) if own.is_none_or(|own| own.unwrap.is_none()) => {
                 (self.read_pointer.clone(), object)
             }
-            _ => envelope::answer(api, response, &self.inside, own),
+            _ => envelope::response(api, response, &self.inside, own),
         };
         // The envelope of a list is no evidence for that of one object.
         let is_comparable =
@@ -339,7 +339,7 @@ impl<'a> Bodies<'a> {
     }
 }
 
-/// Looks for the object below the `known` one, unless the mapping says where it is.
+/// Looks for the object below the `known` location, unless the mapping specifies where it is.
 fn locate(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -410,7 +410,7 @@ fn update_request(
     (RequestBody { wrap, schema }, json_patch)
 }
 
-/// The property that has the commands, if the update takes a JSON Patch.
+/// The property that has the patch operations, if the update takes a JSON Patch.
 pub fn json_patch(
     api: &Api,
     update: &Operation,

@@ -1,5 +1,5 @@
-//! What makes a call safe: the version that a change is meant for, and the key by which an API
-//! recognises a repetition. The provider fills these headers itself.
+//! Handles the headers that the provider fills itself: `If-Match` for optimistic locking, and `Idempotency-Key` for
+//! safe retries.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -7,18 +7,19 @@ use crate::mapping::{Etag, OperationMapping, ResourceMapping};
 use crate::model::{Argument, IfMatch, Operation, Operations, Reason};
 use crate::openapi::{self, Location, Method, Parameter};
 
-const VERSION: &str = "if-match";
-const KEYS: [&str; 2] = ["idempotency-key", "x-idempotency-key"];
-/// What the mapping writes as the value of a header that has a key.
+const IF_MATCH: &str = "if-match";
+const IDEMPOTENCY_KEYS: [&str; 2] = ["idempotency-key", "x-idempotency-key"];
+/// The header value in the mapping that asks for a random idempotency key.
 const RANDOM: &str = "uuid";
 
 /// Whether the provider itself fills the parameter.
 pub fn fills(parameter: &Parameter) -> bool {
     let name = parameter.name.to_ascii_lowercase();
-    parameter.location == Location::Header && (name == VERSION || KEYS.contains(&name.as_str()))
+    parameter.location == Location::Header
+        && (name == IF_MATCH || IDEMPOTENCY_KEYS.contains(&name.as_str()))
 }
 
-/// Takes what the document and the mapping say of these headers.
+/// Sets these headers on `call`, as the document and the mapping specify.
 pub fn lower(operation: &openapi::Operation, own: Option<&OperationMapping>, call: &mut Operation) {
     let random: Vec<String> = own
         .iter()
@@ -38,7 +39,7 @@ pub fn lower(operation: &openapi::Operation, own: Option<&OperationMapping>, cal
         if is_given(call, &parameter.name) {
             continue;
         }
-        if parameter.name.eq_ignore_ascii_case(VERSION) {
+        if parameter.name.eq_ignore_ascii_case(IF_MATCH) {
             call.if_match = Some(match parameter.required {
                 true => IfMatch::Needed,
                 false => IfMatch::Known,
@@ -52,28 +53,28 @@ pub fn lower(operation: &openapi::Operation, own: Option<&OperationMapping>, cal
     }
 }
 
-/// Applies the mapping's `etag`, and leaves out what has become an attribute.
+/// Applies the mapping's `etag`, and stops filling the headers that have become attributes.
 pub fn settle(
     own: Option<&ResourceMapping>,
     operations: &mut Operations,
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) {
-    // Nobody knows the version of what is only being made.
+    // A new object has no version yet.
     operations.create.if_match = None;
-    let said = own.and_then(|own| own.etag.as_ref());
+    let stated = own.and_then(|own| own.etag.as_ref());
     let mut changes: Vec<&mut Operation> = operations
         .update
         .iter_mut()
         .chain(&mut operations.delete)
         .collect();
-    match said.map(|said| &said.value) {
+    match stated.map(|stated| &stated.value) {
         Some(Etag::Required) if changes.is_empty() => {
-            if let Some(said) = said {
+            if let Some(stated) = stated {
                 let text = "`etag` does not apply: this resource has no update or delete operation";
                 sink.push(
                     Diagnostic::error(Code::MappingUnmatched, text)
-                        .at_value(&said.position, "set here")
+                        .at_value(&stated.position, "set here")
                         .help("remove `etag`"),
                 );
             }
@@ -99,14 +100,14 @@ pub fn settle(
             .filter(|(_, value)| matches!(value, Argument::Attribute(_) | Argument::Styled { .. }))
             .map(|(name, _)| name.to_ascii_lowercase())
             .collect();
-        if taken.iter().any(|name| name == VERSION) {
+        if taken.iter().any(|name| name == IF_MATCH) {
             call.if_match = None;
         }
         if taken.contains(&call.idempotency_key.to_ascii_lowercase()) {
             call.idempotency_key.clear();
         }
         if matches!(call.if_match, Some(IfMatch::Known | IfMatch::Needed)) {
-            let because = match said.map(|said| &said.value) {
+            let because = match stated.map(|stated| &stated.value) {
                 Some(Etag::Required) => "the mapping sets `etag: required`".to_owned(),
                 _ => format!("`{} {}` takes `If-Match`", call.method.as_str(), call.path),
             };

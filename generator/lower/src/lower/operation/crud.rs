@@ -1,4 +1,5 @@
-//! The operations pass: the operations of a resource, if their bodies are supported.
+//! The operations pass: collects the create, read, update and delete of a resource, and fails if their bodies are
+//! unsupported.
 
 use crate::infer::{self, Form, Proposal, bulk, responses};
 use crate::lower::body::assumed;
@@ -70,8 +71,8 @@ impl<'a> Crud<'a> {
         }
     }
 
-    /// The whole read response, if the supposed envelope at `pointer` is a free-form field that the create
-    /// takes beside others, as the `data` of a stored document. Otherwise the arguments.
+    /// Undoes a false envelope: returns the whole read response if `pointer` names a free-form field that the create
+    /// takes beside others, such as the `data` of a stored document. Otherwise returns `pointer` and `object`.
     pub fn keep_own_field(
         &self,
         subject: Subject<'_>,
@@ -127,12 +128,14 @@ pub fn single_variant(subject: Subject<'_>, request: Position) -> Position {
     single.map_or(request, |(single, _)| single)
 }
 
-/// The call that reads an object, and the one whose path names it.
+/// How an object is read.
 #[derive(Clone, Debug)]
 pub struct Reading<'a> {
+    /// The read operation, or the list operation if there is none.
     pub call: &'a Operation,
+    /// The operation whose path addresses one object.
     pub named: &'a Operation,
-    /// Where the list is in the answer, and the schema of its elements, where `call` lists objects.
+    /// If `call` is a list: the pointer to the array in its response, and the schema of the elements.
     pub listed: Option<(String, Position)>,
 }
 

@@ -1,4 +1,4 @@
-//! What lists and single objects can be asked for: parameters that become arguments.
+//! Turns the query, header and cookie parameters of a data source, action or ephemeral resource into its arguments.
 
 use super::arguments::Parameters;
 use super::parameter;
@@ -17,7 +17,7 @@ use crate::openapi::{self, Api, Location};
 use crate::{infer, naming};
 use tfsdk_conventions::placeholder;
 
-/// Query parameters that filter become optional arguments, and everything that is required.
+/// Adds an argument for each required parameter and each query parameter, except those for pagination.
 pub fn add(
     context: Context<'_>,
     operation: &openapi::Operation,
@@ -41,7 +41,7 @@ pub fn add(
             return None;
         };
         let is_query = parameter.location == Location::Query;
-        let pages = turns_pages(api, operation, call, parameter);
+        let pages = is_pagination(api, operation, call, parameter);
         let needed = is_query || parameter.required || parameters.wants(parameter);
         let constant = || !is_query && parameter::constant(api, parameter).is_some();
         let is_ours = parameter::is_ours(api, parameter) || parameter.location == Location::Path;
@@ -57,7 +57,7 @@ pub fn add(
         let Some(filled) = parameter::arguments(call, parameter) else {
             continue;
         };
-        // Before version 4, a query parameter with a constant is an argument all the same, and the constant its default.
+        // Before version 4, a query parameter with a constant is still an argument, with the constant as its default.
         let given_constant = match filled.get(&parameter.name) {
             Some(Argument::Constant(text))
                 if !mapping.follows(Rule::StatedRequests) && !is_constant =>
@@ -68,7 +68,7 @@ pub fn add(
             Some(_) => continue,
             None => None,
         };
-        // Headers and cookies say how to call; queries say what is looked for.
+        // A header or cookie with a fixed value is a constant. A query parameter stays a filter.
         if let Some(text) = parameter::constant(api, parameter).filter(|_| is_constant) {
             filled.insert(parameter.name.clone(), Argument::Constant(text));
             continue;
@@ -132,8 +132,8 @@ pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: 
     }
 }
 
-/// Of the optional arguments, leaves those that the mapping names.
-pub fn asked_for(
+/// Keeps only those optional arguments that the mapping names.
+pub fn keep_named(
     names: &[Placed<String>],
     operation: &openapi::Operation,
     call: &mut model::Operation,
@@ -164,8 +164,8 @@ pub fn asked_for(
     }
 }
 
-/// Whether a parameter pages through a list, which is the runtime's business.
-fn turns_pages(
+/// Whether it is a pagination parameter, which the runtime sets.
+fn is_pagination(
     api: &Api,
     operation: &openapi::Operation,
     call: &model::Operation,
@@ -179,7 +179,7 @@ fn turns_pages(
         || infer::is_page_parameter(api, operation, parameter)
 }
 
-/// Whether the mapping keeps the values of an argument secret.
+/// Whether the mapping marks the argument as sensitive.
 pub fn is_sensitive(own: Option<&ResourceMapping>, name: &str) -> bool {
     own.and_then(|own| own.attributes.get(name)?.sensitive)
         .unwrap_or(false)

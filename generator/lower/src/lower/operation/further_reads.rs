@@ -1,8 +1,10 @@
-//! Reads after the main one: their responses become properties of the object that a read returns.
+//! Lowers additional read requests (a list under the mapping's `read`). The provider sends them after the main read,
+//! and merges their responses into the object.
 
 use super::{pagination, request};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
+use crate::lower::attribute::relocated::is_called;
 use crate::lower::body::envelope;
 use crate::lower::body::template;
 use crate::lower::context::{Context, Subject};
@@ -29,9 +31,9 @@ pub struct Part<'a> {
     pub place: Place,
 }
 
-/// Where the object has the response.
+/// How the response is merged into the object.
 pub enum Place {
-    /// These of its properties are the object's.
+    /// These properties of the response become properties of the object.
     Merged(Vec<String>),
     Value(String),
     List(String),
@@ -74,7 +76,7 @@ impl Part<'_> {
         let mut call = request::lower(api, context.servers, self.call, bound, own);
         call.unwraps.clone_from(&self.unwraps);
         call.always = attributes;
-        // `wraps` is the place of the response.
+        // For a further read, `wraps` is the response's location in the object.
         if let Some((wrap, body)) = self.own.wrap.as_ref().zip(template::parse(self.own)) {
             call.body = Body::Fixed(template::wrapped(wrap, body).to_string());
         } else if call.method == model::Method::Post && self.own.body.is_none() {
@@ -150,7 +152,7 @@ fn add<'a>(
     };
     envelope::report(api, call, Some(own), sink);
     let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
-    let (unwraps, position) = envelope::answer(api, response, &noun.into(), Some(own));
+    let (unwraps, position) = envelope::response(api, response, &noun.into(), Some(own));
     let schema = infer::flat(api, &position);
     let name = || read.into.as_deref().unwrap_or(noun).to_owned();
     let place = match &schema.shape {
@@ -230,7 +232,7 @@ pub fn get<'a>(
     None
 }
 
-/// What a response without a schema is taken to have: the arguments that earlier reads lack, where `from` says.
+/// The schema assumed for an undescribed response: the arguments that earlier reads lack, under their `from` names.
 fn assumed(
     subject: Subject<'_>,
     read: &FurtherRead,
@@ -348,7 +350,7 @@ pub fn drop_unused(resource: &mut Resource) {
 fn has_undocumented_from(subject: Subject<'_>, sent: &[Property], known: &[Property]) -> bool {
     let entries = subject.own.iter().flat_map(|own| &own.attributes);
     let mut moved = entries
-        .filter(|(name, _)| sent.iter().any(|one| template::is_called(&one.name, name)))
+        .filter(|(name, _)| sent.iter().any(|one| is_called(&one.name, name)))
         .filter_map(|(_, entry)| entry.from.as_ref());
     moved.any(|from| {
         known

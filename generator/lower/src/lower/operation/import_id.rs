@@ -1,9 +1,9 @@
-//! What an import has to say beyond the parameters of the path: all else that reading needs.
+//! Completes a resource's import ID: beside the path parameters, it must have every other value that the read needs.
 
 use super::arguments;
 use crate::model::{AttributeMap, Operations, Presence};
 
-/// Adds to `import` the required parameters of the read, and what finds the object in a list.
+/// Adds to `import` the required parameters of the read, and the attributes that select the object from a list.
 pub fn complete(import: &mut Vec<String>, operations: &Operations, attributes: &AttributeMap) {
     let Some(read) = &operations.read else { return };
     let is_required = |name: &&String| {

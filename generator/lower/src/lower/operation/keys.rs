@@ -1,4 +1,5 @@
-//! Ids and other keys that operations take in the query or the body instead of the path.
+//! Handles operations that take the id in the query or the body, such as `GET /getPet?id=1`. Such keys are appended to
+//! a copy of the path, so that the identity pass treats them as path parameters.
 
 use crate::infer::evidence::address::Producer;
 use crate::infer::evidence::fields::{self, Input, Names};
@@ -10,14 +11,14 @@ use crate::model::{Body, Fact};
 use crate::openapi::{Location, Operation, Parameter, Written};
 use tfsdk_conventions::placeholder;
 
-/// The mapping of one step, and the fact that evidence has chosen its operation.
+/// Selects one operation's entry in the mapping, with the fact that is set if `infer::evidence` chose that operation.
 pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
 
 pub const READ: Step = (|own| &own.read, Fact::ReadByEvidence);
 pub const UPDATE: Step = (|own| &own.update, Fact::UpdateByEvidence);
 pub const DELETE: Step = (|own| &own.delete, Fact::DeleteByEvidence);
 
-/// Whether the keys of a step are inferred. A mapping that states the body has placed them itself.
+/// Whether the operation's keys are inferred. A mapping that specifies the body has placed them itself.
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
     let own = subject.step(pick);
     let is_placed = own.is_some_and(|own| {
@@ -53,7 +54,7 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
         .ok()
         .filter(|one| one.keys > 0)?;
     let mut addressed = item.clone();
-    // A segment without a name, so that no key is called after the verb before it.
+    // A nameless segment, so that no key is named after the verb before it.
     addressed.path = format!("{}/-", item.path.trim_end_matches('/'));
     for key in &address.parameters[address.parameters.len() - address.keys..] {
         let input = find(subject, item, key)?;

@@ -1,4 +1,4 @@
-//! How a list goes on: what the mapping says, else what is inferred.
+//! Decides how a list request is paginated: as the mapping's `pagination` specifies, or else as inferred.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
@@ -11,7 +11,7 @@ use crate::model::{self, Pages, Paging, Reason, Size};
 use crate::openapi::{Api, Location, Operation, Shape};
 use crate::source::Position;
 
-/// Decides it for `call`, which is `operation` lowered. Says why.
+/// Sets the pagination of `call`, the lowered `operation`. Returns the reason.
 pub fn decide(
     api: &Api,
     version: Version,
@@ -28,7 +28,7 @@ pub fn decide(
     };
     let inferred = infer::paging(api, operation)
         .or_else(by_pair)
-        .map(|(paging, why)| (below(&outer, paging), why));
+        .map(|(paging, why)| (inside_envelope(&outer, paging), why));
     let stated = own.and_then(|own| Some((own, own.pagination.as_ref()?)));
     let Some((list, own)) = stated else {
         let (paging, reason) = inferred?;
@@ -70,8 +70,8 @@ pub fn decide(
     Some(reason)
 }
 
-/// With its places in a response that has what the document describes at `outer`.
-fn below(outer: &str, mut paging: Paging) -> Paging {
+/// Prefixes the response pointers with `outer`, the undocumented envelope.
+fn inside_envelope(outer: &str, mut paging: Paging) -> Paging {
     let next = match &mut paging.pages {
         Pages::Cursor { next, .. } | Pages::NextUrl(next) => Some(next),
         _ => None,
@@ -89,7 +89,7 @@ fn kind(pages: &Pages) -> std::mem::Discriminant<Pages> {
     std::mem::discriminant(pages)
 }
 
-/// Tells of parameters and properties that the document does not have.
+/// Reports pagination parameters and properties that the document does not have.
 fn report(
     api: &Api,
     operation: &Operation,
@@ -98,7 +98,7 @@ fn report(
 ) {
     if let Some((name, Some(asked))) = &own.size {
         let position = list.position.child("pagination");
-        length(api, operation, (name, *asked), &position, sink);
+        check_page_size(api, operation, (name, *asked), &position, sink);
     }
     for (place, position) in &own.places {
         match place {
@@ -113,7 +113,7 @@ fn report(
                     let message = format!("`{}` has no query parameter `{name}`", operation.call());
                     unmatched(sink, position, message, name, known);
                 }
-                parameter(api, operation, name, position, sink);
+                check_parameter(api, operation, name, position, sink);
                 if list.query.contains_key(name) {
                     let message = format!(
                         "pagination parameter `{name}` cannot also be a constant in `query`"
@@ -145,7 +145,7 @@ fn report(
             }
             Place::Answer(pointer) => {
                 let outer = envelope::undocumented(api, operation, Some(list));
-                // The document knows nothing of what else such an envelope has.
+                // The document does not describe the other properties of such an envelope.
                 let Some(pointer) = pointer
                     .strip_prefix(&outer)
                     .filter(|rest| rest.starts_with('/'))
@@ -158,21 +158,27 @@ fn report(
                     "next_url" => Wanted::Text,
                     _ => Wanted::Single,
                 };
-                let answer = (operation, operation.success());
-                response_property::report(api, answer, (pointer, position), wanted, sink);
+                let response = (operation, operation.success());
+                response_property::report(api, response, (pointer, position), wanted, sink);
             }
             Place::Element(pointer) => {
                 let element = list_response::elements(api, operation, Some(list));
                 let element = element.map(|(_, element)| element);
-                let answer = (operation, element.as_ref());
-                response_property::report(api, answer, (pointer, position), Wanted::Single, sink);
+                let response = (operation, element.as_ref());
+                response_property::report(api, response, (pointer, position), Wanted::Single, sink);
             }
         }
     }
 }
 
-/// Tells of a parameter that cannot say which page it is, or how long.
-fn parameter(api: &Api, operation: &Operation, name: &str, position: &Position, sink: &mut Sink) {
+/// Reports a parameter whose type cannot be a page number, cursor or page size.
+fn check_parameter(
+    api: &Api,
+    operation: &Operation,
+    name: &str,
+    position: &Position,
+    sink: &mut Sink,
+) {
     let mut query = operation.parameters.iter();
     let found = query.find(|one| one.location == Location::Query && one.name == name);
     let Some(schema) = found.and_then(|parameter| parameter.schema.as_ref()) else {
@@ -189,7 +195,7 @@ fn parameter(api: &Api, operation: &Operation, name: &str, position: &Position, 
                 .help("ignore this if the API accepts numbers there"),
         );
     }
-    // Documents often say that numbers are texts, but not that they are one of a few words.
+    // Documents often type numbers as strings, but not as enums.
     let words = schema.shape == Shape::String && !schema.values.is_empty();
     let other = matches!(
         schema.shape,
@@ -210,8 +216,8 @@ fn parameter(api: &Api, operation: &Operation, name: &str, position: &Position, 
     }
 }
 
-/// Tells of a page that is longer or shorter than the document allows.
-fn length(
+/// Reports a page size outside the document's limits.
+fn check_page_size(
     api: &Api,
     operation: &Operation,
     (name, length): (&str, u64),
@@ -241,8 +247,8 @@ fn length(
     );
 }
 
-/// How the list goes on in which an object is looked for. What the mapping says wrongly of that is told
-/// where all objects are listed.
+/// Sets the pagination of a list that is searched for one object. Errors in the mapping are reported for the plural
+/// data source instead.
 pub fn of_lookup(
     api: &Api,
     list: &Operation,
@@ -250,7 +256,7 @@ pub fn of_lookup(
     call: &mut model::Operation,
 ) {
     let own = own.and_then(|own| own.list.as_ref());
-    // A lookup has no arguments to keep, and would take an object on a later page for deleted.
+    // The newest rules apply: a lookup has no arguments to keep, and must not miss an object on a later page.
     decide(
         api,
         Version::default(),

@@ -1,4 +1,4 @@
-//! Parameters as attributes: what a value is like, and how a call is filled with it.
+//! Converts one OpenAPI parameter into an attribute, and into the request argument that sends it.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::lower::attribute::scope::Scope;
@@ -14,7 +14,7 @@ use crate::source::Tree;
 use std::collections::BTreeMap;
 
 /// Headers that the runtime or the provider block sets.
-const OURS: [&str; 11] = [
+const MANAGED_HEADERS: [&str; 11] = [
     "accept",
     "accept-encoding",
     "authorization",
@@ -28,7 +28,7 @@ const OURS: [&str; 11] = [
     "user-agent",
 ];
 
-/// Where a call has its parameters of a kind; `None` for those of the path.
+/// The map of `call` for the parameter's location; `None` for a path parameter.
 pub fn arguments<'a>(
     call: &'a mut Operation,
     parameter: &Parameter,
@@ -41,7 +41,7 @@ pub fn arguments<'a>(
     }
 }
 
-/// Whether something else fills the parameter: the runtime, or what signs in.
+/// Whether the runtime or the authentication fills the parameter.
 pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
     let lower = parameter.name.to_ascii_lowercase();
     let place = match parameter.location {
@@ -50,16 +50,16 @@ pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
         Location::Cookie => "cookie",
         Location::Path => return false,
     };
-    let signs_in = api.security_schemes.values().any(|scheme| match scheme {
+    let is_credential = api.security_schemes.values().any(|scheme| match scheme {
         SecurityScheme::ApiKey { location, name } => {
             location == place && name.eq_ignore_ascii_case(&lower)
         }
         _ => false,
     });
-    signs_in || place == "header" && OURS.contains(&lower.as_str())
+    is_credential || place == "header" && MANAGED_HEADERS.contains(&lower.as_str())
 }
 
-/// How a call is filled with an attribute. A single value is written the same in most styles.
+/// The argument that sends an attribute as the parameter. Most styles do not affect a scalar.
 pub fn argument(parameter: &Parameter, attribute: &str, kind: &Kind) -> Argument {
     let single = address::is_scalar(kind);
     let style = parameter.style.filter(|style| match style {
@@ -69,7 +69,7 @@ pub fn argument(parameter: &Parameter, attribute: &str, kind: &Kind) -> Argument
     Argument::of(attribute.to_owned(), style)
 }
 
-/// The only value that is possible, or that is taken when nobody says another.
+/// The parameter's only allowed value, or else its default.
 pub fn constant(api: &Api, parameter: &Parameter) -> Option<String> {
     let schema = api.schema(parameter.schema.as_ref()?);
     let only = match schema.values.as_slice() {
@@ -86,7 +86,7 @@ pub fn constant(api: &Api, parameter: &Parameter) -> Option<String> {
     }
 }
 
-/// What is wrong with the default that the document gives it.
+/// A warning if the parameter's default violates its schema.
 pub fn faulty_default(api: &Api, parameter: &Parameter) -> Option<Diagnostic> {
     let schema = api.schema(parameter.schema.as_ref()?);
     let fault = values::fault(api, schema.default.as_ref()?, &schema)?;
@@ -99,7 +99,7 @@ pub fn faulty_default(api: &Api, parameter: &Parameter) -> Option<Diagnostic> {
     )
 }
 
-/// An attribute that no body has.
+/// The attribute for a parameter.
 pub fn attribute(
     api: &Api,
     parameter: &Parameter,
@@ -111,7 +111,7 @@ pub fn attribute(
     let kind = schema.as_ref().map_or(Kind::String, |schema| {
         let shapes = Shapes {
             create: Some(schema.clone()),
-            // What is inside a parameter can be changed with it.
+            // The members of a parameter can be updated with it.
             update: Some(schema.clone()),
             ..Shapes::default()
         };
@@ -123,7 +123,7 @@ pub fn attribute(
         let (kind, _) = kind::lower(api, &shapes, &scope, name);
         match parameter.style {
             Some(Style::Json) => kind,
-            _ => written(kind),
+            _ => as_text(kind),
         }
     });
     let checks = |schema| validators::lower(api, schema, &kind);
@@ -156,15 +156,15 @@ pub fn attribute(
     }
 }
 
-/// What is JSON in a body is plain text in a query: anything can be written there as it is.
-fn written(kind: Kind) -> Kind {
+/// Replaces JSON and mixed scalar types with strings, since a parameter is sent as text anyway.
+fn as_text(kind: Kind) -> Kind {
     match kind {
         Kind::Json | Kind::Scalar(_) => Kind::String,
-        // So can one of several forms, whichever it is.
+        // The same holds for a union of whole values.
         Kind::Object(forms) if forms.values().any(|form| form.whole) => Kind::String,
-        Kind::List(element) => Kind::List(Box::new(written(*element))),
-        Kind::Set(element) => Kind::Set(Box::new(written(*element))),
-        Kind::Map(element) => Kind::Map(Box::new(written(*element))),
+        Kind::List(element) => Kind::List(Box::new(as_text(*element))),
+        Kind::Set(element) => Kind::Set(Box::new(as_text(*element))),
+        Kind::Map(element) => Kind::Map(Box::new(as_text(*element))),
         other => other,
     }
 }

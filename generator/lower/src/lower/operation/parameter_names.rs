@@ -1,5 +1,5 @@
-//! Parameters of one object's calls that would have one Terraform name. What the document keeps apart
-//! stays apart: they are two attributes, and the second says where its parameter travels.
+//! Resolves name collisions between the parameters of one type. Different parameters stay different attributes: the
+//! second gets a suffix, as in `name_in_header` or `name_2`.
 
 use super::parameter;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -10,7 +10,7 @@ use crate::openapi::{Api, Location, Operation, Parameter};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whose calls they are.
+/// The kind of type that has the parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
     Resource,
@@ -23,14 +23,14 @@ type Key = (Location, String);
 #[derive(Debug, Default)]
 pub struct Names {
     by: BTreeMap<Key, String>,
-    /// Those that share their name with a parameter of another call, and none of its values.
+    /// Parameters that share their name with one of another operation, but none of its enum values.
     unlike: BTreeMap<Position, String>,
-    /// Those that are required under the name of a parameter of the path, which are the same value:
-    /// that parameter, and the name where a call does not have it in its path.
+    /// Required parameters that are named like a path parameter, and so have its value. Each maps to that parameter,
+    /// and to the name to use in an operation whose path lacks it.
     in_path: BTreeMap<Key, (String, String)>,
 }
 
-/// Headers have names in any case.
+/// Header names are case-insensitive.
 fn key(parameter: &Parameter) -> Key {
     let name = match parameter.location {
         Location::Header => parameter.name.to_ascii_lowercase(),
@@ -39,7 +39,7 @@ fn key(parameter: &Parameter) -> Key {
     (parameter.location, name)
 }
 
-fn word(location: Location) -> &'static str {
+fn location_name(location: Location) -> &'static str {
     match location {
         Location::Path => "path",
         Location::Query => "query",
@@ -49,8 +49,8 @@ fn word(location: Location) -> &'static str {
 }
 
 impl Names {
-    /// Gives each of `parameters` a name of its own; each comes with the name that it would like.
-    /// Of `attributes`, those that have the values of a parameter are filled in for it.
+    /// Gives each of `parameters` a unique name, starting from its preferred one. A parameter shares an existing
+    /// attribute that can hold its values.
     pub fn of(
         owner: Owner,
         (api, operations, noun): (&Api, &[&Operation], &str),
@@ -82,10 +82,10 @@ impl Names {
                 && !names.unlike.contains_key(&parameter.position)
                 && exclude_each_other(api, holder, parameter)
             {
-                let own = free(&format!("{name}_2"), |own| {
+                let own = unused_name(&format!("{name}_2"), |own| {
                     holders.contains_key(own) || wanted.contains(own) || is_taken(own)
                 });
-                tell(owner, (holder, parameter), (&name, &own), sink);
+                warn_collision(owner, (holder, parameter), (&name, &own), sink);
                 holders.insert(own.clone(), parameter);
                 names.unlike.insert(parameter.position.clone(), own);
             }
@@ -94,11 +94,11 @@ impl Names {
             }
             let Some(holder) = holders.get(&name).copied() else {
                 let other = attributes.get(&name);
-                let own = match other.filter(|other| !stands_for(api, other, parameter)) {
+                let own = match other.filter(|other| !can_fill(api, other, parameter)) {
                     Some(_) => {
-                        let own = format!("{name}_in_{}", word(parameter.location));
-                        let own = free(&own, |own| wanted.contains(own) || is_taken(own));
-                        tell_of_body(parameter, (&name, &own), sink);
+                        let own = format!("{name}_in_{}", location_name(parameter.location));
+                        let own = unused_name(&own, |own| wanted.contains(own) || is_taken(own));
+                        warn_body_collision(parameter, (&name, &own), sink);
                         own
                     }
                     None => name,
@@ -113,26 +113,26 @@ impl Names {
                     *wire == holder.name && other.0 != parameter.location
                 });
                 if let Some(((other, _), _)) = other {
-                    tell_of_path((holder, parameter), *other, &name, sink);
+                    note_shared_path_value((holder, parameter), *other, &name, sink);
                 }
                 names.in_path.insert(key, (holder.name.clone(), name));
                 continue;
             }
             let first = match holder.location == parameter.location {
                 true => format!("{name}_2"),
-                false => format!("{name}_in_{}", word(parameter.location)),
+                false => format!("{name}_in_{}", location_name(parameter.location)),
             };
-            let own = free(&first, |own| {
+            let own = unused_name(&first, |own| {
                 holders.contains_key(own) || wanted.contains(own) || is_taken(own)
             });
-            tell(owner, (holder, parameter), (&name, &own), sink);
+            warn_collision(owner, (holder, parameter), (&name, &own), sink);
             holders.insert(own.clone(), parameter);
             names.by.insert(key, own);
         }
         names
     }
 
-    /// The attribute of a parameter; `in_path` says which attribute a parameter of the path has.
+    /// The attribute name of a parameter. `in_path` returns the attribute of a path parameter.
     pub fn get(
         &self,
         parameter: &Parameter,
@@ -150,13 +150,13 @@ impl Names {
     }
 }
 
-/// Whether what an attribute holds can be sent as the parameter: a single value, or the same kind of several,
-/// and the same choice where both list what they may be.
-fn stands_for(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
+/// Whether the attribute can be sent as the parameter: it is a scalar or has the same type, and their enums do not
+/// differ.
+fn can_fill(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
     let single = address::is_scalar(&attribute.kind);
     let own = parameter::attribute(api, parameter, "", attribute.presence, None);
     let same = single || attribute.kind == own.kind;
-    let differ = choice(attribute).zip(choice(&own));
+    let differ = enum_values(attribute).zip(enum_values(&own));
     (same || attribute.sent == Sent::Never) && differ.is_none_or(|(one, other)| one == other)
 }
 
@@ -164,12 +164,12 @@ fn stands_for(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
 fn exclude_each_other(api: &Api, one: &Parameter, other: &Parameter) -> bool {
     let [one, other] =
         [one, other].map(|own| parameter::attribute(api, own, "", Presence::Required, None));
-    let both = choice(&one).zip(choice(&other));
+    let both = enum_values(&one).zip(enum_values(&other));
     both.is_some_and(|(one, other)| one.is_disjoint(&other))
 }
 
-/// What an attribute may be, where that is listed.
-fn choice(attribute: &Attribute) -> Option<BTreeSet<&String>> {
+/// The attribute's enum values, if it has any.
+fn enum_values(attribute: &Attribute) -> Option<BTreeSet<&String>> {
     let mut checks = attribute.validators.iter();
     checks.find_map(|check| match check {
         Validator::OneOf(values) => Some(values.iter().collect()),
@@ -177,7 +177,7 @@ fn choice(attribute: &Attribute) -> Option<BTreeSet<&String>> {
     })
 }
 
-fn free(first: &str, is_taken: impl Fn(&str) -> bool) -> String {
+fn unused_name(first: &str, is_taken: impl Fn(&str) -> bool) -> String {
     let mut name = first.to_owned();
     let mut number = 2;
     while is_taken(&name) {
@@ -188,8 +188,8 @@ fn free(first: &str, is_taken: impl Fn(&str) -> bool) -> String {
     name
 }
 
-/// Tells of several parameters that a value of the path is taken for.
-fn tell_of_path(
+/// Notes that several parameters take the value of one path parameter.
+fn note_shared_path_value(
     (holder, parameter): (&Parameter, &Parameter),
     other: Location,
     name: &str,
@@ -199,8 +199,8 @@ fn tell_of_path(
         "path parameter `{}` and the parameters `{}` in the {} and the {} are treated as one value",
         holder.name,
         parameter.name,
-        word(parameter.location),
-        word(other)
+        location_name(parameter.location),
+        location_name(other)
     );
     sink.push(
         Diagnostic::note(Code::NameCollision, message)
@@ -212,9 +212,9 @@ fn tell_of_path(
     );
 }
 
-/// Tells of a parameter beside a property that cannot have its values.
-fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sink) {
-    let place = word(parameter.location);
+/// Warns of a parameter and a body property that have one name but different values.
+fn warn_body_collision(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sink) {
+    let place = location_name(parameter.location);
     let message = format!(
         "`{}` is both a {place} parameter and a property with different values, and both would be \
          the attribute `{name}`",
@@ -230,7 +230,7 @@ fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sin
     );
 }
 
-fn tell(
+fn warn_collision(
     owner: Owner,
     (kept, other): (&Parameter, &Parameter),
     (name, own): (&str, &str),
@@ -253,8 +253,8 @@ fn tell(
             "`{}` is both a {} parameter and a {} parameter, and both would be the attribute \
              `{name}`",
             kept.name,
-            word(kept.location),
-            word(other.location)
+            location_name(kept.location),
+            location_name(other.location)
         ),
         false => format!(
             "the parameters `{}` and `{}` would both be the attribute `{name}`",

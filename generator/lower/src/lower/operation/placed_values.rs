@@ -1,4 +1,5 @@
-//! The request of a write that evidence has chosen, whose values may be in a list, in the query or undocumented.
+//! Builds the request schemas of a create or update that `infer::evidence` chose outside REST conventions. Its values
+//! may be in a list, in the query, or undocumented.
 
 use super::crud::Crud;
 use super::keys;
@@ -69,7 +70,7 @@ pub fn reshape(
         object
             .required
             .retain(|name| !keys.contains(&name.as_str()));
-        // A message with the id and the version is meant for that version, although protobuf requires no field.
+        // An update with the id and a version uses optimistic locking, although protobuf marks no field required.
         let versions = object
             .properties
             .iter_mut()

@@ -1,4 +1,5 @@
-//! One call: its path parameters bound to attributes, its envelopes named.
+//! Converts one OpenAPI operation into a request of the model: method, path bindings, constants, media type and
+//! envelopes.
 
 use super::conditional_headers;
 use crate::infer::{self, json_pointer};
@@ -14,7 +15,7 @@ use crate::openapi::{self, Api, Encoding, MediaType, Schema, Shape, WHOLE};
 use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
-/// The call without its body; `bound` says which attribute stands for which parameter.
+/// The request, with the mapping's body if it has one. `bound` maps path parameters to attributes.
 pub fn lower(
     api: &Api,
     servers: &Servers,
@@ -100,7 +101,7 @@ pub fn whole(media: &MediaType) -> Option<Whole> {
     })
 }
 
-/// Fields of a form that are files, or are written in a way that their values do not tell.
+/// The form fields that are files, or have an explicit content type or separator.
 fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
     let Some(place) = media.schema.as_ref().filter(|_| media.is_form()) else {
         return BTreeMap::new();
@@ -151,7 +152,7 @@ pub fn supply_required_body(api: &Api, delete: &openapi::Operation, call: &mut O
     }
 }
 
-/// Says of attributes that hold bytes how they are written.
+/// Adds a note on the encoding to the description of attributes that hold bytes.
 pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     let calls = [Some(&operations.create), operations.update.as_ref()];
     for call in calls.into_iter().flatten() {
@@ -172,7 +173,7 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     }
 }
 
-/// Bytes, or several of them.
+/// Whether the schema is binary, or an array of binaries.
 fn is_file(api: &Api, schema: &Schema) -> bool {
     match &schema.shape {
         Shape::String => schema.format == "binary",
@@ -181,7 +182,7 @@ fn is_file(api: &Api, schema: &Schema) -> bool {
     }
 }
 
-/// The mapping's headers, and `Accept` where the answer is a special kind of JSON.
+/// The mapping's headers, and `Accept` if the response has a special media type.
 fn headers(
     operation: &openapi::Operation,
     own: Option<BTreeMap<String, Argument>>,

@@ -1,10 +1,11 @@
-//! Keys that name an attribute take the same paths as all others: its address, or its place in the API.
+//! Resolves the attributes that the mapping's `wait` and `etag` name, which may be given by Terraform address or by API
+//! property path.
 
 use crate::lower::attribute::address;
 use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{AttributeMap, Sign};
 
-/// Makes addresses of the paths under `wait` and `etag`. What is no attribute is reported where it is used.
+/// Replaces each path with an attribute address. Unknown ones are reported where they are used.
 pub fn resolve(own: &mut ResourceMapping, attributes: &AttributeMap) {
     let resolve = |path: &mut String| {
         if let Some(address) = address::resolve(attributes, path) {

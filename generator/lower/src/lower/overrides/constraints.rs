@@ -1,4 +1,4 @@
-//! Validators from the mapping: `validate` and `relations`.
+//! Adds the validators of the mapping's `validate` and `relations`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -50,7 +50,7 @@ pub fn validate(attribute: &mut Attribute, entry: &AttributeMapping) {
             _ => discriminant(old) != discriminant(check),
         });
         attribute.validators.push(check.clone());
-        // It passed only the document's checks.
+        // The example was checked only against the document's validators.
         attribute.example = None;
     }
 }

@@ -1,5 +1,5 @@
-//! What the mapping says of single attributes, by the names that they have without it:
-//! `recipe.steps`.
+//! Applies the entries under a type's `attributes` in the mapping. Each is keyed by the attribute's address before any
+//! `rename`, such as `recipe.steps`.
 
 use super::constraints;
 use super::retype::{self, Around, retype};
@@ -22,7 +22,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
         if entry.ignore {
             warn_if_required(attributes, (resource, address), &entry.position, sink);
         }
-        match at(attributes, &segments, entry, Around::Object) {
+        match apply_at(attributes, &segments, entry, Around::Object) {
             Ok(()) => {}
             Err(Refusal::NoType(why)) => sink.push(
                 Diagnostic::error(
@@ -47,16 +47,16 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                 }
                 unmatched(sink, &entry.position, message, address, known);
             }
-            Err(Refusal::Property(word, known)) => relocated::report(entry, word, known, sink),
-            Err(Refusal::NeverSent(word)) => sink.push(
+            Err(Refusal::Property(key, known)) => relocated::report(entry, key, known, sink),
+            Err(Refusal::NeverSent(key)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
                     format!(
-                        "`{address}` of `{resource}` cannot have `{word}`: no request accepts it"
+                        "`{address}` of `{resource}` cannot have `{key}`: no request accepts it"
                     ),
                 )
-                .at(&entry.position.child(word), "configured here")
-                .help(format!("remove `{word}`")),
+                .at(&entry.position.child(key), "configured here")
+                .help(format!("remove `{key}`")),
             ),
             Err(Refusal::Taken(name)) => sink.push(
                 Diagnostic::error(
@@ -70,9 +70,13 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
     }
 }
 
-/// Applies the same entries to what a data source of the resource answers. It has fewer attributes,
-/// and nobody sets them: what an entry says of requests and plans means nothing here.
-pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, sink: &mut Sink) {
+/// Applies a resource's entries to the attributes of its data source, without the keys about requests and plans.
+pub fn apply_to_data_source(
+    attributes: &mut AttributeMap,
+    name: &str,
+    entries: &Entries,
+    sink: &mut Sink,
+) {
     let mut read = Entries::new();
     for (address, entry) in entries.iter().filter(|(_, entry)| !entry.extra) {
         let entry = AttributeMapping {
@@ -97,8 +101,8 @@ pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, si
             write_only: None,
             equality: None,
             order: None,
-            // A value that is not stored for the resource is not shown by its data sources either.
-            // Its elements are those of a list, where Terraform has no values of any type.
+            // A write-only value is hidden in data sources too. Their elements are in a list, where Terraform allows
+            // no dynamic type.
             of: entry.of.map(|of| match of {
                 Typed::Dynamic => Typed::Json,
                 other => other,
@@ -114,7 +118,7 @@ pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, si
     apply(attributes, name, &read, sink);
 }
 
-/// What an entry would make of the attribute.
+/// A copy of the attribute with `entry` applied.
 pub fn preview(attribute: &Attribute, entry: Option<&AttributeMapping>) -> Attribute {
     let mut attribute = attribute.clone();
     if let Some(entry) = entry {
@@ -191,43 +195,43 @@ fn change_type(
     Ok(())
 }
 
-/// What the entries say that has to be known before there are attributes.
-pub fn wishes(own: Option<&ResourceMapping>) -> Rc<TreeOverrides> {
-    let mut wishes = TreeOverrides::default();
+/// The settings of the entries that must be known before attributes exist.
+pub fn tree_overrides(own: Option<&ResourceMapping>) -> Rc<TreeOverrides> {
+    let mut tree_overrides = TreeOverrides::default();
     let Some(own) = own else {
         return Rc::default();
     };
     if let Some(variants) = &own.variants {
-        wishes
+        tree_overrides
             .variants
             .insert(String::new(), variants.value.clone());
     }
     for (address, entry) in &own.attributes {
-        wishes.add(address, entry);
-        wishes.named.push(address.clone());
+        tree_overrides.add(address, entry);
+        tree_overrides.named.push(address.clone());
     }
-    wishes.is_element = own.element.is_some();
-    Rc::new(wishes)
+    tree_overrides.is_element = own.element.is_some();
+    Rc::new(tree_overrides)
 }
 
 /// Why an entry cannot be applied.
 enum Refusal {
-    /// Nothing has that name; these are the names there are.
+    /// No attribute has that name. Holds the existing names.
     Unknown(Vec<String>),
-    /// No property has the name that this word says; these are the names there are.
+    /// No property has the name that this key specifies. Holds the existing names.
     Property(&'static str, Vec<String>),
-    /// No request takes it, so this word means nothing.
+    /// No request sends the attribute, so this key has no effect.
     NeverSent(&'static str),
-    /// A type would not work, and this is why.
+    /// The type does not fit, for this reason.
     NoType(&'static str),
-    /// This key does not fit the attribute, and this is why.
+    /// This key does not fit, for this reason.
     Misfit(&'static str, &'static str),
     /// The new name belongs to another attribute.
     Taken(String),
 }
 
 impl Refusal {
-    /// The names as they are to be written where `name` is around them.
+    /// Prefixes the existing names with the enclosing attribute `name`.
     fn below(self, name: &str) -> Self {
         match self {
             Refusal::Unknown(known) => {
@@ -239,7 +243,7 @@ impl Refusal {
     }
 }
 
-fn at(
+fn apply_at(
     attributes: &mut AttributeMap,
     segments: &[&str],
     entry: &AttributeMapping,
@@ -260,12 +264,12 @@ fn at(
         let found = attributes
             .remove(*name)
             .or_else(|| entry.extra.then(|| retype::extra(name, entry.of)));
-        if let Some(word) = relocated::unmet(entry, found.as_ref()) {
-            return Err(Refusal::Property(word, relocated::known(attributes)));
+        if let Some(key) = relocated::unresolved_key(entry, found.as_ref()) {
+            return Err(Refusal::Property(key, relocated::known(attributes)));
         }
         let mut attribute = found.ok_or_else(|| unknown(attributes))?;
         let never_sent = attribute.presence == Presence::Computed;
-        let words = [
+        let keys = [
             (
                 "default",
                 entry.default.is_some() || entry.defaults_to_null(),
@@ -274,8 +278,8 @@ fn at(
             ("const", entry.constant.is_some()),
             ("clear", entry.clear.is_some()),
         ];
-        if let Some((word, _)) = words.into_iter().find(|(_, said)| never_sent && *said) {
-            return Err(Refusal::NeverSent(word));
+        if let Some((key, _)) = keys.into_iter().find(|(_, is_set)| never_sent && *is_set) {
+            return Err(Refusal::NeverSent(key));
         }
         let optional = |attribute: &Attribute| {
             let optional = [Presence::Optional, Presence::OptionalComputed];
@@ -287,7 +291,7 @@ fn at(
             relations::follow_value(attributes, name, None);
         } else {
             change(&mut attribute, entry, around)?;
-            // Rules about what may be given together are about what may be left out.
+            // Relations such as `ConflictsWith` apply only to optional attributes.
             let still = was && optional(&attribute);
             let called = entry.rename.as_deref().unwrap_or(name);
             if !still {
@@ -321,12 +325,12 @@ fn at(
         _ => around,
     };
     match found.and_then(Kind::object_mut) {
-        Some(inner) => at(inner, rest, entry, around).map_err(|refusal| refusal.below(name)),
+        Some(inner) => apply_at(inner, rest, entry, around).map_err(|refusal| refusal.below(name)),
         None => Err(unknown(attributes)),
     }
 }
 
-/// Warns of an ignored attribute that is required: the API would refuse each request, unless its document is wrong.
+/// Warns of an ignored attribute that is required: the API would reject each request, unless its document is wrong.
 pub fn warn_if_required(
     attributes: &AttributeMap,
     (resource, address): (&str, &str),

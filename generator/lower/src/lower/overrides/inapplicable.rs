@@ -1,4 +1,4 @@
-//! Mapping keys that do not apply to associations, elements, actions or ephemeral resources.
+//! Reports mapping keys that do not apply to associations, elements, actions or ephemeral resources.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Etag, Lookups, ResourceMapping};
@@ -6,7 +6,7 @@ use crate::model::{OnConflict, Sign};
 
 pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
     let sources = [&own.data_sources.one, &own.data_sources.many];
-    let said = [
+    let keys = [
         ("create", own.create.is_some()),
         ("read", own.read.is_some()),
         ("update", own.update.is_some()),
@@ -28,7 +28,7 @@ pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
         ),
     ];
     let of = "a resource with `element`, which has no operations of its own";
-    refuse(own, &said, of, "remove it, or remove `element`", sink);
+    refuse(own, &keys, of, "remove it, or remove `element`", sink);
 }
 
 pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
@@ -39,8 +39,8 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
             .flatten()
             .map(|wait| &wait.value.sign)
     };
-    let etag = own.etag.as_ref().map(|said| &said.value);
-    let said = [
+    let etag = own.etag.as_ref().map(|keys| &keys.value);
+    let keys = [
         ("read", !own.parts.reads.is_empty()),
         ("update", own.update.is_some()),
         ("id", own.identity.id.is_some()),
@@ -52,27 +52,27 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
         ("etag", matches!(etag, Some(Etag::Field(_)))),
     ];
     let of = "a resource that only links two objects (an association)";
-    refuse(own, &said, of, "remove it", sink);
-    let said = [(
+    refuse(own, &keys, of, "remove it", sink);
+    let keys = [(
         "wait",
         signs().any(|sign| matches!(sign, Sign::Attribute(_))),
     )];
     refuse(
         own,
-        &said,
+        &keys,
         of,
         "it has no `field` to poll: remove `wait`, or name the `operation` that it polls",
         sink,
     );
     if !is_read {
         let conflict = own.identity.on_conflict.as_ref();
-        let said = [
+        let keys = [
             ("read", own.read.is_some()),
             ("wait", signs().any(|sign| *sign == Sign::Gone)),
             ("consistency", own.waiting.consistency.is_some()),
             (
                 "on_conflict",
-                conflict.is_some_and(|said| said.value != OnConflict::AsAnswered),
+                conflict.is_some_and(|keys| keys.value != OnConflict::AsAnswered),
             ),
             ("etag", matches!(etag, Some(Etag::Required))),
         ];
@@ -80,7 +80,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
             "remove it, or name a `list` that returns the association under `read`, with `where`";
         refuse(
             own,
-            &said,
+            &keys,
             "an association without a read operation",
             help,
             sink,
@@ -88,8 +88,8 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
     }
 }
 
-fn refuse(own: &ResourceMapping, said: &[(&str, bool)], of: &str, help: &str, sink: &mut Sink) {
-    for (key, _) in said.iter().filter(|(_, is_said)| *is_said) {
+fn refuse(own: &ResourceMapping, keys: &[(&str, bool)], of: &str, help: &str, sink: &mut Sink) {
+    for (key, _) in keys.iter().filter(|(_, is_set)| *is_set) {
         sink.push(
             Diagnostic::error(Code::MappingKey, format!("`{key}` does not apply to {of}"))
                 .at(&own.position.child(key), "")
@@ -98,7 +98,7 @@ fn refuse(own: &ResourceMapping, said: &[(&str, bool)], of: &str, help: &str, si
     }
 }
 
-/// Reports the settings that do not apply.
+/// Reports the attribute keys about state, which an action or ephemeral resource does not have.
 pub fn of_invocation(own: &ResourceMapping, name: &str, sink: &mut Sink) {
     for (address, entry) in &own.attributes {
         for key in state_keys(entry) {
@@ -113,7 +113,7 @@ pub fn of_invocation(own: &ResourceMapping, name: &str, sink: &mut Sink) {
 }
 
 fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
-    let said = [
+    let keys = [
         ("replace", entry.replace.is_some()),
         ("stable", entry.stable.is_some()),
         ("write_only", entry.write_only.is_some()),
@@ -126,6 +126,6 @@ fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
         ("order", entry.order.is_some()),
         ("equal", entry.equality.is_some() || entry.accepts_similar()),
     ];
-    let said = said.into_iter().filter(|(_, is_said)| *is_said);
-    said.map(|(key, _)| key)
+    let keys = keys.into_iter().filter(|(_, is_set)| *is_set);
+    keys.map(|(key, _)| key)
 }

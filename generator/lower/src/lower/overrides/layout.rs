@@ -1,10 +1,11 @@
-//! Blocks, derived attributes and the predecessor of a resource. `check` reports what does not fit.
+//! Applies the mapping keys that match another provider's schema: nested blocks, derived attributes and `takes_over`.
+//! `check` reports those that do not fit.
 
 use super::renaming::followed;
 use crate::mapping::{AttributeMapping, LayoutMapping, ResourceMapping};
 use crate::model::{Attribute, Equality, Kind, Nesting, PlanRule, Presence, Resource};
 
-/// Needs the final names, and the timeouts.
+/// Must run after renames and timeouts are decided.
 pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource: &mut Resource) {
     let layout = own.map(|own| &own.layout);
     let state = &mut resource.state;

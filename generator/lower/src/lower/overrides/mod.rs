@@ -1,4 +1,5 @@
-//! The mapping's `attributes`, `rules` and `relations`, applied to finished attributes.
+//! The overrides pass: applies the mapping's `attributes`, `rules` and `relations` to finished attributes. `rules`
+//! turns patterns into entries for single attributes, and `entry` applies those.
 
 pub mod attribute_paths;
 mod constraints;

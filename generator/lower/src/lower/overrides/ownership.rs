@@ -1,11 +1,12 @@
-//! Lists, sets and maps of which only the configured elements are Terraform's.
+//! Applies the mapping's `own` key: Terraform manages only the configured elements of a list, set or map, and leaves
+//! the others alone.
 
 use super::renaming::followed;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, AttributeMap, Equality, Kind, Operations, PlanRule, Presence};
 
-/// The attributes that the mapping says this of, by final names.
+/// The final addresses of the partially managed attributes. Reports those that cannot be.
 pub fn listed(
     attributes: &mut AttributeMap,
     operations: &Operations,
@@ -19,10 +20,10 @@ pub fn listed(
         let found = match find(attributes, &name) {
             Found::Attribute(found) => Some(found),
             Found::InCollection => None,
-            // Another message tells of an address that leads nowhere.
+            // An unknown address is reported elsewhere.
             Found::Nothing => continue,
         };
-        match why_not(found.as_deref(), operations) {
+        match obstacle(found.as_deref(), operations) {
             Some((why, help)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
@@ -34,7 +35,7 @@ pub fn listed(
             None => {
                 listed.push(name);
                 if let Some(attribute) = found.filter(|one| one.presence != Presence::Required) {
-                    // What is left out of the configuration is nobody's here, and not the API's choice.
+                    // An omitted attribute manages no elements, so it is not computed.
                     attribute.presence = Presence::Optional;
                     attribute.plan = PlanRule::AsConfigured;
                     attribute.default = None;
@@ -65,7 +66,7 @@ fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Found<'a> {
     }
 }
 
-fn why_not(
+fn obstacle(
     attribute: Option<&Attribute>,
     operations: &Operations,
 ) -> Option<(&'static str, &'static str)> {

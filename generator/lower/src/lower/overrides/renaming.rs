@@ -1,6 +1,7 @@
-//! The names that the mapping gives, and what follows them.
+//! Handles the mapping's `rename`: orders the entries, and updates the references to renamed attributes.
 
 use super::rules::Entries;
+use crate::lower::attribute::address::is_within;
 use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operation, Resource};
 
@@ -38,19 +39,18 @@ fn has_new_name(address: &str, entries: &Entries) -> bool {
     entries.iter().any(|(old, entry)| {
         entry.rename.as_ref().is_some_and(|name| {
             let new = format!("{}{name}", old.rfind('.').map_or("", |dot| &old[..=dot]));
-            let rest = address.strip_prefix(&new);
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.')) && !gives_up(&new)
+            is_within(address, &new) && !gives_up(&new)
         })
     })
 }
 
-/// The name that the mapping gives to what is called `name` without it.
+/// The top-level attribute `name` after its `rename`, if any.
 pub fn renamed<'a>(own: Option<&'a ResourceMapping>, name: &'a str) -> &'a str {
     own.and_then(|own| own.attributes.get(name)?.rename.as_deref())
         .unwrap_or(name)
 }
 
-/// Lets the operations and the import text follow attributes that were renamed.
+/// Updates the attribute names in the resource's requests and import ID.
 pub fn follow(resource: &mut Resource, own: &ResourceMapping) {
     let Resource {
         operations,
@@ -75,12 +75,12 @@ pub fn follow(resource: &mut Resource, own: &ResourceMapping) {
     }
 }
 
-/// Lets one call follow attributes that were renamed.
+/// Updates the attribute names in one request.
 pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
     operation.rename_attributes(&|name| followed(name, own));
 }
 
-/// The address before `rename` of what the mapping calls `name`, by either name.
+/// The address before `rename` of the attribute `name`, which may be its old or its new address.
 pub fn original<'a>(own: &'a ResourceMapping, attributes: &AttributeMap, name: &'a str) -> &'a str {
     let renamed = own
         .attributes
@@ -89,7 +89,7 @@ pub fn original<'a>(own: &'a ResourceMapping, attributes: &AttributeMap, name: &
     renamed.map_or(name, String::as_str)
 }
 
-/// The name of an attribute, perhaps in an object, after all renaming.
+/// The address `name` after all renames, including those of enclosing objects.
 pub fn followed(name: &str, own: &ResourceMapping) -> String {
     let (mut old, mut new) = (String::new(), String::new());
     for step in name.split('.') {

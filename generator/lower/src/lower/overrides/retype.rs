@@ -1,4 +1,4 @@
-//! `type` of the mapping: another type than the document gives.
+//! Applies the mapping's `type` to a finished attribute, by converting its Terraform type.
 
 use super::constraints;
 use crate::mapping::{AttributeMapping, Container, Primitive, StatedType, Typed};
@@ -8,18 +8,18 @@ use crate::model::{
 };
 use crate::naming;
 
-/// What an attribute is part of.
+/// Whether an attribute is inside a collection, or only inside objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Around {
     Object,
     Collection,
 }
 
-/// Gives an attribute another type.
+/// Narrows the attribute to the type `of`, or returns why it cannot.
 pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<(), &'static str> {
     match of {
         Typed::Single(to) => {
-            narrow(attribute, single(&attribute.kind, to)?);
+            narrow(attribute, to_scalar(&attribute.kind, to)?);
             return Ok(());
         }
         Typed::Many(container, to) => {
@@ -38,7 +38,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
         }
         Typed::Dynamic => {
             attribute.kind = Kind::Dynamic;
-            // What is configured as a value may be answered as its text all the same.
+            // A structured value may still be returned as JSON text.
             if attribute.equality != Equality::JsonText {
                 attribute.equality = Equality::Exact;
             }
@@ -48,7 +48,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
             attribute.kind = Kind::String;
             attribute.equality = Equality::JsonText;
         }
-        Typed::Text => match texts(&mut attribute.kind) {
+        Typed::Text => match scalars_to_strings(&mut attribute.kind) {
             true => return Ok(()),
             false => {
                 return Err("a string needs a schema that allows only strings and other scalars");
@@ -97,7 +97,7 @@ pub fn convert(attribute: &mut Attribute, of: Typed) -> bool {
     true
 }
 
-/// A default of the document that was of another type: a text is quoted in JSON.
+/// Converts a default to JSON text.
 fn as_json(default: Literal) -> Literal {
     Literal::Json(match default {
         Literal::String(text) => serde_json::Value::from(text).to_string(),
@@ -107,14 +107,16 @@ fn as_json(default: Literal) -> Literal {
     })
 }
 
-/// Lets text that may stand for other types be text. Whether there was any.
-fn texts(kind: &mut Kind) -> bool {
+/// Turns mixed scalars that include strings into plain strings. Returns whether there were any.
+fn scalars_to_strings(kind: &mut Kind) -> bool {
     match kind {
         Kind::Scalar(of) if *of != Scalar::NumberOrBoolean => {
             *kind = Kind::String;
             true
         }
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => texts(element),
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+            scalars_to_strings(element)
+        }
         _ => false,
     }
 }
@@ -194,7 +196,7 @@ fn scalar_kind(scalar: Primitive) -> Kind {
     }
 }
 
-fn single(from: &Kind, to: Primitive) -> Result<Kind, &'static str> {
+fn to_scalar(from: &Kind, to: Primitive) -> Result<Kind, &'static str> {
     let to = scalar_kind(to);
     match (from, &to) {
         (Kind::Json | Kind::Scalar(_), _)
@@ -212,16 +214,16 @@ fn collection(
     let element = match (&attribute.kind, container, to) {
         (Kind::List(from) | Kind::Set(from), Container::List | Container::Set, _)
         | (Kind::Map(from), Container::Map, _) => {
-            to.map_or_else(|| Ok(Kind::clone(from)), |to| single(from, to))?
+            to.map_or_else(|| Ok(Kind::clone(from)), |to| to_scalar(from, to))?
         }
-        (Kind::Json, _, Some(to)) => single(&Kind::Json, to)?,
+        (Kind::Json, _, Some(to)) => to_scalar(&Kind::Json, to)?,
         (Kind::Json, _, None) => return Err("it needs an element type, as in `list(string)`"),
         (Kind::Object(members), Container::Map, Some(to)) => {
             let mut kinds = members.values().map(|one| match &one.kind {
                 Kind::Map(value) if one.inline => value,
                 kind => kind,
             });
-            kinds.try_fold(Kind::Json, |_, kind| single(kind, to))?
+            kinds.try_fold(Kind::Json, |_, kind| to_scalar(kind, to))?
         }
         _ => return Err(OTHER),
     };
@@ -264,7 +266,7 @@ fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
     })
 }
 
-/// Sets the kind, and drops what made sense only for the old one.
+/// Sets the type, and drops the settings that applied only to the old one.
 fn narrow(attribute: &mut Attribute, kind: Kind) {
     if attribute.kind.innermost() != kind.innermost() {
         attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);

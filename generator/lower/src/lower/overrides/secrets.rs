@@ -4,7 +4,7 @@ use super::retype;
 use crate::infer;
 use crate::model::{Attribute, AttributeMap};
 
-/// What is a secret in the resource is one wherever it is read.
+/// Marks each attribute as sensitive whose counterpart in `resource` is.
 pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
     for moved in resource.values().filter(|one| !one.sent_at.is_empty()) {
         let steps = infer::json_pointer::steps(&infer::json_pointer::normalize(&moved.wire));
@@ -24,7 +24,7 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
     }
 }
 
-/// Hides the property at `steps` as far as the attribute that is read from there is hidden.
+/// Marks the property at `steps` as sensitive if `moved`, the attribute that is read from there, holds a secret.
 fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
     let Some((first, rest)) = steps.split_first() else {
         return;
@@ -43,7 +43,7 @@ fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
     }
 }
 
-/// Asked first, because changing a nested object copies it.
+/// Whether `read` exposes a secret of `own`. Checked first, because changing a shared nested object copies it.
 fn shows_secret(read: &Attribute, own: &Attribute) -> bool {
     let nested = read.kind.object().zip(own.kind.object());
     own.sensitive && !read.sensitive

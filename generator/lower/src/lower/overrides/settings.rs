@@ -1,4 +1,5 @@
-//! The keys of an entry that decide who sets an attribute, and what plans and requests do with it.
+//! Applies the keys of an attribute's mapping entry that decide its presence, default, plan, replacement and
+//! sensitivity.
 
 use crate::lower::attribute::presence;
 use crate::mapping::AttributeMapping;
@@ -7,8 +8,8 @@ use crate::model::{
     Validator,
 };
 
-/// Gives an attribute the one value that it has.
-fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
+/// Applies `const`: the attribute has only this value.
+fn make_constant(attribute: &mut Attribute, value: &Literal, hide: bool) {
     attribute.default = Some(value.clone());
     attribute.example = None;
     attribute.replaces = false;
@@ -31,10 +32,10 @@ fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
 }
 
 pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
-    let is_servers = entry.server_default
+    let is_server_owned = entry.server_default
         || entry.stable.is_some()
         || entry.presence == Some(Presence::OptionalComputed);
-    if is_servers
+    if is_server_owned
         || entry.clear.is_some()
         || entry.defaults_to_null()
         || entry.sensitive == Some(true)
@@ -45,7 +46,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     if entry.presence == Some(Presence::Computed) {
         make_computed(attribute);
     }
-    // Inference has seen an undocumented attribute as computed already, and knows whether an update changes it.
+    // An undocumented attribute was already lowered as computed, with the right plan.
     let is_inferred = entry.is_undocumented() && attribute.presence == Presence::Computed;
     if let Some(presence) = entry
         .presence
@@ -80,7 +81,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.reasons.push(Fact::MappedNull.because(because));
     }
     if let Some(value) = &entry.constant {
-        fix(attribute, value, entry.hide);
+        make_constant(attribute, value, entry.hide);
     }
     attribute.clear = entry.clear.unwrap_or(attribute.clear);
     attribute.replaces_when.clone_from(&entry.replace_when);
@@ -116,7 +117,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     attribute.replaces = entry.replace.unwrap_or(attribute.replaces);
     attribute.write_only = entry.write_only.unwrap_or(attribute.write_only);
     if attribute.write_only {
-        // What is not stored is neither chosen by the API nor by a default of the document.
+        // A write-only value cannot be computed or have a default.
         if attribute.presence == Presence::OptionalComputed {
             attribute.presence = Presence::Optional;
             attribute.default = None;
@@ -145,7 +146,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     attribute.reasons.extend(entry.reasons.iter().cloned());
 }
 
-/// Leaves an attribute, and all that is in it, to the API.
+/// Makes an attribute and all its members computed.
 pub fn make_computed(attribute: &mut Attribute) {
     if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
         return;
@@ -165,7 +166,7 @@ pub fn make_computed(attribute: &mut Attribute) {
         .for_each(make_computed);
 }
 
-/// Leaves out the default that the document shows of what requests must have: a secret has to be chosen.
+/// Drops the documented default of a secret that requests require: the user must choose the value.
 fn forget_default(attribute: &mut Attribute, entry: &AttributeMapping) {
     let sent = attribute.presence == Presence::OptionalComputed && attribute.default.is_some();
     let stated = entry.default.is_some() || entry.constant.is_some() || entry.presence.is_some();

@@ -1,4 +1,5 @@
-//! `as` under `from` and `to`, and the wire forms that `type` and `default` imply.
+//! Applies *wire forms*: conversions between an attribute's Terraform value and its JSON value, such as a boolean sent
+//! as `0` or `1`. They come from `as` under `from` and `to` in the mapping, or are implied by `type` and `default`.
 
 use crate::mapping::{AttributeMapping, Primitive, Typed};
 use crate::model::{
@@ -15,8 +16,8 @@ pub fn fits(attribute: &Attribute) -> bool {
         )
 }
 
-/// Gives the attribute another scalar type than the document's, which stays that of the API. Returns whether `type`
-/// asks for that: to or from a boolean, or with a form for requests.
+/// Gives the attribute another scalar type, while the API keeps the documented one. Returns whether `type` asks for
+/// that: to or from a boolean, or with an explicit wire form.
 pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
     let to = match entry.of {
         Some(Typed::Text) => Kind::String,
@@ -100,7 +101,7 @@ fn record(attribute: &mut Attribute, forms: [Option<WireForm>; 2]) {
     }
 }
 
-/// `form` for values of `kind`, which the keys of a table then have.
+/// Converts the keys of a value table in `form` to the attribute's type, `kind`.
 fn typed(form: WireForm, kind: &Kind) -> Result<WireForm, &'static str> {
     let natural = |text: Value| match (kind, text.as_str().map(serde_json::from_str)) {
         (Kind::String | Kind::Scalar(_), _) => Ok(text),
@@ -122,7 +123,7 @@ fn typed(form: WireForm, kind: &Kind) -> Result<WireForm, &'static str> {
     }
 }
 
-/// The document has the API's spelling of allowed values, defaults and examples.
+/// Converts allowed values, defaults and examples from the API's spelling to Terraform's.
 fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping) {
     let natural = |text: &mut String| match form {
         WireForm::Uppercase if *text == text.to_uppercase() => *text = text.to_lowercase(),

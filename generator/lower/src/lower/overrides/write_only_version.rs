@@ -1,4 +1,5 @@
-//! The numbers that count the changes of write-only values.
+//! Adds the version attributes of write-only values (the mapping's `version`). Terraform does not store such a value,
+//! so a change of its version triggers the update.
 
 use super::renaming;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -7,8 +8,7 @@ use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Returned, Sent};
 use std::collections::BTreeMap;
 
-/// Makes the numbers that the mapping wants. Addresses of write-only attributes with those of their
-/// numbers, by final names.
+/// Adds the version attributes. Returns their addresses, by the address of each write-only attribute.
 pub fn add(
     attributes: &mut AttributeMap,
     own: Option<&ResourceMapping>,
@@ -24,14 +24,14 @@ pub fn add(
             .split('.')
             .map(str::to_owned)
             .collect();
-        match beside(attributes, &steps, version) {
+        match add_beside(attributes, &steps, version) {
             Ok(()) => {
                 let around = &steps[..steps.len() - 1];
                 let mut number = around.to_vec();
                 number.push(version.clone());
                 versions.insert(steps.join("."), number.join("."));
             }
-            // Another message has told of it.
+            // An unknown address is reported elsewhere.
             Err(Refusal::Unknown) => {}
             Err(Refusal::Taken) => sink.push(
                 Diagnostic::error(
@@ -41,7 +41,7 @@ pub fn add(
                 .at(&entry.position.child("version"), "named here")
                 .help("choose another name"),
             ),
-            Err(Refusal::No(why, help)) => sink.push(
+            Err(Refusal::Unsupported(why, help)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
                     format!("`{address}` cannot have a version: {why}"),
@@ -57,28 +57,32 @@ pub fn add(
 enum Refusal {
     Unknown,
     Taken,
-    No(&'static str, &'static str),
+    Unsupported(&'static str, &'static str),
 }
 
-/// Puts the number beside the attribute that `steps` lead to.
-fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Result<(), Refusal> {
+/// Adds the version attribute beside the attribute at `steps`.
+fn add_beside(
+    attributes: &mut AttributeMap,
+    steps: &[String],
+    version: &str,
+) -> Result<(), Refusal> {
     let (first, rest) = steps.split_first().ok_or(Refusal::Unknown)?;
     let attribute = attributes.get_mut(first).ok_or(Refusal::Unknown)?;
     if !rest.is_empty() {
         return match &mut attribute.kind {
-            _ if attribute.write_only => Err(Refusal::No(
+            _ if attribute.write_only => Err(Refusal::Unsupported(
                 "it is inside a write-only attribute",
                 "set `version` on the outermost write-only attribute",
             )),
-            Kind::Object(inner) => beside(inner, rest, version),
-            _ => Err(Refusal::No(
+            Kind::Object(inner) => add_beside(inner, rest, version),
+            _ => Err(Refusal::Unsupported(
                 "it is inside a list, set or map, whose elements can change position",
                 "set `write_only` and `version` on the whole list, set or map",
             )),
         };
     }
     if !attribute.write_only {
-        return Err(Refusal::No(
+        return Err(Refusal::Unsupported(
             "it is stored in the state, so Terraform already detects its changes",
             "remove `version`, or set `write_only`",
         ));

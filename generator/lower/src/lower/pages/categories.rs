@@ -1,4 +1,4 @@
-//! The `subcategory` of each page of a large provider, from the tags of its operations.
+//! Derives the `subcategory` of each registry page of a large provider from the tags of its operations.
 
 use crate::lower::locked::Index;
 use crate::model::{Operation, Provider};

@@ -1,4 +1,6 @@
-//! What the registry pages need from the document, and the model has nowhere else. None of it changes a schema.
+//! Records what the Terraform Registry pages need from the document beside descriptions: categories, each type's noun,
+//! and references between resources. `gen-emit` writes the pages from the model alone. This runs last, and changes no
+//! schema.
 
 mod categories;
 mod nouns;

@@ -1,4 +1,5 @@
-//! What the document calls the objects of a type: `TCP Edge`, where the type's name comes from the path `/edges/tcp`.
+//! Finds the noun by which the registry pages call a type's objects, from operation summaries: `TCP Edge`, where the
+//! type's name comes from the path `/edges/tcp`.
 
 use crate::lower::locked::Index;
 use crate::model::{Fact, Operation, Provider, Reason};
@@ -17,6 +18,11 @@ const MOST_WORDS: usize = 5;
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
     let phrase = |call: &Operation| object_of(index.operation(api, call)?);
     let prefix = format!("{}_", provider.name);
+    let noun = |type_name: &str, phrases: &[String], main: &Operation| {
+        let name = type_name.strip_prefix(&prefix).unwrap_or(type_name);
+        let noun = choose(name, phrases).or_else(|| separated(name, index.operation(api, main)?));
+        reason(name, &noun?)
+    };
     for (name, resource) in &mut provider.resources {
         let is_part = [Fact::Association, Fact::SplitVariant]
             .iter()
@@ -32,25 +38,15 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
             own.update.as_ref(),
         ];
         let mut calls = Vec::from_iter(calls.into_iter().flatten());
-        // An upsert is two of them, and must not confirm itself.
+        // An upsert is both create and update, and must not confirm its own phrase.
         calls.sort_by_key(|one| (one.method != own.create.method, one.method));
         calls.dedup_by(|a, b| a.method == b.method && a.path == b.path);
         let phrases = Vec::from_iter(calls.into_iter().filter_map(phrase));
-        let name = name.strip_prefix(&prefix).unwrap_or(name);
-        let separated = || separated(name, index.operation(api, &own.create)?);
-        let noun = choose(name, &phrases).or_else(separated);
-        resource
-            .reasons
-            .extend(noun.and_then(|noun| reason(name, &noun)));
+        resource.reasons.extend(noun(name, &phrases, &own.create));
     }
     for (name, source) in &mut provider.data_sources {
         let phrases = Vec::from_iter(phrase(&source.read));
-        let name = name.strip_prefix(&prefix).unwrap_or(name);
-        let separated = || separated(name, index.operation(api, &source.read)?);
-        let noun = choose(name, &phrases).or_else(separated);
-        source
-            .reasons
-            .extend(noun.and_then(|noun| reason(name, &noun)));
+        source.reasons.extend(noun(name, &phrases, &source.read));
     }
 }
 
@@ -83,7 +79,7 @@ fn choose(name: &str, phrases: &[String]) -> Option<String> {
 fn separated(name: &str, operation: &openapi::Operation) -> Option<String> {
     const SHORTEST: usize = 8;
     name.split('_').find(|word| word.len() >= SHORTEST)?;
-    let said = naming::words(&format!(
+    let words_in_title = naming::words(&format!(
         "{} {}",
         operation.id.as_deref().unwrap_or_default(),
         operation.summary
@@ -97,7 +93,10 @@ fn separated(name: &str, operation: &openapi::Operation) -> Option<String> {
                         naming::singular(end) == naming::singular(&run[run.len() - 1])
                     })
         };
-        let run = said.windows(2).chain(said.windows(3)).find(spells);
+        let run = words_in_title
+            .windows(2)
+            .chain(words_in_title.windows(3))
+            .find(spells);
         let start = run.map(|run| &run[..run.len() - 1]).unwrap_or_default();
         start
             .iter()

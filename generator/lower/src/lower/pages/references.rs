@@ -1,6 +1,8 @@
-//! The resource that an attribute refers to, where responses show the referenced object with that resource's schema.
+//! Finds the resource that an attribute refers to, for the registry pages: responses return the referenced object with
+//! that resource's schema.
 
 use crate::lower::locked::{Body, Index};
+use crate::lower::word_list::is_in;
 use crate::model::{Attribute, Fact, Provider, Resource};
 use crate::naming;
 use crate::openapi::{Api, Schema};
@@ -83,13 +85,13 @@ fn entity(api: &Api, body: &Body) -> Option<String> {
         return None;
     };
     let mut words = naming::words(&name(api, schema).filter(|_| !schema.properties().is_empty())?)?;
-    let is_representation = |word: &String| REPRESENTATIONS.split(' ').any(|one| one == word);
+    let is_representation = |word: &String| is_in(REPRESENTATIONS, word);
     while words.pop_if(|last| is_representation(last)).is_some() {}
     let own = Vec::from_iter(words.into_iter().skip_while(is_representation));
     (!own.is_empty()).then(|| own.concat())
 }
 
-/// Also that of the only member of an `allOf`, by which OpenAPI 3.0 makes a reference nullable.
+/// The schema's name, or that of the only member of an `allOf`, by which OpenAPI 3.0 makes a reference nullable.
 fn name(api: &Api, schema: &Schema) -> Option<String> {
     schema.name().or_else(|| {
         let file = api.sources.file(schema.position.file);

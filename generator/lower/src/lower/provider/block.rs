@@ -1,5 +1,5 @@
-//! The provider block as a whole: no two attributes of it share a name or an environment variable,
-//! and what the mapping says of its address is about that address.
+//! Builds the provider block, and checks it: attribute names and environment variables must be unique, and the
+//! mapping's server variables must exist.
 
 use super::authentication::Access;
 use super::extensions;
@@ -12,7 +12,7 @@ use crate::model::Provider;
 use crate::openapi::{Api, Server, ServerVariable};
 use std::collections::BTreeMap;
 
-/// What every provider block has, or Terraform keeps for itself.
+/// The names that every provider block has, or that Terraform reserves.
 pub const RESERVED: [&str; 3] = ["alias", "endpoint", "version"];
 
 /// A provider without types.
@@ -57,7 +57,7 @@ pub fn empty(
     }
 }
 
-/// Tells of attributes that share what each must have alone.
+/// Reports duplicate names and environment variables.
 pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
     extensions::report(provider, mapping, sink);
     let connection = provider.connection.iter().flat_map(|known| known.sources());
@@ -108,7 +108,7 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
     }
 }
 
-/// Tells of variables that no address has, and of values that they cannot have.
+/// Reports mapped server variables that no server URL has, and defaults that their enum does not allow.
 pub fn report_variables(api: &Api, mapping: &ProviderMapping, sink: &mut Sink) {
     let own = api.operations.iter().flat_map(|one| &one.servers);
     let all = api.servers.iter().chain(own);
@@ -122,7 +122,7 @@ pub fn report_variables(api: &Api, mapping: &ProviderMapping, sink: &mut Sink) {
         }
         None => all,
     };
-    for (name, said) in &mapping.variables {
+    for (name, stated) in &mapping.variables {
         let place = mapping
             .position
             .child("server")
@@ -135,7 +135,7 @@ pub fn report_variables(api: &Api, mapping: &ProviderMapping, sink: &mut Sink) {
             continue;
         };
         let values = &variable.values;
-        if let Some(default) = &said.default
+        if let Some(default) = &stated.default
             && !values.is_empty()
             && !values.contains(default)
         {

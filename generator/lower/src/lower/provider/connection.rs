@@ -1,11 +1,12 @@
-//! How the provider talks to the API: what the mapping says, and certificates that the document wants.
+//! Lowers the provider's HTTP client settings (TLS, retries, timeouts and rate limits) from the mapping, and from
+//! mutual TLS schemes in the document.
 
 use crate::mapping::Mapping;
 use crate::model::{Connection, Source};
 use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
 
-/// `None` when nothing is said.
+/// `None` if all settings have their defaults.
 pub fn lower(api: &Api, mapping: &Mapping, provider: &str) -> Option<Connection> {
     let stated = &mapping.provider.connection;
     let source = |attribute: &str| Source {

@@ -1,4 +1,5 @@
-//! The mapping's `provider.default_values`: which resources take the entries of `default_labels` and the like.
+//! Applies the mapping's `provider.default_values`: a provider argument such as `default_labels`, whose entries are
+//! merged into the `labels` of each resource. This decides which resources receive them.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Placed, ProviderMapping};
@@ -14,7 +15,7 @@ enum Argument {
     Set,
 }
 
-/// An attribute that can take entries.
+/// A resource attribute that can receive default entries.
 #[derive(Clone, Copy)]
 struct Collection {
     argument: Argument,
@@ -53,7 +54,7 @@ struct Entry<'a> {
     address: &'a Placed<String>,
     mapping: &'a ProviderMapping,
     provider: &'a Provider,
-    /// The types that have taken the entries in the previous model.
+    /// The types that received the defaults in the previous model.
     locked: &'a [String],
 }
 
@@ -84,7 +85,7 @@ pub fn add(
             locked: locked.map_or(&[], Vec::as_slice),
         };
         let argument = *arguments.entry(name).or_insert_with(|| entry.argument());
-        let types = entry.takers(argument, sink);
+        let types = entry.receivers(argument, sink);
         if types.is_empty() {
             entry.report_unmatched(sink);
         } else {
@@ -95,7 +96,9 @@ pub fn add(
 
 impl<'a> Entry<'a> {
     /// The resources with an argument at the address.
-    fn having(&self) -> impl Iterator<Item = (&'a String, &'a Resource, &'a Attribute)> {
+    fn resources_with_attribute(
+        &self,
+    ) -> impl Iterator<Item = (&'a String, &'a Resource, &'a Attribute)> {
         let all = self.provider.resources.iter();
         all.filter_map(|(type_name, resource)| {
             let own = resource.attributes.find(&self.address.value)?;
@@ -111,7 +114,9 @@ impl<'a> Entry<'a> {
             .defaults_in_lists
             .get(&self.address.value);
         stated.copied().unwrap_or_else(|| {
-            let mut all = self.having().filter_map(|(.., own)| Collection::of(own));
+            let mut all = self
+                .resources_with_attribute()
+                .filter_map(|(.., own)| Collection::of(own));
             self.address.value.contains('.') || all.all(|one| one.is_list)
         })
     }
@@ -125,17 +130,21 @@ impl<'a> Entry<'a> {
         stated != Some(&false) && self.locked.contains(type_name)
     }
 
-    /// The type that it has had, or else that of most resources.
+    /// The provider argument's type: as in the previous model, or else that of most resources.
     fn argument(&self) -> Argument {
-        let mut locked = self.having().filter(|(name, ..)| self.is_locked(name));
+        let mut locked = self
+            .resources_with_attribute()
+            .filter(|(name, ..)| self.is_locked(name));
         if let Some(kept) = locked.find_map(|(.., own)| Collection::of(own)) {
             return kept.argument;
         }
         let takes_lists = self.takes_lists();
-        let votes = self.having().filter_map(|(.., own)| match takes_lists {
-            true => Some(Collection::of(own)?.argument == Argument::Set),
-            false => Some(matches!(own.kind, Kind::Set(_))),
-        });
+        let votes = self
+            .resources_with_attribute()
+            .filter_map(|(.., own)| match takes_lists {
+                true => Some(Collection::of(own)?.argument == Argument::Set),
+                false => Some(matches!(own.kind, Kind::Set(_))),
+            });
         let (sets, others): (Vec<bool>, Vec<bool>) = votes.partition(|is_set| *is_set);
         match sets.len() > others.len() {
             true => Argument::Set,
@@ -143,10 +152,10 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// Warns of the other resources with an argument at the address.
-    fn takers(&self, argument: Argument, sink: &mut Sink) -> Vec<String> {
+    /// The resources that receive the defaults. Warns of the others with an argument at the address.
+    fn receivers(&self, argument: Argument, sink: &mut Sink) -> Vec<String> {
         let (mut types, takes_lists) = (Vec::new(), self.takes_lists());
-        for (type_name, resource, own) in self.having() {
+        for (type_name, resource, own) in self.resources_with_attribute() {
             let obstacle = match Collection::of(own).filter(|one| one.argument == argument) {
                 None => Some(("its attribute has another type", wanted(argument))),
                 Some(one) => self.obstacle(type_name, resource).or_else(|| {
@@ -171,7 +180,7 @@ impl<'a> Entry<'a> {
         types
     }
 
-    /// All entries, this one with `lists`.
+    /// The suggested `default_values`, with `lists` set on this entry.
     fn with_lists(&self) -> Suggestion {
         let hooks = &self.mapping.hooks;
         let entries = hooks.default_values.iter().map(|one| {
@@ -257,7 +266,7 @@ impl<'a> Entry<'a> {
         let mut nested = objects.flat_map(|one| one.attributes.iter()).filter(|(_, one)| {
             matches!(&one.kind, Kind::Object(members) if members.get(address).is_some_and(is_argument))
         });
-        let help = match nested.next().filter(|_| self.having().next().is_none()) {
+        let help = match nested.next().filter(|_| self.resources_with_attribute().next().is_none()) {
             Some((outer, _)) => format!("did you mean `{outer}.{address}`?"),
             None => "name a map, a list or a set, with dots for the objects around it, or remove this entry".to_owned(),
         };

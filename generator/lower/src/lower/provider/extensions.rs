@@ -1,4 +1,5 @@
-//! The provider's extensions: those of its schemes, its hook, and the hook's arguments.
+//! Lowers the optional parts of the provider block: scheme extensions (such as digest), the `before_request` hook and
+//! its arguments.
 
 use super::authentication::Access;
 use super::block::RESERVED;

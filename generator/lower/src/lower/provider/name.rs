@@ -1,5 +1,6 @@
-//! The provider's name as its vendor would choose it: the product in the title, confirmed by the host.
+//! Derives the provider's name from the document: the product in the title, confirmed by the host name.
 
+use crate::lower::word_list::is_in;
 use crate::openapi::Api;
 use crate::source::{Pointer, Tree};
 use crate::{infer, naming};
@@ -22,10 +23,6 @@ const TOPICS: &str = "account accounts cloud cluster control core data endpoints
     partner private product resource rpc services system version";
 /// The titles that frameworks give a document by default.
 const DEFAULT_TITLES: [&str; 3] = ["fastapi", "ninjaapi", "myapi"];
-
-fn is_in(list: &str, word: &str) -> bool {
-    list.split_whitespace().any(|one| one == word)
-}
 
 /// Empty when neither the title nor the host has a name.
 pub fn conventional(api: &Api) -> String {

@@ -1,4 +1,5 @@
-//! Parts of paths that the provider block gives for all: what has such a part may leave it out.
+//! Applies the mapping's `provider.parameters`: a path parameter such as `{project}` gets a default in the provider
+//! block, so its attribute becomes optional in every type.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::reference::lookup::unmatched;
@@ -12,7 +13,7 @@ use crate::source::Position;
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the provider block has for them, by attribute. An entry that no path has is an error.
+/// The provider attributes, by name. An entry that no path has is an error.
 pub fn lower(
     api: &Api,
     mapping: &ProviderMapping,
@@ -20,10 +21,10 @@ pub fn lower(
     sink: &mut Sink,
 ) -> BTreeMap<String, PathParameter> {
     let mut parameters = BTreeMap::new();
-    for (key, said) in &mapping.parameters {
+    for (key, stated) in &mapping.parameters {
         let Ok(name) = naming::attribute(key) else {
             let message = format!("no Terraform name can be derived from `{key}`");
-            let error = Diagnostic::error(Code::MappingValue, message).at(&said.position, "");
+            let error = Diagnostic::error(Code::MappingValue, message).at(&stated.position, "");
             sink.push(
                 error.help("name a path parameter that has letters or digits, or remove the entry"),
             );
@@ -46,23 +47,23 @@ pub fn lower(
                 .collect();
             let message = format!("no path has a parameter `{{{key}}}` before its last segment");
             let known = known.into_iter().collect();
-            unmatched(sink, &said.position, message, &name, known);
+            unmatched(sink, &stated.position, message, &name, known);
             continue;
         };
-        let environment = said.value.environment.clone();
+        let environment = stated.value.environment.clone();
         let decided = PathParameter {
             environment: environment
                 .unwrap_or_else(|| naming::environment_variable(&format!("{provider}_{name}"))),
             description: description::clean(&description),
         };
         if parameters.insert(name.clone(), decided).is_some() {
-            twice(&name, &said.position, sink);
+            report_duplicate(&name, &stated.position, sink);
         }
     }
     parameters
 }
 
-fn twice(name: &str, position: &Position, sink: &mut Sink) {
+fn report_duplicate(name: &str, position: &Position, sink: &mut Sink) {
     let message = format!("two entries of `parameters` would both be the attribute `{name}`");
     sink.push(
         Diagnostic::error(Code::MappingContradiction, message)
@@ -71,7 +72,7 @@ fn twice(name: &str, position: &Position, sink: &mut Sink) {
     );
 }
 
-/// The parameters of a path that have more behind them. The last one names the object itself.
+/// The parameters of a path, except one at its end, which identifies the object itself.
 fn parents(path: &str) -> Vec<String> {
     let path = path.trim_end_matches('/');
     let mut parameters = infer::parameters(path);
@@ -83,8 +84,8 @@ fn is_called(parameter: &str, name: &str) -> bool {
     naming::attribute(parameter).is_ok_and(|own| own == name)
 }
 
-/// The attributes that stand for parents in the path of `call`, with the provider's attribute for each.
-fn given(mapping: &ProviderMapping, call: &Operation) -> Vec<(String, String)> {
+/// The attributes for parents in the path of `call` that have a provider default, each with the provider's attribute.
+fn defaulted(mapping: &ProviderMapping, call: &Operation) -> Vec<(String, String)> {
     let names = mapping.parameters.keys();
     let names: Vec<String> = names
         .filter_map(|key| naming::attribute(key).ok())
@@ -97,15 +98,15 @@ fn given(mapping: &ProviderMapping, call: &Operation) -> Vec<(String, String)> {
     found.collect()
 }
 
-/// Lets the attributes of one call be left out, and says for which that is so.
-fn open(
+/// Makes those attributes optional. Returns them, each with the provider's attribute.
+fn make_optional(
     mapping: &ProviderMapping,
     call: &Operation,
     attributes: &mut AttributeMap,
     presence: Presence,
 ) -> BTreeMap<String, String> {
     let mut opened = BTreeMap::new();
-    for (name, source) in given(mapping, call) {
+    for (name, source) in defaulted(mapping, call) {
         let known = attributes.get_mut(&name);
         let Some(attribute) = known.filter(|known| known.presence == Presence::Required) else {
             continue;
@@ -136,31 +137,31 @@ fn describe(attribute: &mut Attribute, source: &str) {
     ));
 }
 
-/// A resource need not say what the provider block says.
+/// Applies the defaults to a resource.
 pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
     if !mapping.parameters.is_empty() {
         let create = &resource.operations.create;
         let attributes = &mut resource.attributes;
         let presence = Presence::OptionalComputed;
-        resource.from_provider = open(mapping, create, attributes, presence);
+        resource.from_provider = make_optional(mapping, create, attributes, presence);
     }
 }
 
-/// Nor need data sources, actions and ephemeral resources.
+/// Applies the defaults to data sources, actions and ephemeral resources.
 pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
     if mapping.parameters.is_empty() {
         return;
     }
     for source in provider.data_sources.values_mut() {
         let arguments = &mut source.arguments;
-        source.from_provider = open(mapping, &source.read, arguments, Presence::Optional);
+        source.from_provider = make_optional(mapping, &source.read, arguments, Presence::Optional);
     }
     for action in provider.actions.values_mut() {
         let arguments = &mut action.arguments;
-        action.from_provider = open(mapping, &action.call, arguments, Presence::Optional);
+        action.from_provider = make_optional(mapping, &action.call, arguments, Presence::Optional);
     }
     for one in provider.ephemeral.values_mut() {
         let presence = Presence::OptionalComputed;
-        one.from_provider = open(mapping, &one.open, &mut one.attributes, presence);
+        one.from_provider = make_optional(mapping, &one.open, &mut one.attributes, presence);
     }
 }

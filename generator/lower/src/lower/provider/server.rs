@@ -1,4 +1,5 @@
-//! Where calls go: the endpoint, its variables, and the servers that only some calls have.
+//! Decides the provider's base URLs: `endpoint`, the attributes for its server variables, and an attribute for each
+//! server that only some operations use.
 
 use super::authentication::Access;
 use super::block::RESERVED;
@@ -9,7 +10,7 @@ use crate::openapi::{self, Api, ServerVariable};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The addresses of a provider. Those of some calls are added as these calls are met.
+/// The servers of a provider. Per-operation servers are added as their operations are lowered.
 #[derive(Debug)]
 pub struct Servers<'a> {
     provider: String,
@@ -18,7 +19,7 @@ pub struct Servers<'a> {
     access: &'a Access,
     taken: BTreeSet<String>,
     variables: RefCell<BTreeMap<String, Variable>>,
-    /// The variable of the document that an attribute stands for.
+    /// The document's variable name, by attribute.
     owners: RefCell<BTreeMap<String, String>>,
     others: RefCell<BTreeMap<String, Server>>,
 }
@@ -67,8 +68,8 @@ impl<'a> Servers<'a> {
         }
     }
 
-    /// The same with the base path that only the description states, if the document has no server:
-    /// "All routes are prefixed with `/v1/`".
+    /// Uses a base path that only the API's description mentions, if the document has no server: "All routes are
+    /// prefixed with `/v1/`".
     pub fn with_described_prefix(mut self, api: &Api, applies: bool) -> Self {
         if applies
             && self.mapping.endpoint.is_none()
@@ -84,7 +85,7 @@ impl<'a> Servers<'a> {
         self
     }
 
-    /// The same beside further attributes of the provider block.
+    /// Reserves the names of further attributes of the provider block.
     pub fn beside<'b>(mut self, names: impl Iterator<Item = &'b str>) -> Self {
         self.taken.extend(names.map(str::to_owned));
         self
@@ -99,12 +100,12 @@ impl<'a> Servers<'a> {
         }
     }
 
-    /// Variables and further servers that were met.
+    /// The variables and per-operation servers collected so far.
     pub fn found(self) -> (BTreeMap<String, Variable>, BTreeMap<String, Server>) {
         (self.variables.into_inner(), self.others.into_inner())
     }
 
-    /// What signs a call in there that most calls have not; empty for what they have.
+    /// The credential combinations that the operation accepts; empty if they are the usual ones.
     pub fn signing(&self, operation: &openapi::Operation) -> Vec<Vec<String>> {
         self.access.of(operation)
     }
@@ -114,7 +115,7 @@ impl<'a> Servers<'a> {
         self.access.is_anonymous(operation)
     }
 
-    /// The attribute that says where a call goes; empty for `endpoint`.
+    /// The provider attribute with the operation's base URL; empty for `endpoint`.
     pub fn of(&self, operation: &openapi::Operation) -> String {
         let absolute = operation.servers.iter().find(|server| server.is_absolute());
         let Some(own) = absolute.or(operation.servers.first()) else {
@@ -139,7 +140,7 @@ impl<'a> Servers<'a> {
         if let Some((name, _)) = known {
             return name.clone();
         }
-        let mut name = called(&default);
+        let mut name = attribute_name(&default);
         let variables = self.owners.borrow();
         while others.contains_key(&name)
             || self.taken.contains(&name)
@@ -159,8 +160,7 @@ impl<'a> Servers<'a> {
         naming::environment_variable(&format!("{}_{attribute}", self.provider))
     }
 
-    /// The address with each variable named as its attribute. One that can have but one value is
-    /// filled in.
+    /// The URL with each variable renamed to its attribute. A variable with only one allowed value is substituted.
     fn template(&self, server: &openapi::Server) -> String {
         let mut texts = BTreeMap::new();
         for variable in &server.variables {
@@ -176,7 +176,7 @@ impl<'a> Servers<'a> {
                     let decided = Variable {
                         environment: stated.unwrap_or_else(|| self.environment(&name)),
                         default: default.cloned(),
-                        // A document that contradicts itself: what it takes by default is possible.
+                        // A default outside the enum shows that the enum is incomplete.
                         values: match default {
                             Some(default) if !variable.values.contains(default) => Vec::new(),
                             _ => variable.values.clone(),
@@ -190,7 +190,7 @@ impl<'a> Servers<'a> {
             };
             texts.insert(variable.name.as_str(), text);
         }
-        // In one pass: what a variable is filled with is no variable.
+        // One pass, so that substituted text is not substituted again.
         let (mut url, mut rest) = (String::new(), server.url.as_str());
         while let Some((before, after)) = rest.split_once('{')
             && let Some((name, after)) = after.split_once('}')
@@ -244,29 +244,30 @@ fn described_prefix(description: &str) -> Option<&str> {
     (path.starts_with('/') && path.chars().all(is_plain)).then_some(path)
 }
 
-/// Scheme and host of an address, and its path.
+/// Splits a URL into its origin and its path.
 fn host(address: &str) -> Option<(&str, &str)> {
     let start = address.find("://")? + 3;
     let end = address[start..].find('/').map(|end| start + end);
     Some(address.split_at(end.unwrap_or(address.len())))
 }
 
-/// A name for an address: its path, or what its host begins with.
+/// A name for a URL: the first specific label of its host, or else its path.
 pub fn label(address: &str) -> String {
     const PLAIN: [&str; 3] = ["api", "rest", "www"];
     let words: Vec<&str> = match host(address) {
         Some((host, _)) => {
             let host = host.split("://").last().unwrap_or_default();
             let labels = host.split(['.', ':']);
-            let mut told = labels.filter(|label| !PLAIN.contains(label) && !label.contains('{'));
-            told.next().into_iter().collect()
+            let mut specific =
+                labels.filter(|label| !PLAIN.contains(label) && !label.contains('{'));
+            specific.next().into_iter().collect()
         }
         None => address.split('/').collect(),
     };
     naming::attribute(&words.join("_")).unwrap_or_else(|_| "root".to_owned())
 }
 
-fn called(address: &str) -> String {
+fn attribute_name(address: &str) -> String {
     format!("{}_endpoint", label(address))
 }
 
@@ -284,7 +285,7 @@ mod tests {
             ("/api/v1", "api_v1_endpoint"),
             ("/", "root_endpoint"),
         ] {
-            assert_eq!(called(address), name);
+            assert_eq!(attribute_name(address), name);
         }
     }
 }

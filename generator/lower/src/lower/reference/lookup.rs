@@ -8,13 +8,13 @@ use crate::openapi::{self, Api};
 use crate::source::{Position, glob};
 use tfsdk_conventions::suggestion::Value;
 
-/// The operation that an entry names.
+/// The index of the operation that an entry's `call` names. Reports an unknown one.
 pub fn find(api: &Api, own: &OperationMapping, sink: &mut Sink) -> Option<usize> {
     let call = own.call.as_ref()?;
     named(api, call, &own.position, sink)
 }
 
-/// The operation that `call` at `position` names.
+/// Like [`find`], for the text `call` at `position`.
 pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Option<usize> {
     let found = index(api, call);
     match found {
@@ -39,21 +39,21 @@ pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Opt
     found
 }
 
-/// The same without a message. The path may have attributes in place of its parameters.
+/// Like [`named`], without diagnostics. The path may have attributes in place of its parameters.
 pub fn index(api: &Api, call: &str) -> Option<usize> {
     let find = |is_it: &dyn Fn(&openapi::Operation) -> bool| api.operations.iter().position(is_it);
     find(&|one| is_called(call, one))
         .or_else(|| find(&|one| stated_path::attributes(call, one).is_some()))
 }
 
-/// Whether `METHOD /path` or an operation's id means this operation.
+/// Whether `call`, a `METHOD /path` or an operation id, names this operation.
 pub fn is_called(call: &str, operation: &openapi::Operation) -> bool {
     infer::with_version_of(call, &operation.path).split_once(' ')
         == Some((operation.method.as_str(), &operation.path))
         || operation.id.as_deref() == Some(call)
 }
 
-/// Whether an entry of `ignore` means this operation.
+/// Whether an entry of `ignore` matches this operation.
 pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
     if let Some(tag) = pattern.strip_prefix("tag:") {
         return operation.tags.iter().any(|own| glob::text(tag.trim(), own));
@@ -67,7 +67,7 @@ pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
     path.contains('/') && same && method.is_none_or(|method| method == operation.method.as_str())
 }
 
-/// Tells of an id that several operations have, although OpenAPI wants each to have its own.
+/// Reports an operation id that several operations share.
 pub fn ambiguous(api: &Api, call: &str, position: &Position, sink: &mut Sink) {
     let operations = api.operations.iter();
     let mut meant = operations.filter(|operation| is_called(call, operation));
@@ -88,12 +88,12 @@ pub fn ambiguous(api: &Api, call: &str, position: &Position, sink: &mut Sink) {
     }
 }
 
-/// What the document lacks.
+/// The message for a name that the document does not have.
 pub fn lacks(what: &str, value: &str) -> String {
     format!("the document has no {what} `{value}`")
 }
 
-/// An entry of the mapping that matches nothing in the document.
+/// Reports a mapping entry that matches nothing, with a suggestion from the `known` names.
 pub fn unmatched(
     sink: &mut Sink,
     position: &Position,
@@ -111,13 +111,13 @@ pub fn unmatched(
 
 fn suggestion(value: &str, mut known: Vec<String>) -> String {
     /// More names than this are not listed.
-    const MOST: usize = 10;
+    const MAX_LISTED: usize = 10;
     known.retain(|name| name != value);
     known.sort();
     known.dedup();
     match nearest(&known, value) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None if (1..=MOST).contains(&known.len()) => format!(
+        None if (1..=MAX_LISTED).contains(&known.len()) => format!(
             "correct or remove the entry; available: `{}`",
             known.join("`, `")
         ),
@@ -125,7 +125,7 @@ fn suggestion(value: &str, mut known: Vec<String>) -> String {
     }
 }
 
-/// The operation that the mapping calls by its path or id.
+/// Like [`find`], for a value with its position.
 pub fn called(api: &Api, named: &Placed<String>, sink: &mut Sink) -> Option<usize> {
     self::named(api, &named.value, &named.position, sink)
 }

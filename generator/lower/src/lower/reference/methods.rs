@@ -1,11 +1,10 @@
-//! Whether the method of a call that the mapping names fits the step that it is named for.
+//! Checks that the HTTP method of an operation fits the role that the mapping gives it: a `DELETE` cannot be a read.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Method, Operation};
 use crate::source::Position;
 
-/// Tells of a call that cannot be, or hardly is, what the mapping says: `verb` is a step of a
-/// resource's life.
+/// Reports an impossible or unlikely method for `verb`, such as `create` or `list`.
 pub fn report(verb: &str, operation: &Operation, position: &Position, sink: &mut Sink) {
     use Method::{Delete, Get, Patch, Post, Put};
     let does = match operation.method {

@@ -1,11 +1,12 @@
-//! Operations by method and path, in the document and in the model.
+//! Identifies operations by method and path, so that those of the document can be matched with the requests of the
+//! model.
 
 use crate::infer;
 use crate::model::{self, Operation, Provider};
 use crate::openapi::{self, Api, Location, Method, Written};
 use std::collections::{BTreeSet, HashMap};
 
-/// The first call of each method at each path, by indexes into [`Api::operations`].
+/// The index in [`Api::operations`] of the first operation with each method and path.
 #[derive(Debug)]
 pub struct Calls(HashMap<(Method, String), usize>);
 
@@ -19,19 +20,18 @@ impl Calls {
         Self(found)
     }
 
-    /// The call at the path with this key.
+    /// The operation at a path that is normalised by [`infer::key`].
     pub fn at(&self, method: Method, key: &str) -> Option<usize> {
         self.0.get(&(method, key.to_owned())).copied()
     }
 }
 
-/// What the call of an operation is known by in the model.
+/// The method and path by which the model knows the operation.
 pub fn spelled(operation: &openapi::Operation) -> (model::Method, String) {
     (method(operation.method), path(operation))
 }
 
-/// The path as the runtime knows it: styles are part of the text, and what may be several segments
-/// has a plus.
+/// The path template for the runtime: parameter styles are written out, and `{name+}` may span several segments.
 pub fn path(operation: &openapi::Operation) -> String {
     let mut path = String::new();
     let mut rest = operation.path.split('#').next().unwrap_or_default();
@@ -64,10 +64,10 @@ pub fn method(method: openapi::Method) -> model::Method {
     }
 }
 
-/// What calls are known by: several variants of one path are one here.
+/// A method and a path. Paths that differ only in a fragment are the same here.
 pub type Call = (model::Method, String);
 
-/// The calls of everything in the provider.
+/// All operations that the provider calls.
 pub fn called(provider: &Provider) -> BTreeSet<Call> {
     let resources = provider.resources.values().flat_map(of_resource);
     let sources = provider.data_sources.values().flat_map(|source| {

@@ -1,4 +1,5 @@
-//! Places in answers that the mapping names: whether the document has them, and what they hold.
+//! Validates the response properties and headers that the mapping names: whether the document has them, and with which
+//! type.
 
 use super::lookup::unmatched;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -7,22 +8,22 @@ use crate::openapi::{Additional, Api, Operation, Schema, Shape};
 use crate::source::property_path;
 use crate::source::{Pointer, Position};
 
-/// What a place has to hold.
+/// The type that a property must have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted {
     Anything,
-    /// A text, a number or a boolean.
+    /// Any scalar.
     Single,
     Number,
     Flag,
     Text,
 }
 
-/// What the document says of a place.
+/// The result of looking up a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Found {
     At(Position),
-    /// The document leaves open what is there.
+    /// The schema allows properties that it does not name.
     Open,
     Missing,
 }
@@ -55,17 +56,16 @@ pub fn pointer(text: &str) -> String {
     }
 }
 
-/// Tells of a place that the answer of `call` does not have, or that holds something else than is
-/// wanted.
+/// Reports a `pointer` that the response of `call` does not have, or whose type is not the `wanted` one.
 pub fn report(
     api: &Api,
-    (call, answer): (&Operation, Option<&Position>),
+    (call, response): (&Operation, Option<&Position>),
     (pointer, position): (&str, &Position),
     wanted: Wanted,
     sink: &mut Sink,
 ) {
-    let Some(answer) = answer else { return };
-    let found = match find(api, answer, pointer) {
+    let Some(response) = response else { return };
+    let found = match find(api, response, pointer) {
         Found::At(found) => found,
         Found::Open => return,
         Found::Missing => {
@@ -73,7 +73,7 @@ pub fn report(
                 "the response of `{}` has no property `{pointer}`",
                 call.call()
             );
-            let known = json_pointer::suggestions(api, answer, pointer);
+            let known = json_pointer::suggestions(api, response, pointer);
             unmatched(sink, position, message, pointer, known);
             return;
         }
@@ -94,7 +94,7 @@ pub fn report(
     }
 }
 
-/// What would be needed, if it is something else.
+/// Describes the `wanted` type if `shape` does not satisfy it.
 fn needed(shape: &Shape, wanted: Wanted) -> Option<&'static str> {
     let several = matches!(shape, Shape::Array(_) | Shape::Object(_));
     match wanted {
@@ -112,7 +112,7 @@ fn needed(shape: &Shape, wanted: Wanted) -> Option<&'static str> {
     }
 }
 
-/// What a value is.
+/// Describes a type, for messages.
 pub fn words(shape: &Shape) -> &'static str {
     match shape {
         Shape::Any | Shape::Union(_) | Shape::Scalar(_) => "a value of several types",
@@ -124,7 +124,7 @@ pub fn words(shape: &Shape) -> &'static str {
     }
 }
 
-/// Whether there may be more than the document names.
+/// Whether the schema allows properties that it does not name.
 pub fn is_open(schema: &Schema) -> bool {
     match &schema.shape {
         Shape::Any | Shape::Union(_) => true,
@@ -138,13 +138,13 @@ pub fn is_open(schema: &Schema) -> bool {
     }
 }
 
-/// Warns of a header that an answer does not have, where the document tells which it has.
+/// Warns of a header that the response lacks, if the document lists any headers.
 pub fn header(call: &Operation, name: &str, position: &Position, sink: &mut Sink) {
-    let made = call
+    let successes = call
         .responses
         .iter()
         .filter(|one| one.status.starts_with('2'));
-    let headers: Vec<&String> = made.flat_map(|response| &response.headers).collect();
+    let headers: Vec<&String> = successes.flat_map(|response| &response.headers).collect();
     let known = headers
         .iter()
         .any(|header| header.eq_ignore_ascii_case(name));
@@ -163,7 +163,7 @@ pub fn header(call: &Operation, name: &str, position: &Position, sink: &mut Sink
     sink.push(doubt(message, &help).at_value(position, ""));
 }
 
-/// A warning of what the document does not have, and the API may have all the same.
+/// A warning about something that the document lacks but the API may have.
 pub fn doubt(message: String, help: &str) -> Diagnostic {
     Diagnostic::warning(Code::MappingUnmatched, message).help(format!(
         "{help}; nothing needs doing if the API has it and only the document omits it"

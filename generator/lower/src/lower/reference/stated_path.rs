@@ -1,4 +1,8 @@
-//! Paths of the mapping that differ from the document's: with attributes or constants for parameters, or new ones.
+//! Resolves operation paths in the mapping that differ from the document's: with attribute names for parameters, with
+//! constants for parameters (`/zones/main/records`), or wholly undocumented.
+//!
+//! A path with constants becomes a *narrowed* copy of its operation, which is withheld from inference.
+//! `selection::constants` gives it to the resource.
 
 use crate::infer;
 use crate::mapping::{Mapping, OperationMapping};
@@ -45,7 +49,7 @@ pub fn attributes(call: &str, operation: &Operation) -> Option<BTreeMap<String, 
     .collect()
 }
 
-/// The same for an operation of the mapping.
+/// Like [`attributes`], for an operation entry of the mapping.
 pub fn bound(own: Option<&OperationMapping>, operation: &Operation) -> BTreeMap<String, String> {
     own.and_then(|own| attributes(own.named()?, operation))
         .unwrap_or_default()
@@ -140,7 +144,8 @@ pub fn are_mixed(api: &Api, one: &str, other: &str) -> bool {
         && segments.any(|(own, other)| own.contains('{') != other.contains('{'))
 }
 
-/// A misspelled last segment would address another object, so a constant there needs `is_confirmed`.
+/// A copy of `operation` with the constants of `call`. A misspelled last segment would address another object, so a
+/// constant there needs `is_confirmed`.
 fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Option<Operation> {
     let mut constants = replacements(call, operation)?;
     constants.retain(|(_, stated)| !stated.starts_with('{'));

@@ -1,5 +1,5 @@
-//! Associations: calls without a body that put one object beside another and take it away again. All that
-//! there is to configure is in the path.
+//! Lowers association resources, which link two objects by requests without a body, such as `PUT` and `DELETE
+//! /teams/{team}/members/{user}`. Their only attributes are parameters.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, id_names};
@@ -20,11 +20,11 @@ use crate::model::{AttributeMap, Operations, Resource};
 use crate::openapi::{self, Schema};
 use std::collections::BTreeMap;
 
-/// What the page of a resource says that nothing reads.
+/// Appended to the description of an association without a read.
 const UNREAD: &str = "The API cannot read this resource, so Terraform does not detect its removal \
                       outside of Terraform.";
 
-/// The resource. Its attributes are only its parameters: the other side is an object of its own.
+/// Builds the association resource.
 pub fn lower(
     subject: Subject<'_>,
     create: &openapi::Operation,
@@ -99,7 +99,7 @@ fn bind(
                 "read.nothing",
                 "no operation reads or lists it",
             ));
-            unread(proposal, create, own, sink);
+            warn_unread(proposal, create, own, sink);
         }
     }
     let operations = Operations {
@@ -119,7 +119,7 @@ fn bind(
     Ok(resource)
 }
 
-/// The call that lists all of one side, if its elements tell which one is meant.
+/// A read that searches a list for the association, if the list's elements identify it.
 fn in_list(
     context: Context<'_>,
     (list, delete): (&openapi::Operation, &openapi::Operation),
@@ -136,7 +136,7 @@ fn in_list(
     let (pointer, element) = list_response::elements(api, list, unwrapped)?;
     let element = infer::flat(api, &element);
     let same = match own.filter(|own| !own.same.is_empty()) {
-        Some(own) => list_match::said((own, false), &element, attributes, sink),
+        Some(own) => list_match::mapped_pairs((own, false), &element, attributes, sink),
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;
@@ -164,8 +164,8 @@ fn in_list(
     Some(call)
 }
 
-/// Tells that drift of an association stays unseen.
-fn unread(
+/// Warns that drift is not detected.
+fn warn_unread(
     proposal: &Proposal,
     create: &openapi::Operation,
     own: Option<&ResourceMapping>,

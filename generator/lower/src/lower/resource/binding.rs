@@ -1,4 +1,5 @@
-//! Binds a resource's operations to its attributes: paths, envelopes and parameters.
+//! Builds a resource's requests from its operations and attributes: binds path parameters, envelopes and other
+//! parameters. Runs after the identity pass.
 
 use super::addressing::Addressing;
 use crate::diagnostic::Sink;
@@ -50,7 +51,7 @@ impl<'a> Binder<'a> {
     ) -> Result<Resource, String> {
         let Self { subject, crud, .. } = *self;
         let shapes = &self.bodies.shapes;
-        additional_properties::leave_keys(&mut attributes);
+        additional_properties::free_map_keys(&mut attributes);
         if crud.update.is_none() {
             for attribute in attributes.values_mut() {
                 attribute.replaces = attribute.presence != Presence::Computed;
@@ -230,17 +231,17 @@ impl<'a> Binder<'a> {
             parameters.bind(delete, call, attributes, &names);
         }
         arguments::settle(operations, attributes);
-        let followed = then::Followed {
+        let follow_ups = then::FollowUps {
             subject,
             parameters,
             read,
-            answer: &self.bodies.position,
+            read_schema: &self.bodies.position,
             parts: &self.bodies.parts,
             shapes: &self.bodies.shapes,
             names: &names,
             bound: &self.identity.bound,
             keys: &Keys::of(self.identity, operations.read.as_ref()),
         };
-        followed.lower(operations, attributes, sink);
+        follow_ups.lower(operations, attributes, sink);
     }
 }

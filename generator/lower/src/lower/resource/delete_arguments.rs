@@ -1,4 +1,4 @@
-//! Arguments of a Speakeasy entity that only the body of its delete request has.
+//! Adds the arguments that only the delete request's body has, for a resource that Speakeasy's extensions define.
 
 use crate::infer;
 use crate::lower::attribute::scope::Updatable;
@@ -8,7 +8,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::model::{Attribute, Body, Presence, Resource, Returned, Sent};
 use crate::openapi::Operation;
 
-/// Adds them, and has the delete send its whole body from the state.
+/// Adds the arguments, and makes the delete send its body from the state.
 pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
     let (api, mapping) = (subject.context.api, subject.context.mapping);
     let body = delete
@@ -21,7 +21,7 @@ pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Reso
         return;
     }
     let schema = infer::flat(api, body);
-    // As part of an update too, no change of an argument replaces the object.
+    // Also given as the update's schema, so that no argument forces replacement.
     let shapes = Shapes {
         create: Some(schema.clone()),
         update: Some(schema),

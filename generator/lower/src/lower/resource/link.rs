@@ -1,4 +1,5 @@
-//! Creates that refer to an object which exists. A schema that is shared with that object hides the argument for it.
+//! Handles creates that link an existing object, such as `POST /teams/{id}/members` with the user's `id`. The request
+//! often shares that object's schema, in which the id is read-only; this makes it an argument.
 
 use crate::infer::evidence::fields::{self, own_key};
 use crate::infer::evidence::meaning::Meaning;
@@ -15,26 +16,30 @@ use std::rc::Rc;
 use tfsdk_conventions::id;
 
 /// Lets the request send the read-only id of the object that it refers to. Returns that property, if it is at the root.
-pub fn unlock_id(subject: Subject<'_>, create: &Operation, shapes: &mut Shapes) -> Option<String> {
+pub fn make_id_writable(
+    subject: Subject<'_>,
+    create: &Operation,
+    shapes: &mut Shapes,
+) -> Option<String> {
     let (api, noun) = (subject.context.api, &subject.proposal.noun);
     let request = shapes.create.as_mut().filter(|_| is_inferred(subject))?;
     // Later versions have a convention for nested references.
     if !subject.context.mapping.follows(Rule::FieldConventions) {
-        unlock_nested(api, request);
+        make_nested_ids_writable(api, request);
     }
-    let key = locked_key(api, request, noun).filter(|_| is_on_collection(subject, create))?;
-    let is_alone = !has_writable(api, request);
+    let key = read_only_key(api, request, noun).filter(|_| is_on_collection(subject, create))?;
+    let is_only_key = !has_writable(api, request);
     let is_link = match safety::links(create) {
-        true => is_alone || has_own_create(subject, create),
+        true => is_only_key || has_own_create(subject, create),
         false => {
-            is_alone
+            is_only_key
                 && !Meaning::of(create).states(Verb::Create)
                 && (has_own_create(subject, create)
                     || is_only_required(request, key) && needs_body(create))
         }
     };
     let name = is_link.then(|| key.name.clone())?;
-    unlock(api, Rc::make_mut(request), &name);
+    make_writable(api, Rc::make_mut(request), &name);
     Some(name)
 }
 
@@ -78,7 +83,7 @@ fn has_own_create(subject: Subject<'_>, create: &Operation) -> bool {
     })
 }
 
-fn locked_key<'a>(api: &Api, object: &'a Schema, noun: &str) -> Option<&'a Property> {
+fn read_only_key<'a>(api: &Api, object: &'a Schema, noun: &str) -> Option<&'a Property> {
     object.properties().iter().find(|one| {
         own_key(&one.name, noun).is_some_and(|kind| id::OPAQUE.contains(&kind))
             && !is_writable(api, one)
@@ -94,8 +99,8 @@ fn has_writable(api: &Api, object: &Schema) -> bool {
     object.properties().iter().any(|one| is_writable(api, one))
 }
 
-/// Makes `key` a required argument, and with it a required `type`.
-fn unlock(api: &Api, reference: &mut Schema, key: &str) {
+/// Makes `key` a required, writable property, and likewise a required `type`.
+fn make_writable(api: &Api, reference: &mut Schema, key: &str) {
     let Shape::Object(object) = &mut reference.shape else {
         return;
     };
@@ -106,12 +111,12 @@ fn unlock(api: &Api, reference: &mut Schema, key: &str) {
     }
 }
 
-/// Unlocks the id of each required object that has nothing else to set.
-fn unlock_nested(api: &Api, request: &mut Rc<Schema>) {
+/// Makes the id writable in each required nested object that has nothing else to set.
+fn make_nested_ids_writable(api: &Api, request: &mut Rc<Schema>) {
     let key = |property: &Property| {
         let inner = api.schema(&property.schema);
         let is_empty = property.required && !inner.read_only && !has_writable(api, &inner);
-        let key = locked_key(api, &inner, "").filter(|_| is_empty)?;
+        let key = read_only_key(api, &inner, "").filter(|_| is_empty)?;
         Some(key.name.clone())
     };
     if request.properties().iter().any(|one| key(one).is_some())
@@ -121,7 +126,7 @@ fn unlock_nested(api: &Api, request: &mut Rc<Schema>) {
             if let Some(key) = key(property) {
                 let outer = Occurrence::from(&*property);
                 property.schema = outer
-                    .changed(api, "link", |one| unlock(api, one, &key))
+                    .changed(api, "link", |one| make_writable(api, one, &key))
                     .schema;
             }
         }
@@ -193,7 +198,7 @@ fn target(api: &Api, shapes: &Shapes, key: &str) -> Option<String> {
     Some(only.name.clone())
 }
 
-/// Fails for a resource whose create must be told what to create, and has no argument for that.
+/// Fails if the create must specify what to add, but the resource has no argument for that.
 pub fn check(subject: Subject<'_>, create: &Operation, resource: &Resource) -> Result<(), String> {
     let call = &resource.operations.create;
     let is_sent = |(name, one): (&String, &Attribute)| {

@@ -1,4 +1,5 @@
-//! The list of all objects of a resource, filled in from the resource's own attributes.
+//! Builds the request that lists all objects of a resource, for Terraform list resources, lookups and `refresh: list`.
+//! Its parameters are filled from the resource's own attributes.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, Proposal, json_pointer};
@@ -24,7 +25,7 @@ pub struct Listing {
     pub element: Position,
 }
 
-/// The list of a resource, where its elements tell which object they are.
+/// The list of a resource, if its elements have their ids.
 pub fn find(
     context: Context<'_>,
     proposal: &Proposal,
@@ -93,10 +94,10 @@ pub fn bind(
     let bound = parents(api, &list.path, resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
-    searches(list, own_list, &mut call);
-    // The data source of all objects has told what is wrong.
-    let mut told = Sink::default();
-    pagination::decide(api, version, list, own_list, &mut call, &mut told);
+    set_search_body(list, own_list, &mut call);
+    // The plural data source reports the errors.
+    let mut ignored = Sink::default();
+    pagination::decide(api, version, list, own_list, &mut call, &mut ignored);
     for wanted in &list.parameters {
         let pages = call
             .paging
@@ -131,7 +132,7 @@ pub fn bind(
         .import
         .iter()
         .filter(|name| !bound.values().chain(keys.values()).any(|own| own == *name));
-    let told = |name: &String| {
+    let is_listed = |name: &String| {
         let (mut attributes, mut holder) = (&resource.attributes, element.clone());
         let mut names = name.split('.');
         let last = names.next_back()?;
@@ -143,11 +144,11 @@ pub fn bind(
         let attribute = attributes.get(last)?;
         (is_plain(attribute) && has(api, &holder, attribute)).then_some(())
     };
-    identity.map(told).collect::<Option<Vec<()>>>()?;
+    identity.map(is_listed).collect::<Option<Vec<()>>>()?;
     Some(Listing { call, element })
 }
 
-/// Adds the list to a resource whose objects it can name. Nested names count only for `refresh: list`.
+/// Adds the list to a resource whose ids are in the list's elements. Nested ids count only for `refresh: list`.
 pub fn add(
     context: Context<'_>,
     proposal: &Proposal,
@@ -170,8 +171,8 @@ pub fn add(
     resource.operations.list = Some(listing.call);
 }
 
-/// What a list that is a search sends where the mapping says nothing: an object that asks for nothing.
-pub fn searches(
+/// Gives a list that is a POST an empty body, unless the mapping sets one.
+pub fn set_search_body(
     list: &openapi::Operation,
     own: Option<&OperationMapping>,
     call: &mut model::Operation,
@@ -184,7 +185,7 @@ pub fn searches(
     }
 }
 
-/// The attributes of the resource in the path of a list: those at the same places of its own path.
+/// Binds the list's path parameters to the attributes at the same positions in the resource's own path.
 fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
     let read = resource_path(resource)?;
     let parameters = stated_path::counterparts(api, path, &read.path).into_iter();
@@ -218,7 +219,7 @@ fn is_scalar(attribute: &Attribute) -> bool {
     single && !attribute.sensitive && !attribute.write_only
 }
 
-/// Whether answers tell the value, and it is one.
+/// Whether it is a non-secret scalar that responses return.
 pub fn is_plain(attribute: &Attribute) -> bool {
     is_scalar(attribute) && attribute.returned == Returned::Always
 }

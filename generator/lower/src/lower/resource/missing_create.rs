@@ -1,63 +1,67 @@
-//! Why a proposal has no usable create operation.
+//! Explains why a proposal (an inferred group of operations) has no usable create operation, for diagnostics and the
+//! list of skipped operations.
 
 use crate::infer::{self, Proposal};
 use crate::lower::body::unsupported;
 use crate::lower::context::Context;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 
-/// Why no operation makes the object.
+/// The explanation.
 pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
-    match candidate(context, proposal) {
+    match non_object_create(context, proposal) {
         Some((operation, schema)) => {
             format!(
                 "`{}` takes {}",
                 operation.call(),
-                unsupported::instead(&schema)
+                unsupported::describe_non_object(&schema)
             )
         }
-        None => unsent(context, proposal).unwrap_or_else(|| "no operation creates it".to_owned()),
+        None => unsendable_create(context, proposal)
+            .unwrap_or_else(|| "no operation creates it".to_owned()),
     }
 }
 
 /// Whether no operation even tries to create the object.
 pub fn is_absent(context: Context<'_>, proposal: &Proposal) -> bool {
     proposal.create.is_none()
-        && candidate(context, proposal).is_none()
-        && unsent(context, proposal).is_none()
+        && non_object_create(context, proposal).is_none()
+        && unsendable_create(context, proposal).is_none()
 }
 
-/// Why what would make it cannot be sent.
-fn unsent(context: Context<'_>, proposal: &Proposal) -> Option<String> {
+/// Why the request of the conventional create cannot be built, if it cannot.
+fn unsendable_create(context: Context<'_>, proposal: &Proposal) -> Option<String> {
     let Context { api, calls, .. } = context;
-    let mut makers = makers(api, proposal).into_iter();
-    makers
+    let mut create_routes = create_routes(api, proposal).into_iter();
+    create_routes
         .find_map(|(method, key)| unsupported::unsendable(&api.operations[calls.at(method, &key)?]))
 }
 
-/// The calls that make an object: a POST where all are, or a PUT where it is.
-fn makers(api: &Api, proposal: &Proposal) -> [(Method, String); 2] {
+/// Where a create conventionally is: a POST on the collection, or a PUT on the item.
+fn create_routes(api: &Api, proposal: &Proposal) -> [(Method, String); 2] {
     let item = infer::key(infer::path(api, proposal));
     let above = item.strip_suffix("/{}").unwrap_or(&item).to_owned();
     [(Method::Post, above), (Method::Put, item)]
 }
 
-/// What to do about that.
+/// The help text of the diagnostic.
 pub fn help(context: Context<'_>, proposal: &Proposal) -> &'static str {
-    match proposal.create.is_none() && candidate(context, proposal).is_some() {
+    match proposal.create.is_none() && non_object_create(context, proposal).is_some() {
         true => "describe its body as an object with an overlay, or remove the entry",
         false => "name the missing operation under `create` or `read`, or remove the entry",
     }
 }
 
-/// What would make it, if it took an object.
-fn candidate<'a>(
+/// A conventional create whose body is not an object, with that body.
+fn non_object_create<'a>(
     context: Context<'a>,
     proposal: &Proposal,
 ) -> Option<(&'a Operation, std::rc::Rc<Schema>)> {
     let Context { api, calls, .. } = context;
-    makers(api, proposal).into_iter().find_map(|(method, key)| {
-        let found = &api.operations[calls.at(method, &key)?];
-        let schema = infer::flat(api, found.body()?.schema.as_ref()?);
-        (!matches!(schema.shape, Shape::Object(_))).then_some((found, schema))
-    })
+    create_routes(api, proposal)
+        .into_iter()
+        .find_map(|(method, key)| {
+            let found = &api.operations[calls.at(method, &key)?];
+            let schema = infer::flat(api, found.body()?.schema.as_ref()?);
+            (!matches!(schema.shape, Shape::Object(_))).then_some((found, schema))
+        })
 }

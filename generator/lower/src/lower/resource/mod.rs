@@ -1,4 +1,13 @@
-//! Managed resources. [`from_crud`] lists the passes; associations and elements reuse them.
+//! Lowers managed resources. [`from_crud`] runs these passes, and the other kinds of types reuse them:
+//!
+//! 1. Operations (`operation::crud`): which operations create, read, update and delete.
+//! 2. Bodies (`operation::bodies`): the object in each request and response.
+//! 3. Fields (`field`): where each logical value is in each body.
+//! 4. Attributes (`root`, `attribute`, `union`): type, presence, sensitivity and equality.
+//! 5. Identity (`identity`): the attributes that fill the path, and the source of a new id.
+//! 6. Overrides (`overrides`): the mapping's `attributes` and `rules`.
+//! 7. Lifecycle (`lifecycle`): update style, members, waits, deletion, hooks and layout.
+//! 8. Lints (`lint`): doubts and confidence.
 
 mod addressing;
 mod association;
@@ -70,7 +79,7 @@ pub fn lower(
     Ok(resource)
 }
 
-/// Identity follows the attributes of the bodies, because it chooses among them by name, type and presence.
+/// Runs the passes. Identity comes after the attributes, because it chooses among them by name, type and presence.
 fn from_crud<'a>(
     subject: Subject<'a>,
     crud: &Crud<'a>,
@@ -81,7 +90,7 @@ fn from_crud<'a>(
     let item = keys::item(subject, create);
     let crud = &crud.addressed_by(item.as_ref());
     let mut bodies = Bodies::of(subject, crud, sink)?;
-    let unlocked = link::unlock_id(subject, create, &mut bodies.shapes);
+    let unlocked = link::make_id_writable(subject, create, &mut bodies.shapes);
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
     let envelopes = [bodies.create.wrap.as_str(), &bodies.read_pointer];

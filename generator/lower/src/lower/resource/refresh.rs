@@ -1,4 +1,5 @@
-//! `refresh: list`
+//! Applies the mapping's `refresh: list`: the provider refreshes objects from one list request, instead of reading
+//! each.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::json_pointer::{names, normalize, schema_at};
@@ -15,8 +16,8 @@ pub fn is_wanted(mapping: &Mapping, own: Option<&ResourceMapping>) -> bool {
     own.map_or(mapping.default_refresh(), |own| own.value) == Refresh::List
 }
 
-/// Follows the resource's list. The default applies only where it can; the resource's own key warns. A list that would
-/// hide drift warns in both cases.
+/// Enables it if possible; the resource's list must be decided. Where it is impossible, only the resource's own key
+/// warns, not the default. A list that would hide drift always warns.
 pub fn decide(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
     let (context, own) = (subject.context, subject.own);
     let mapping = context.mapping;

@@ -1,4 +1,4 @@
-//! The attributes of a resource's bodies, before parameters and overrides.
+//! The attributes pass of a resource: lowers its top-level object, before parameters and overrides are added.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
@@ -52,14 +52,16 @@ impl<'a> Root<'a> {
         settings.is_followed = true;
         let mut scope = settings.reshape(&bodies.shapes, scope);
         if bodies.is_assumed {
-            Rc::make_mut(&mut scope.wishes).is_open = true;
+            Rc::make_mut(&mut scope.overrides).is_open = true;
         }
         if let Some(own) = own {
             let is_spelled_out = [&own.create, &own.update].map(|step| {
                 let template = step.as_ref().and_then(OperationMapping::template);
                 template.is_some_and(|text| !placeholder::has_others(text))
             });
-            Rc::make_mut(&mut scope.wishes).corrections.is_spelled_out = is_spelled_out;
+            Rc::make_mut(&mut scope.overrides)
+                .corrections
+                .has_closed_template = is_spelled_out;
         }
         let scope = settings.correct(&bodies.shapes, scope, None);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);

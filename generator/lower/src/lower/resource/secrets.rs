@@ -1,4 +1,5 @@
-//! Attributes that are secrets because of the object that has them, or because they repeat one.
+//! Marks attributes as sensitive by their context: the `value` of a resource called `secret`, or a computed copy of a
+//! sensitive argument.
 
 use crate::infer::{self, Form};
 use crate::lower::context::Subject;
@@ -46,7 +47,7 @@ pub fn mark_in_context(subject: Subject<'_>, create: &Operation, resource: &mut 
     mark(&mut resource.attributes, found, "sensitive.context");
 }
 
-/// What the object is, also where its path only says `data` or `keys`.
+/// The object's noun, made specific where its path only has `data` or `keys`.
 fn noun(subject: Subject<'_>, create: &Operation) -> String {
     let (api, proposal) = (subject.context.api, subject.proposal);
     let noun = proposal.noun.as_str();

@@ -1,6 +1,8 @@
-//! Values that only the create's response has, in its object or beside it. No read could recover them.
+//! Adds computed attributes for values that only the create response has, such as a generated secret. No read could
+//! recover them, so the state keeps them.
 //!
-//! The attributes pass has those of a response that is the object. These come after the identity, which they must not change.
+//! The attributes pass handles a response that is the object itself. This covers envelopes and other responses, and
+//! runs after the identity pass, which it must not affect.
 
 use crate::infer::evidence::fields::own_key;
 use crate::infer::{self, json_pointer, wording};
@@ -27,7 +29,7 @@ const DEEPEST: usize = 2;
 
 /// A property of the create's response.
 struct Found {
-    /// From the object or the envelope that has it.
+    /// The path from the object or the envelope that has it.
     path: Vec<String>,
     schema: Position,
     is_secret: bool,
@@ -174,7 +176,8 @@ fn describes_call(property: &str) -> bool {
         || id::is_self_link(&name) && name != "url"
 }
 
-/// The strings and numbers of `object` that `read` lacks. Lists, and the members of its objects, count only as secrets.
+/// Collects the strings and numbers of `object` that `read` lacks. Lists and nested values count only if they are
+/// secrets.
 fn search(
     api: &Api,
     (object, read): (&Schema, Option<&Schema>),
@@ -254,7 +257,8 @@ fn lower(subject: Subject<'_>, found: &Found, wire: String, name: &str) -> Optio
     Some(attribute)
 }
 
-/// An optional value that the server generates unless it is configured. A schema that the request shares only echoes it.
+/// Makes an optional argument computed if the server generates it when omitted. A response that shares the request's
+/// schema only echoes it.
 fn keep_generated(shapes: &Shapes, found: &Found, attribute: &mut Attribute) {
     let sent = shapes
         .create

@@ -1,4 +1,5 @@
-//! Bindings and Speakeasy entities that no operation reads. Their state has what the create and the update return.
+//! Lowers resources that no operation reads, such as role bindings and some Speakeasy entities. Their state has what
+//! the create and the update return.
 
 use super::{association, from_crud};
 use crate::diagnostic::{Code, Diagnostic, Sink};

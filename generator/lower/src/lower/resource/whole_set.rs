@@ -1,4 +1,5 @@
-//! Reads the one attribute of a [whole set](infer::whole_set) from all pages of its list.
+//! Finishes a resource that manages a [whole set](infer::whole_set): one request writes the ids of all members, and a
+//! paginated list returns the members as objects.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, whole_set::Ids};
@@ -9,7 +10,8 @@ use crate::model::{
     Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, Topic, When,
 };
 
-/// The main read only shows that the set exists, and a further read at the same path returns its elements.
+/// Makes the ids a required set. The main read only shows that the set exists, and a further read at the same path
+/// returns all pages.
 pub fn settle(
     subject: Subject<'_>,
     crud: &Crud<'_>,

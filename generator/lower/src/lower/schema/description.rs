@@ -1,4 +1,5 @@
-//! Descriptions as a Terraform page can show them: HTML that documents carry becomes plain Markdown.
+//! Prepares the document's descriptions for Terraform's documentation: converts HTML to Markdown, and picks a
+//! resource's description.
 
 use crate::model::Page;
 use crate::naming;
@@ -6,7 +7,7 @@ use crate::openapi::{Api, Operation};
 use crate::source::Tree;
 use std::collections::BTreeSet;
 
-/// The text without tags of HTML and with its entities spelled out, its ends trimmed.
+/// The trimmed text, with HTML tags and entities converted to Markdown.
 pub fn clean(text: &str) -> String {
     match text.contains('<') || text.contains('&') {
         true => markdown(text),
@@ -91,8 +92,8 @@ pub fn of_objects(api: &Api) -> BTreeSet<String> {
     all
 }
 
-/// What an HTML tag leaves behind.
-fn left_by(name: &str, closes: bool) -> Option<&'static str> {
+/// The Markdown for an HTML tag; `None` for an unknown tag.
+fn tag_markdown(name: &str, closes: bool) -> Option<&'static str> {
     Some(match name {
         "br" | "hr" | "tr" => "\n",
         "p" | "div" | "ul" | "ol" | "table" | "blockquote" | "h1" | "h2" | "h3" | "h4" | "h5"
@@ -154,7 +155,7 @@ fn link(text: &str) -> Option<(String, usize)> {
     (is_whole && is_absolute).then(|| (format!("[{label}]({url})"), end + "</a>".len()))
 }
 
-/// A known tag at the start of `text`: what it leaves, and its length.
+/// A known tag at the start of `text`: its Markdown, and its length.
 fn tag(text: &str) -> Option<(&'static str, usize)> {
     const LONGEST: usize = 500;
     let end = text.bytes().take(LONGEST).position(|byte| byte == b'>')?;
@@ -168,9 +169,9 @@ fn tag(text: &str) -> Option<(&'static str, usize)> {
         .next()?
         .to_ascii_lowercase();
     let attributes = inside[name.len()..].trim().trim_end_matches('/').trim();
-    // `<a-name>` and `<p q>` are words of the document.
+    // `<a-name>` and `<p q>` are ordinary text.
     let is_tag = attributes.is_empty() || attributes.contains('=');
-    let left = left_by(&name, closes).filter(|_| is_tag)?;
+    let left = tag_markdown(&name, closes).filter(|_| is_tag)?;
     Some((left, end + 1))
 }
 

@@ -1,15 +1,14 @@
-//! What the formats of texts and numbers mean for checks and comparison.
+//! Derives a validator and an equality rule from the `format` of a string or number.
 //!
-//! A check must never refuse what the API takes. So a format is checked only where it leaves no
-//! doubt about what has it and what has not (`STRICT`); of others only the spellings that surely mean
-//! the same are taken for the same (`LENIENT`). Where the document's own example, default or listed
-//! values contradict the format, it counts for nothing, and a note says so.
+//! A validator must never reject a value that the API accepts, so only unambiguous formats are validated (`Strict`).
+//! The others only make equivalent spellings compare equal (`Lenient`). A format that the document's own example,
+//! default or enum contradicts is ignored, with a note.
 
 use crate::model::{Equality, Form, Kind, Reason, Topic};
 use crate::openapi::Schema;
 use crate::source::Tree;
 
-/// Whether values of another form are refused.
+/// Whether values in another format are rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Check {
     Strict,
@@ -17,7 +16,7 @@ enum Check {
 }
 use Check::{Lenient, Strict};
 
-/// Formats of texts by name, what they are, and why they are or are not checked.
+/// String formats: their names, their meaning, whether they are validated, and why.
 const TEXTS: &[(&[&str], Form, Check, &str)] = &[
     (
         &["date-time", "datetime", "rfc3339", "timestamp"],
@@ -153,10 +152,10 @@ const NUMBERS: &[(&str, Form, Check, &str)] = &[
     ),
 ];
 
-/// Texts in which the case of letters has no meaning.
+/// The case-insensitive string formats.
 const CASELESS: [&str; 4] = ["email", "hostname", "idn-email", "idn-hostname"];
 
-/// What the format of a single value says.
+/// The equality rule and the validator that a format implies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meaning {
     pub equality: Equality,
@@ -164,7 +163,7 @@ pub struct Meaning {
     pub reason: Option<Reason>,
 }
 
-/// What the format of a value of `kind` says, unless the document contradicts itself.
+/// The meaning of the schema's format, unless the document contradicts it.
 pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
     if !schema.values.is_empty() || contrary(schema, kind).is_some() {
         return Meaning::default();
@@ -184,13 +183,13 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
         _ => match found(schema, kind) {
             Some((form, check, because)) => Meaning {
                 equality: match kind {
-                    // Whole numbers are exact.
+                    // Integers are compared exactly.
                     Kind::Integer => Equality::Exact,
                     _ => Equality::Form(form),
                 },
-                // A pattern says more exactly what is meant: `ipv4` stands beside patterns of ranges.
+                // A pattern is more precise: `ipv4` also appears beside patterns of ranges.
                 check: (check == Strict && schema.patterns.is_empty()).then_some(form),
-                // Plain numbers need no words.
+                // Numeric formats need no explanation.
                 reason: reason(because).filter(|_| *kind == Kind::String),
             },
             None => Meaning::default(),
@@ -198,7 +197,7 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
     }
 }
 
-/// What a format or schema name says that OpenAPI does not define.
+/// The meaning of a format or schema name that OpenAPI does not define.
 pub fn by_convention(schema: &Schema, kind: &Kind) -> Option<Meaning> {
     if !matches!(kind, Kind::String | Kind::Scalar(_)) || !schema.values.is_empty() {
         return None;
@@ -249,8 +248,9 @@ fn found(schema: &Schema, kind: &Kind) -> Option<(Form, Check, &'static str)> {
 /// The keyword by which the document contradicts the format, and the value that it has there.
 pub fn contrary<'s>(schema: &'s Schema, kind: &Kind) -> Option<(&'static str, &'s Tree)> {
     let (form, ..) = found(schema, kind)?;
-    let told = [("example", &schema.example), ("default", &schema.default)];
-    told.into_iter()
+    let stated = [("example", &schema.example), ("default", &schema.default)];
+    stated
+        .into_iter()
         .filter_map(|(keyword, value)| Some((keyword, value.as_ref()?)))
         .chain(schema.values.first().map(|value| ("enum", value)))
         .find(|(_, value)| match value {
@@ -259,7 +259,7 @@ pub fn contrary<'s>(schema: &'s Schema, kind: &Kind) -> Option<(&'static str, &'
         })
 }
 
-/// Whether the text may have the form: a coarse look that finds plain contradictions.
+/// Whether the text may have the format. This is a coarse check for obvious contradictions.
 pub fn may_be(form: Form, text: &str) -> bool {
     let shaped = |shape: &str| {
         text.len() >= shape.len()

@@ -1,4 +1,4 @@
-//! Examples for JSON text whose schema is a union that rejects the usual `{}`.
+//! Builds a minimal valid example for a JSON string attribute whose schema is a union that rejects the usual `{}`.
 
 use super::values;
 use crate::model::{Kind, Literal};

@@ -1,11 +1,12 @@
-//! Rules about attributes that stand beside each other in one object.
+//! Turns constraints between the properties of one object into validators such as `ConflictsWith` and `ExactlyOneOf`,
+//! and keeps those valid when attributes are renamed or removed.
 
 use crate::infer;
 use crate::model::{AttributeMap, Presence, Validator};
 use crate::openapi::Relation;
 use std::collections::BTreeMap;
 
-/// Gives each rule to the first of the attributes that it is about.
+/// Adds each relation as a validator of its first attribute.
 pub fn add_all(relations: &[Relation], attributes: &mut AttributeMap) {
     let mut names = None;
     for relation in relations {
@@ -17,7 +18,7 @@ pub fn add_all(relations: &[Relation], attributes: &mut AttributeMap) {
 fn add(relation: &Relation, names: &BTreeMap<String, String>, attributes: &mut AttributeMap) {
     let wires = relation.names().into_iter();
     let found: Option<Vec<String>> = wires.map(|wire| names.get(wire).cloned()).collect();
-    // Of what is required, or nobody sets, there is nothing to say.
+    // A relation with a required or computed attribute is skipped.
     let Some([first, others @ ..]) = found.as_deref() else {
         return;
     };
@@ -77,7 +78,7 @@ fn optional_names(attributes: &AttributeMap) -> BTreeMap<String, String> {
     names
 }
 
-/// Lets the rules follow an attribute that was renamed or, without a new name, left out or required.
+/// Renames an attribute in the relations. Without a new name, because it is dropped or required, removes it from them.
 pub fn follow(attributes: &mut AttributeMap, old: &str, new: Option<&str>) {
     for attribute in attributes.values_mut() {
         attribute.validators.retain_mut(|validator| {
@@ -97,7 +98,7 @@ pub fn follow(attributes: &mut AttributeMap, old: &str, new: Option<&str>) {
     }
 }
 
-/// Lets the rules by the value of an attribute follow it, whoever sets it. Without a new name they go.
+/// Like [`follow`], for the validators that depend on an attribute's value. Without a new name they are removed.
 pub fn follow_value(attributes: &mut AttributeMap, old: &str, new: Option<&str>) {
     for attribute in attributes.values_mut() {
         attribute
@@ -114,7 +115,7 @@ pub fn follow_value(attributes: &mut AttributeMap, old: &str, new: Option<&str>)
     }
 }
 
-/// Whether the check is about several attributes.
+/// Whether the validator relates the presence of several attributes.
 pub fn is_together(check: &Validator) -> bool {
     matches!(
         check,

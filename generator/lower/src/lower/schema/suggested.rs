@@ -1,4 +1,4 @@
-//! Example strings from enums and formats that no validator enforces.
+//! Suggests example strings from enums and formats that no validator enforces.
 
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::{Position, Tree};

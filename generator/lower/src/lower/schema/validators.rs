@@ -1,4 +1,4 @@
-//! Checks of configured values, as far as the document states them soundly.
+//! Derives Terraform validators from the constraints of a schema: lengths, ranges, patterns, enums and formats.
 
 use super::{formats, pattern, values};
 use crate::model::{Kind, Validator};
@@ -7,7 +7,7 @@ use crate::source::Tree;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The checks for a value that requests take.
+/// The validators of a configured value.
 pub fn lower(api: &Api, schema: &Rc<Schema>, kind: &Kind) -> Vec<Validator> {
     let mut validators = Vec::new();
     match kind {
@@ -36,13 +36,13 @@ pub fn lower(api: &Api, schema: &Rc<Schema>, kind: &Kind) -> Vec<Validator> {
         }
         _ => {}
     }
-    // Checks of single values hold for each of many.
+    // The validators of scalars apply to each element of a collection.
     let (inner, kind) = scalar(api, schema, kind);
     validators.extend(single(&inner, kind));
     validators
 }
 
-/// The schema and the kind of the values in collections of collections.
+/// The schema and the type of the innermost elements, or of the value itself.
 pub fn scalar<'k>(api: &Api, schema: &Rc<Schema>, kind: &'k Kind) -> (Rc<Schema>, &'k Kind) {
     let mut found = (Rc::clone(schema), kind);
     loop {
@@ -63,7 +63,7 @@ pub fn scalar<'k>(api: &Api, schema: &Rc<Schema>, kind: &'k Kind) -> (Rc<Schema>
 fn single(schema: &Schema, kind: &Kind) -> Vec<Validator> {
     let mut validators = Vec::new();
     match kind {
-        // Other checks would refuse what is listed.
+        // Other validators would reject an enum value.
         _ if values::unlisted(schema).is_some() => {}
         Kind::String => {
             validators.extend(schema.min_length.map(Validator::LengthAtLeast));
@@ -79,7 +79,7 @@ fn single(schema: &Schema, kind: &Kind) -> Vec<Validator> {
             validators.extend(schema.below.clone().map(Validator::LessThan));
             validators.extend(schema.multiple_of.clone().map(Validator::MultipleOf));
         }
-        // Both values allow everything.
+        // An enum of both values restricts nothing.
         Kind::Boolean if schema.values.len() == 1 => {}
         Kind::Scalar(_) => {}
         _ => return validators,
@@ -89,7 +89,7 @@ fn single(schema: &Schema, kind: &Kind) -> Vec<Validator> {
     validators
 }
 
-/// Whether the text is a pattern of ECMA-262 that can be matched, and soon.
+/// Whether the pattern is valid ECMA-262 and fast to match.
 fn is_pattern(pattern: &str, longest: Option<u64>) -> bool {
     pattern::unfit(pattern, longest).is_none()
 }
@@ -105,7 +105,7 @@ fn one_of(schema: &Schema) -> Option<Validator> {
             _ => None,
         })
         .collect();
-    // `1` and `"1"` are one text.
+    // `1` and `"1"` are the same string.
     let mut seen = BTreeSet::new();
     let values = values.map(|mut values| {
         values.retain(|value| seen.insert(value.clone()));

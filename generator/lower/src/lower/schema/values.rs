@@ -1,4 +1,5 @@
-//! Whether a value that a document writes down is one that its schema allows: defaults, examples.
+//! Validates the document's own defaults, examples and enum values against their schemas, and converts them to literals
+//! of the model.
 
 use super::pattern;
 use crate::model::{Kind, Literal};
@@ -20,7 +21,7 @@ fn inner(api: &Api, value: &Tree, schema: &Schema, depth: usize) -> Option<Strin
     if !is_typed(api, value, schema) {
         return Some(format!(
             "it is {}, not {}",
-            words(value),
+            type_name(value),
             expected(&schema.shape)
         ));
     }
@@ -117,31 +118,31 @@ fn of_text(text: &str, schema: &Schema) -> Option<String> {
 fn of_number(digits: &str, schema: &Schema) -> Option<String> {
     let number: f64 = digits.parse().ok()?;
     let of = |bound: &Option<String>| bound.as_ref()?.parse::<f64>().ok();
-    if let (Some(least), Some(told)) = (of(&schema.minimum), &schema.minimum)
+    if let (Some(least), Some(stated)) = (of(&schema.minimum), &schema.minimum)
         && number < least
     {
-        return Some(format!("it is less than {told}"));
+        return Some(format!("it is less than {stated}"));
     }
-    if let (Some(most), Some(told)) = (of(&schema.maximum), &schema.maximum)
+    if let (Some(most), Some(stated)) = (of(&schema.maximum), &schema.maximum)
         && number > most
     {
-        return Some(format!("it is greater than {told}"));
+        return Some(format!("it is greater than {stated}"));
     }
-    if let (Some(bound), Some(told)) = (of(&schema.above), &schema.above)
+    if let (Some(bound), Some(stated)) = (of(&schema.above), &schema.above)
         && number <= bound
     {
-        return Some(format!("it is not greater than {told}"));
+        return Some(format!("it is not greater than {stated}"));
     }
-    if let (Some(bound), Some(told)) = (of(&schema.below), &schema.below)
+    if let (Some(bound), Some(stated)) = (of(&schema.below), &schema.below)
         && number >= bound
     {
-        return Some(format!("it is not less than {told}"));
+        return Some(format!("it is not less than {stated}"));
     }
-    if let (Some(divisor), Some(told)) = (of(&schema.multiple_of), &schema.multiple_of) {
+    if let (Some(divisor), Some(stated)) = (of(&schema.multiple_of), &schema.multiple_of) {
         let times = number / divisor;
-        // Decimals are rounded here; only what is clearly none is called so.
+        // Allow for floating-point rounding.
         if (times - times.round()).abs() > 1e-6 * times.abs().max(1.0) {
-            return Some(format!("it is not a multiple of {told}"));
+            return Some(format!("it is not a multiple of {stated}"));
         }
     }
     None
@@ -163,13 +164,13 @@ fn is_typed(api: &Api, value: &Tree, schema: &Schema) -> bool {
             let found = Scalars::of_values(std::slice::from_ref(value));
             found.is_some_and(|found| several.and(found) == found || several.number)
         }
-        // Text may stand for several types of which the value has one.
-        (Shape::String, Tree::Number(_) | Tree::Boolean(_)) => !is_text_alone(api, schema),
+        // A string schema may have been merged from several types.
+        (Shape::String, Tree::Number(_) | Tree::Boolean(_)) => !is_declared_string(api, schema),
         _ => false,
     }
 }
 
-fn is_text_alone(api: &Api, schema: &Schema) -> bool {
+fn is_declared_string(api: &Api, schema: &Schema) -> bool {
     let file = api.sources.file(schema.position.file);
     let node = file.at(&schema.position.pointer);
     node.and_then(|node| node.get("type"))
@@ -189,7 +190,7 @@ fn expected(shape: &Shape) -> &'static str {
     }
 }
 
-fn words(value: &Tree) -> &'static str {
+fn type_name(value: &Tree) -> &'static str {
     match value {
         Tree::Null => "null",
         Tree::Boolean(_) => "`true` or `false`",
@@ -200,7 +201,7 @@ fn words(value: &Tree) -> &'static str {
     }
 }
 
-/// The value of a schema that allows but one: lists and objects as JSON.
+/// The value of a schema that allows only one. Lists and objects become JSON.
 pub fn only(schema: &Schema) -> Option<Literal> {
     match schema.values.first() {
         None => schema.only_null.then(|| Literal::Json("null".to_owned())),

@@ -1,4 +1,5 @@
-//! A list that the mapping selects as a resource, and that a PUT or PATCH writes as a whole.
+//! Makes a singleton resource of a list that the mapping selects, if a PUT or PATCH at the same path writes the whole
+//! list.
 
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::ResourceMapping;

@@ -1,14 +1,17 @@
-//! Constants in the paths of the mapping change the resource of their entry, and propose no further types.
+//! Handles mapping entries that put a constant in place of a path parameter, as in `POST /zones/main/records`. The
+//! entry's other operations inherit the constant, and no further types are inferred from such paths.
 
-use super::{at_path, former_names};
+use super::at_path;
 use crate::infer::{self, Proposal};
 use crate::lower::reference::{lookup, stated_path};
+use crate::lower::released::former_names;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Topic;
 use crate::openapi::Api;
 use crate::source::glob;
 
-/// Decides which proposal each entry with constants means, and adds the operations that take over those of its create.
+/// Decides which proposal each entry with constants refers to, and adds copies of its other operations with the same
+/// constants.
 pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     if api.withheld == 0 {
         return;
@@ -33,8 +36,8 @@ pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     }
 }
 
-/// No attribute has the value of a constant of the create and the read, so the other requests that the entry names take
-/// it too. Returns their operations, each with its new call.
+/// Puts the constants of the create and the read into the other requests that the entry names, since no attribute has
+/// those values. Returns their operations, each with its new path.
 fn restate_named(api: &Api, own: &mut ResourceMapping) -> Vec<(usize, String)> {
     let (stated, mut restated) = (own.clone(), Vec::new());
     let is_list =
@@ -119,8 +122,8 @@ fn named(api: &Api, step: &Option<OperationMapping>) -> Option<usize> {
     lookup::index(api, step.as_ref()?.named()?)
 }
 
-/// The call at `index` with the constants of the entry's create, except those for which its read keeps the parameter.
-/// A read that the entry does not name follows the update and the delete.
+/// The method and path of the operation at `index` with the constants of the entry's create, except where its read
+/// keeps the parameter. A read that the entry does not name follows the update and the delete.
 fn with_inherited(api: &Api, own: &ResourceMapping, index: usize) -> Option<String> {
     let create = &api.operations[named(api, &own.create)?].path;
     let (origin, operation) = (api.narrowed.get(create)?, &api.operations[index]);

@@ -1,5 +1,5 @@
-//! Resources as vendors' extensions name them, and the operations that these give to them: below the
-//! mapping, above what paths tell.
+//! Applies the vendor extensions that name resources and assign operations to them, such as
+//! `x-speakeasy-entity-operation: Pet#create`. They override inference from paths, and the mapping overrides them.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
@@ -73,7 +73,7 @@ pub fn apply(
         rename(&mut proposals, index, name, OPERATION);
         named.insert(name.clone());
     }
-    leave(&mut proposals, &entities);
+    remove_claimed(&mut proposals, &entities);
     by_operation(api, &mut proposals, &mut named);
     by_schema(api, &mut proposals, &named);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
@@ -92,7 +92,7 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
             (stated, place) = (resource, place.child("terraform-resource"));
         }
         let texts: Vec<_> = match stated {
-            // No part of a resource.
+            // The operation belongs to no resource.
             Tree::Null => continue,
             Tree::Array(list) => (list.iter().enumerate())
                 .map(|(index, one)| (one.as_str(), place.child(&index.to_string())))
@@ -108,16 +108,16 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
                         if first != index {
                             let call = api.operations[first].call();
                             let because = format!("`{name}` already uses `{call}` for that");
-                            unused(&place, &because, sink);
+                            note_unused(&place, &because, sink);
                         }
                     }
                 }
-                Some(Err(Unread::Without(word))) => {
+                Some(Err(Unread::Unsupported(word))) => {
                     let because = format!("a resource has no operation `{word}`");
-                    unused(&place, &because, sink);
+                    note_unused(&place, &because, sink);
                 }
                 Some(Err(Unread::Further)) => {
-                    unused(
+                    note_unused(
                         &place,
                         "a resource uses one operation for each lifecycle step",
                         sink,
@@ -137,7 +137,7 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
     entities
 }
 
-fn unused(place: &Position, because: &str, sink: &mut Sink) {
+fn note_unused(place: &Position, because: &str, sink: &mut Sink) {
     sink.push(
         Diagnostic::note(
             Code::Unread,
@@ -151,11 +151,11 @@ fn unused(place: &Position, because: &str, sink: &mut Sink) {
     );
 }
 
-/// Why a text gives no step.
+/// Why an extension value yields no step.
 enum Unread {
-    /// Another kind of operation.
-    Without(String),
-    /// A further call of one step.
+    /// It names an operation kind that resources do not have.
+    Unsupported(String),
+    /// It is a second or later operation of one step.
     Further,
     Malformed,
 }
@@ -176,7 +176,7 @@ fn parsed(text: &str) -> Result<(String, Vec<Step>), Unread> {
     }
     let steps = words.split(',').map(str::trim).map(|word| {
         Step::of(word).ok_or_else(|| match word {
-            "invoke" | "open" | "close" | "renew" | "list" => Unread::Without(word.to_owned()),
+            "invoke" | "open" | "close" | "renew" | "list" => Unread::Unsupported(word.to_owned()),
             _ => Unread::Malformed,
         })
     });
@@ -208,7 +208,7 @@ fn find(
         }
     }
     let only = steps.get(&Step::Read).filter(|_| steps.len() == 1);
-    // A list of what another entity reads one of has a data source already.
+    // A list that belongs to another proposal already has a data source.
     if only.is_some_and(|only| proposals.iter().any(|one| one.list == Some(*only))) {
         return None;
     }
@@ -253,7 +253,7 @@ fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
     }
 }
 
-/// Gives a name, from which a proposal that has it by chance steps aside.
+/// Renames a proposal. Another one that has the name gets a suffix.
 fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
     Topic::retract(&[Topic::NAME], &mut proposals[index].reasons);
     let mut others = proposals.iter().enumerate();
@@ -266,8 +266,8 @@ fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
     proposal.reasons.push(extensions::reason(because));
 }
 
-/// Takes operations that belong to entities from all other proposals.
-fn leave(proposals: &mut Vec<Proposal>, entities: &Entities) {
+/// Removes the operations of entities from all other proposals.
+fn remove_claimed(proposals: &mut Vec<Proposal>, entities: &Entities) {
     let claimed: BTreeSet<usize> = entities
         .values()
         .flat_map(|steps| steps.values().copied())
@@ -283,7 +283,7 @@ fn leave(proposals: &mut Vec<Proposal>, entities: &Entities) {
     proposals.retain(|one| one.create.is_some() || one.read.is_some() || one.list.is_some());
 }
 
-/// Names by what the operation says that makes one.
+/// Names proposals by `x-terraform-resource-name` on their create.
 fn by_operation(api: &Api, proposals: &mut [Proposal], named: &mut BTreeSet<String>) {
     for index in 0..proposals.len() {
         let create = proposals[index].create;
@@ -298,17 +298,17 @@ fn by_operation(api: &Api, proposals: &mut [Proposal], named: &mut BTreeSet<Stri
     }
 }
 
-/// Names by the schema of the object, where one resource alone has it and no other has the name.
+/// Names proposals by `x-speakeasy-entity` on their schema, if that name is unique and free.
 fn by_schema(api: &Api, proposals: &mut [Proposal], named: &BTreeSet<String>) {
     let mut wanted: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, proposal) in proposals.iter().enumerate() {
         let Some(read) = proposal.read.filter(|_| proposal.create.is_some()) else {
             continue;
         };
-        let Some(answer) = api.operations[read].success() else {
+        let Some(response) = api.operations[read].success() else {
             continue;
         };
-        let (_, object) = infer::unwrap(api, answer, &infer::inside(api, proposal));
+        let (_, object) = infer::unwrap(api, response, &infer::inside(api, proposal));
         let object = api.schema(&object);
         let entity = object.extensions.get(ENTITY).and_then(Tree::as_str);
         if let Some(name) = entity.and_then(|name| naming::attribute(name).ok()) {

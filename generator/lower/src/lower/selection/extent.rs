@@ -1,14 +1,14 @@
-//! How much of what could be generated is: all, what the mapping lists, or nothing.
+//! Applies the mapping's `generate` setting, which selects for each kind of type all that are inferred, only the listed
+//! ones, or none.
 
 use crate::mapping::{Extent, Mapping};
 use crate::model::{Fact, Provider, Skipped};
 use crate::naming;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Takes away what the mapping's `generate` leaves out. `of_forms` are resources for single forms of
-/// listed objects.
-pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<String>) {
-    let mut listed = of_resources(provider, mapping, of_forms);
+/// Removes the types that `generate` excludes. `split_names` are the resources for single variants of listed objects.
+pub fn apply(provider: &mut Provider, mapping: &Mapping, split_names: &BTreeSet<String>) {
+    let mut listed = of_resources(provider, mapping, split_names);
     let generate = mapping.generate;
     for (name, resource) in &mut provider.resources {
         if generate.list == Extent::None
@@ -45,23 +45,23 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<Str
 fn of_resources(
     provider: &Provider,
     mapping: &Mapping,
-    of_forms: &BTreeSet<String>,
+    split_names: &BTreeSet<String>,
 ) -> BTreeSet<String> {
     mapping
         .resources
         .keys()
-        .chain(of_forms)
+        .chain(split_names)
         .flat_map(|name| [name.clone(), naming::plural(name), format!("{name}_list")])
         .map(|name| format!("{}_{name}", provider.name))
         .collect()
 }
 
 /// An inferred data source that is not generated gives up its name to an entry of `data_sources`.
-pub fn free_names(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<String>) {
+pub fn free_names(provider: &mut Provider, mapping: &Mapping, split_names: &BTreeSet<String>) {
     if mapping.generate.data_sources != Extent::Listed {
         return;
     }
-    let listed = of_resources(provider, mapping, of_forms);
+    let listed = of_resources(provider, mapping, split_names);
     for name in mapping.data_sources.keys() {
         let type_name = format!("{}_{name}", provider.name);
         if !listed.contains(&type_name) {

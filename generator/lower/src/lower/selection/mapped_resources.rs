@@ -1,5 +1,5 @@
-//! Resources that no path proposes, because their calls do not stand where those of a collection and
-//! its items do: the mapping names each of them.
+//! Creates proposals for resources that inference does not find, because their operations follow no path convention.
+//! The mapping names each operation.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
@@ -9,12 +9,12 @@ use crate::openapi::{Api, Method, Operation};
 use crate::source::Position;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// A proposal without operations, for an entry that has no path and names what creates and what reads.
+/// An empty proposal for an entry that has no `at`, and names its create and read.
 pub fn propose(name: &str, own: &ResourceMapping) -> Option<Proposal> {
     (own.at.is_none() && names_operations(own)).then(|| empty(name))
 }
 
-/// The same for an entry whose path has a create, but is that of no proposal.
+/// Like [`propose`], for an entry whose `at` has a POST but belongs to no proposal.
 pub fn propose_at(api: &Api, name: &str, own: &ResourceMapping, at: &str) -> Option<Proposal> {
     (names_operations(own) && create_at(api, at).is_some()).then(|| Proposal {
         at: at.to_owned(),
@@ -32,7 +32,7 @@ pub fn create_at<'a>(api: &'a Api, at: &str) -> Option<&'a Operation> {
     all.find(|one| one.method == Method::Post && infer::key(&one.path) == infer::key(at))
 }
 
-/// For a path of the mapping that has a `POST`, of which inference has made no resource.
+/// Reports an `at` that has a POST for which inference found no read.
 pub fn report_unread(name: &str, create: &Operation, position: &Position, sink: &mut Sink) {
     let read = format!("GET {}/{{id}}", create.path.trim_end_matches('/'));
     let read = Value::object([("call", read.into()), ("undocumented", true.into())]);
@@ -65,7 +65,7 @@ pub fn empty(name: &str) -> Proposal {
     }
 }
 
-/// Takes the place of what has the name of an element in `proposals`.
+/// Adds the proposal of an `element` entry, replacing any of the same name.
 pub fn select_element(
     api: &Api,
     proposals: &mut Vec<Proposal>,
@@ -76,7 +76,7 @@ pub fn select_element(
     proposals.extend(propose_element(api, name, own, sink));
 }
 
-/// Adds what the mapping says is an element, in the place of what else has its name.
+/// The proposal of an `element` entry: the parent's read and write.
 pub fn propose_element(
     api: &Api,
     name: &str,

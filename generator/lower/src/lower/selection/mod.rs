@@ -1,11 +1,10 @@
-//! Which proposals become part of the provider, and under which names: the mapping decides.
+//! Applies the mapping's `resources` and `ignore` to the inferred proposals (groups of operations): which become part
+//! of the provider, under which names, and with which operations.
 
-pub mod additions;
 mod bare_list;
 pub mod constants;
 pub mod entities;
 pub mod extent;
-pub mod former_names;
 pub mod mapped_resources;
 pub mod opt_in;
 
@@ -20,8 +19,8 @@ use crate::openapi::{self, Api};
 use crate::source::glob;
 use std::collections::BTreeMap;
 
-/// The proposals as the mapping renames, ignores and completes them. `decided` is told why
-/// operations are not used after that.
+/// The proposals as the mapping renames, ignores and completes them. Records in `decided` why an operation is no longer
+/// used.
 pub fn select(
     api: &Api,
     mut proposals: Vec<Proposal>,
@@ -139,7 +138,7 @@ fn ignore(
     }
 }
 
-/// The proposal that an entry means. Another one with the entry's name is renamed.
+/// The index of the proposal that an entry refers to. Another one with the entry's name is renamed.
 fn claim(
     api: &Api,
     proposals: &mut [Proposal],
@@ -221,7 +220,7 @@ fn replace_operations(
             }
 
             if let (true, Some(list)) = (own.call.is_none(), &own.list) {
-                // Read in a list, although there may be a call for one.
+                // The mapping reads the object from a list, even if an operation reads it alone.
                 in_list = lookup::called(api, list, sink);
                 if let Some(index) = in_list {
                     methods::report("list", &api.operations[index], &list.position, sink);
@@ -245,7 +244,7 @@ fn replace_operations(
     }
     proposal.list = in_list.or(proposal.list);
     if in_list.is_some() {
-        // What is picked from a list is one of many, even if inference took the list for settings.
+        // An object in a list is no singleton, even if inference took the list for one.
         proposal.form = infer::Form::Item;
     }
 }
@@ -273,14 +272,14 @@ fn refuse_deleting_then(
     }
 }
 
-/// Takes away an operation that the mapping does not want.
+/// Removes an operation that the mapping lists under `skip`.
 fn skip(slot: &mut Option<usize>, decided: &mut [Option<&'static str>]) {
     if let Some(index) = slot.take() {
         decided[index] = Some("the mapping lists it under `skip`");
     }
 }
 
-/// Takes away the operations that `METHOD /path`, `/path` or `/path/**` means. Whether there were any.
+/// Removes the operations that match `METHOD /path`, `/path` or `/path/**`. Returns whether there were any.
 fn ignore_paths(api: &Api, proposals: &mut Vec<Proposal>, pattern: &str) -> bool {
     let ignored: Vec<bool> = api
         .operations
@@ -352,8 +351,8 @@ fn paths(api: &Api, proposals: &[Proposal]) -> Vec<String> {
         .collect()
 }
 
-/// The proposals without calls that the mapping lists as actions or ephemeral resources: a person
-/// has said what they are. What can be read is still read.
+/// Removes the write operations of proposals whose create the mapping lists as an action or ephemeral resource. Their
+/// reads stay.
 pub fn without_claimed(
     api: &openapi::Api,
     proposals: Vec<Proposal>,

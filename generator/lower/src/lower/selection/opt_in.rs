@@ -1,9 +1,10 @@
-//! The reads that are data sources only if the mapping lists them: all but those of resources and catalogues.
+//! Decides which data sources are opt-in: generated only if the mapping lists them. That is all of them, except those
+//! of resources and of catalogues (read-only collections such as regions).
 
-use super::former_names;
 use crate::infer::{self, Proposal, catalogues};
 use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
+use crate::lower::released::former_names;
 use crate::mapping::version::Rule;
 use crate::mapping::{Extent, Mapping};
 use crate::model::Provider;
@@ -23,7 +24,7 @@ pub fn find_lists(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &mut
     }
 }
 
-/// For each proposal, whether its reads are such.
+/// For each proposal, whether its data sources are opt-in.
 pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
     if !applies(mapping) {
         return vec![false; proposals.len()];

@@ -1,4 +1,4 @@
-//! Names for variants that have neither a tag, a title nor a property of their own.
+//! Names the union variants that have no discriminator value, title or unique property, after their rarest properties.
 
 use super::variant::Variant;
 use crate::naming;
@@ -6,7 +6,7 @@ use crate::openapi::{Api, Property, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A name has at most so many properties.
-const MOST: usize = 3;
+const MAX_PROPERTIES: usize = 3;
 
 /// The name that versions 1 and 2 give such a variant.
 pub fn numbered(index: usize) -> String {
@@ -45,7 +45,7 @@ pub fn names(api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
     renamed
 }
 
-/// Its rarest properties; or, where all variants have the same, the value or type that it gives them.
+/// Candidate names for a variant: its rarest properties or, if all variants have those, its values or types for them.
 fn candidates(
     api: &Api,
     properties: &[&Property],
@@ -54,7 +54,7 @@ fn candidates(
     let named = properties.iter();
     let named = named.filter_map(|one| Some((naming::attribute(&one.name).ok()?, *one)));
     let (names, properties): (Vec<_>, Vec<_>) = named.unzip();
-    let joined = (1..=names.len().min(MOST)).map(|count| names[..count].join("_and_"));
+    let joined = (1..=names.len().min(MAX_PROPERTIES)).map(|count| names[..count].join("_and_"));
     let values = properties.iter().filter_map(|one| {
         let schema = api.schema(&one.schema);
         naming::attribute(schema.values.first()?.as_str()?).ok()

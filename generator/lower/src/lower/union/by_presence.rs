@@ -1,5 +1,5 @@
-//! Forms of a plain object that no value tells apart: each requires something that no other variant has, and
-//! an object has exactly one of these.
+//! Builds the validators of a flattened union without a discriminator: each variant requires a property that no other
+//! has, and exactly one of those must be set.
 
 use super::variant::Variant;
 use crate::lower::schema::relations;
@@ -7,7 +7,7 @@ use crate::model::AttributeMap;
 use crate::openapi::Relation;
 use std::collections::BTreeMap;
 
-/// By variant: the property that says that an object has it, and what else belongs to it alone.
+/// For each variant: the required property that identifies it, and its other unique properties.
 #[derive(Clone, Debug, Default)]
 pub struct ByPresence {
     variants: Vec<(String, Vec<Own>)>,
@@ -20,7 +20,7 @@ struct Own {
 }
 
 impl ByPresence {
-    /// Nothing, where some variant requires nothing of its own.
+    /// `None` if some variant has no required property of its own.
     pub fn of(variants: &[Variant]) -> Option<Self> {
         let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
         for property in variants
@@ -29,7 +29,7 @@ impl ByPresence {
         {
             *had_by.entry(property.name.as_str()).or_default() += 1;
         }
-        let told = variants.iter().map(|variant| {
+        let identified = variants.iter().map(|variant| {
             let own = variant.schema.properties().iter();
             let own = own.filter(|property| had_by.get(property.name.as_str()) == Some(&1));
             let first = own.clone().find(|property| property.required)?;
@@ -40,7 +40,7 @@ impl ByPresence {
             });
             Some((first.name.clone(), others.collect()))
         });
-        let variants: Vec<_> = told.collect::<Option<_>>()?;
+        let variants: Vec<_> = identified.collect::<Option<_>>()?;
         (variants.len() > 1).then_some(Self { variants })
     }
 

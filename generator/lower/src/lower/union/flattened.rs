@@ -1,12 +1,12 @@
-//! Objects of several variants as plain objects that may have what any variant has: which property belongs
-//! to which variant is checked by what tells the variants apart.
+//! Builds the validators of a flattened union, which is one object with the properties of all variants. They check that
+//! the configured properties belong to one variant.
 
 use super::by_presence::ByPresence;
 use super::variant::Variant;
 use crate::model::{AttributeMap, Kind, Literal, Presence, Validator};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How what the variants have goes together.
+/// How the variants are distinguished.
 #[derive(Clone, Debug)]
 pub enum Flat {
     ByValue(ByValue),
@@ -14,7 +14,7 @@ pub enum Flat {
 }
 
 impl Flat {
-    /// Nothing, where neither a value nor what is there tells the variants apart.
+    /// `None` if neither a discriminator nor a unique property distinguishes the variants.
     pub fn of(variants: &[Variant]) -> Option<Self> {
         let by_presence = || ByPresence::of(variants).map(Self::ByPresence);
         ByValue::of(variants)
@@ -31,20 +31,20 @@ impl Flat {
     }
 }
 
-/// What the variants have that a value tells apart.
+/// The properties of the variants, by discriminator value.
 #[derive(Clone, Debug, Default)]
 pub struct ByValue {
-    /// The property that tells the variants apart.
+    /// The discriminator.
     property: String,
     /// Its values.
     values: Vec<String>,
-    /// By property: the values with which it may be there, and those with which it must.
+    /// By property: the values with which it is allowed, and those with which it is required.
     allowed: BTreeMap<String, Vec<String>>,
     needed: BTreeMap<String, Vec<String>>,
 }
 
 impl ByValue {
-    /// Nothing, where no value of one property tells the variants apart.
+    /// `None` if the variants have no common discriminator.
     fn of(variants: &[Variant]) -> Option<Self> {
         let mut flat = Self::default();
         for variant in variants {

@@ -1,4 +1,5 @@
-//! Splits a union into its shared properties and its variants, in each body.
+//! Splits a union into its shared properties and its variants, in each body (*side*): the create and update requests,
+//! and the read response.
 
 use super::flattened::Flat;
 use super::naming::Naming;
@@ -9,10 +10,10 @@ use crate::openapi::{Api, Choice, Object, Schema, Shape};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// More variants than a practitioner can choose from, or variants in variants in variants: JSON text is better.
-const MOST: usize = 60;
+/// A union with more variants becomes a JSON string.
+const MAX_VARIANTS: usize = 60;
 
-/// Levels of variants in variants.
+/// The most levels of nested unions.
 pub const DEEPEST: usize = 2;
 
 /// How the variants of an object become attributes.
@@ -28,24 +29,23 @@ pub enum Layout<'a> {
     Only(&'a str),
 }
 
-/// The limit that a union exceeds when `variants` choices are around it.
+/// The limit that a union exceeds, if it is nested in `variants` other unions.
 pub fn excess(choice: &Choice, variants: usize) -> Option<&'static str> {
     match choice.can_be_told {
-        true if choice.branches.len() > MOST => Some("it has too many variants"),
+        true if choice.branches.len() > MAX_VARIANTS => Some("it has too many variants"),
         true if variants >= DEEPEST => Some("it is a union nested in too many other unions"),
         _ => None,
     }
 }
 
-/// A union as an object that is nothing but a choice. What only answers have stays JSON when it may
-/// be something else than an object: nobody has to write it.
+/// A union as an object that has only variants. A response-only union that may be a non-object stays JSON.
 pub fn as_object(schema: &Rc<Schema>, configured: bool) -> Option<Rc<Schema>> {
     match &schema.shape {
         Shape::Object(_) => Some(Rc::clone(schema)),
         Shape::Union(choice)
             if choice.can_be_told
                 && (configured || choice.of_objects())
-                && choice.branches.len() <= MOST =>
+                && choice.branches.len() <= MAX_VARIANTS =>
         {
             Some(Rc::new(Schema {
                 shape: Shape::Object(Object {
@@ -60,7 +60,7 @@ pub fn as_object(schema: &Rc<Schema>, configured: bool) -> Option<Rc<Schema>> {
 }
 
 /// The union of a request, reduced to the variant whose type the response has.
-pub fn as_only_form(api: &Api, request: &Schema, response: &Schema) -> Option<Rc<Schema>> {
+pub fn as_only_variant(api: &Api, request: &Schema, response: &Schema) -> Option<Rc<Schema>> {
     let Shape::Union(choice) = &request.shape else {
         return None;
     };
@@ -82,9 +82,8 @@ pub fn as_only_form(api: &Api, request: &Schema, response: &Schema) -> Option<Rc
     )
 }
 
-/// The variants of the object that the shapes describe, when all of them let it have variants; and the
-/// shapes without what tells the variants apart. Where one side does not, the others are plain objects
-/// that may have all that any variant has.
+/// The variants and the shared properties, without the discriminator. If some body has no variants, the others become
+/// plain objects with the properties of all variants.
 pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>) -> Parts {
     let present: Vec<&Rc<Schema>> = [&shapes.create, &shapes.update, &shapes.read]
         .into_iter()
@@ -108,16 +107,16 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
     all.pair();
     all.rename(api, naming);
     if let Layout::Only(only) = layout {
-        return all.one(shapes, only);
+        return all.only_variant(shapes, only);
     }
     let (flat, nested) = (layout == Layout::Flat, layout == Layout::Nested);
     let all_have = present.iter().all(|side| choice(side).is_some());
     if let Some(first) = all.first().filter(|_| nested && all_have) {
         let tags = first.iter().filter_map(|variant| variant.tag.as_ref());
         let properties: BTreeSet<String> = tags.map(|tag| tag.property.clone()).collect();
-        let told_by = |name: &str| properties.contains(name);
+        let is_discriminator = |name: &str| properties.contains(name);
         return Parts {
-            shapes: shapes.map(|side| Some(without(side, told_by))),
+            shapes: shapes.map(|side| Some(without(side, is_discriminator))),
             variants: Some(all),
             ..Parts::default()
         };
@@ -153,16 +152,16 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
     }
 }
 
-/// An object of which some parts have variants.
+/// The result of splitting a union.
 #[derive(Clone, Debug, Default)]
 pub struct Parts {
-    /// An attribute for each of these.
+    /// The variants that get an attribute each.
     pub variants: Option<PairedVariants>,
-    /// What the object has beside them.
+    /// The shared properties.
     pub shapes: Shapes,
-    /// Which of that belongs to which variant.
+    /// The validators of a flattened union.
     pub flat: Option<Flat>,
-    /// What requests say of the only variant.
+    /// The discriminator, if only one variant is lowered.
     pub tag: Option<Tag>,
 }
 
@@ -175,7 +174,7 @@ pub struct PairedVariants {
 }
 
 impl PairedVariants {
-    /// Lets all shapes call their variants as the first does.
+    /// Gives the variants of all bodies the names that they have in the first.
     fn pair(&mut self) {
         let mut each = [&mut self.create, &mut self.update, &mut self.read]
             .into_iter()
@@ -202,7 +201,7 @@ impl PairedVariants {
     }
 
     /// The object as if it had no other variant than `only`.
-    fn one(&self, shapes: &Shapes, only: &str) -> Parts {
+    fn only_variant(&self, shapes: &Shapes, only: &str) -> Parts {
         let found = |variants: &Option<Vec<Variant>>| {
             let mut variants = variants.iter().flatten();
             variants
@@ -238,8 +237,9 @@ impl PairedVariants {
                 update: with(&shapes.update, &all[1]),
                 read: with(&shapes.read, &all[2]),
                 created: shapes.created.as_ref().map(|side| {
-                    let told = |name: &str| tag.as_ref().is_some_and(|tag| tag.property == name);
-                    without(side, told)
+                    let is_discriminator =
+                        |name: &str| tag.as_ref().is_some_and(|tag| tag.property == name);
+                    without(side, is_discriminator)
                 }),
             },
             tag,

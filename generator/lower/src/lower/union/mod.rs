@@ -1,4 +1,4 @@
-//! `oneOf` and `anyOf` of objects: their variants, and what distinguishes them.
+//! Lowers `oneOf` and `anyOf`: finds the variants and what distinguishes them, and lays them out as attributes.
 //!
 //! If only some bodies have variants, the properties of all variants are merged and optional.
 

@@ -1,13 +1,15 @@
-//! The final names of variants, by the mapping's version. Names that the mapping mentions stay.
+//! Decides the final attribute names of union variants, by the rules of the mapping's version. Names that the mapping
+//! mentions stay.
 
 use super::by_content;
 use super::variant::Variant;
+use crate::lower::word_list::is_in;
 use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Words that say which message a schema is for.
+/// Words in a schema name that only say which request or response it is for.
 const MESSAGES: &str =
     "body dto input param params patched payload post req request response schema writable";
 
@@ -40,7 +42,7 @@ impl Naming<'_> {
     }
 }
 
-/// The names that come from schemas, without words for the message and without what all of them share.
+/// Shortens the names that come from schemas: removes the `MESSAGES` words, and the words that all of them share.
 fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let (titled, others): (Vec<_>, Vec<_>) = variants.iter().partition(|one| one.is_titled);
     let words = Vec::from_iter(titled.iter().map(|one| without_message(&one.name)));
@@ -66,7 +68,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
 /// A leading verb is the request's only beside a word for the message, as in `create_disk_request`.
 fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
-    let is_message = |word: &str| MESSAGES.split(' ').any(|one| one == word);
+    let is_message = |word: &str| is_in(MESSAGES, word);
     let is_write = |word: &str| {
         Verb::certain(word).is_some_and(|verb| verb.may_create() || verb == Verb::Update)
     };

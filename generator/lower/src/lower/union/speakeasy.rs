@@ -1,6 +1,6 @@
-//! Unions with the names and shapes that Speakeasy gives them, so that existing configurations stay valid.
+//! Gives unions the names and shapes that Speakeasy's generator gives them, so that existing configurations stay valid.
 //!
-//! Each variant keeps all its properties. What responses share is also a computed attribute of the root.
+//! Each variant keeps all its properties. Those that responses share are also computed attributes of the root.
 
 use super::layout::{self, Layout, Parts};
 use super::variant::{Variant, without};

@@ -1,4 +1,5 @@
-//! The variants that an object may have: their names, and what tells them apart.
+//! Lists the variants of a `oneOf` or `anyOf` in one body (*side*), with their names and discriminator values, and
+//! matches variants across bodies.
 
 use super::by_content;
 use super::naming::Naming;
@@ -15,7 +16,7 @@ use std::rc::Rc;
 /// Longer titles are sentences, not names.
 const LONGEST: usize = 40;
 
-/// The side without some of its properties.
+/// The schema without the `unwanted` properties.
 pub fn without(side: &Rc<Schema>, unwanted: impl Fn(&str) -> bool) -> Rc<Schema> {
     let Shape::Object(object) = &side.shape else {
         return Rc::clone(side);
@@ -31,7 +32,7 @@ pub fn without(side: &Rc<Schema>, unwanted: impl Fn(&str) -> bool) -> Rc<Schema>
     })
 }
 
-/// What tells a variant apart.
+/// A variant's discriminator property and value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tag {
     pub property: String,
@@ -45,13 +46,13 @@ pub struct Variant {
     pub name: String,
     pub tag: Option<Tag>,
     pub schema: Rc<Schema>,
-    /// Whether it is no object but all of the value.
+    /// Whether it is a whole value, such as a string or a list, instead of an object.
     pub whole: bool,
     /// Whether its name is that of its schema.
     pub is_titled: bool,
 }
 
-/// The variants of one side, each without what the object has in all variants.
+/// The variants of one body, each without the shared properties.
 pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
     let schemas: Vec<Rc<Schema>> = choice
         .branches
@@ -59,7 +60,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         .map(|branch| api.schema(&branch.position))
         .collect();
     let common = match choice.discriminator.is_empty() {
-        true => implicit(api, &schemas).unwrap_or_default(),
+        true => implicit_discriminator(api, &schemas).unwrap_or_default(),
         false => choice.discriminator.clone(),
     };
     let own: BTreeSet<&str> = side
@@ -67,7 +68,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         .iter()
         .map(|property| property.name.as_str())
         .collect();
-    // How many variants have a property: each with each other would take too long for hundreds.
+    // How many variants have each property. Comparing variants pairwise would be too slow for hundreds.
     let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
     for property in schemas.iter().flat_map(|schema| schema.properties()) {
         *had_by.entry(property.name.as_str()).or_default() += 1;
@@ -91,17 +92,17 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
                 value: stated.unwrap_or_else(|| typed(&branch.name, described.as_deref())),
             }
         });
-        let told = tag.as_ref().map(|tag| match &tag.value {
+        let tag_text = tag.as_ref().map(|tag| match &tag.value {
             Literal::String(text) | Literal::Number(text) => text.clone(),
             _ => String::new(),
         });
         let mut distinct: Vec<&Property> = schema.properties().iter().collect();
         distinct.retain(|property| had_by.get(property.name.as_str()) == Some(&1));
-        // What the variant must have says best which one it is.
+        // A required property identifies the variant best.
         let distinct = distinct
             .into_iter()
             .max_by_key(|property| (property.required, std::cmp::Reverse(&property.name)));
-        // Forms of a union within the union may share the value that tells that one apart.
+        // The variants of a nested union may share one discriminator value.
         let title = match branch.mapped {
             true => schema.name().unwrap_or_else(|| branch.name.clone()),
             false => branch.name.clone(),
@@ -111,13 +112,13 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             .as_ref()
             .and_then(|title| naming::attribute(title).ok());
         let distinct = distinct.map(|property| property.name.clone());
-        // A number tells variants apart, but does not say what they are.
+        // A numeric discriminator is a poor name.
         let names = match &tag {
             Some(Tag {
                 value: Literal::Number(_),
                 ..
-            }) if !branch.mapped => [title, told, distinct],
-            _ => [told, title, distinct],
+            }) if !branch.mapped => [title, tag_text, distinct],
+            _ => [tag_text, title, distinct],
         };
         let name = names
             .into_iter()
@@ -174,17 +175,17 @@ pub fn names(api: &Api, shapes: &Shapes, naming: &Naming<'_>) -> Vec<String> {
     found.unwrap_or_default()
 }
 
-/// Gives variants of another side the names of the same variants among `first`, where the names of their schemas
-/// differ (`Disk`, `DiskUpdate`). Two are the same when each is clearly the most similar to the other.
+/// Gives the variants of another body the names of the same variants in `first`, where their schema names differ
+/// (`Disk`, `DiskUpdate`). Two are the same if each is clearly the most similar to the other.
 pub fn pair(first: &[Variant], others: &mut [Variant]) {
-    /// Each is compared with each.
-    const MOST: usize = 200;
+    /// The most variants to compare pairwise.
+    const MAX_COMPARED: usize = 200;
     let unpaired = |variants: &[Variant], with: &[Variant]| -> Vec<Variant> {
         let names: BTreeSet<&String> = with.iter().map(|variant| &variant.name).collect();
         let left = variants
             .iter()
             .filter(|variant| !variant.whole && !names.contains(&variant.name));
-        left.take(MOST).cloned().collect()
+        left.take(MAX_COMPARED).cloned().collect()
     };
     let (own, foreign) = (unpaired(first, others), unpaired(others, first));
     for variant in &own {
@@ -216,8 +217,8 @@ fn most_similar<'a>(variant: &Variant, among: &'a [Variant]) -> Option<&'a Varia
         .then_some(best)
 }
 
-/// A property that has another single value in each variant.
-fn implicit(api: &Api, schemas: &[Rc<Schema>]) -> Option<String> {
+/// An undeclared discriminator: a property with a different single value in each variant.
+fn implicit_discriminator(api: &Api, schemas: &[Rc<Schema>]) -> Option<String> {
     let single = |schema: &Rc<Schema>, name: &str| {
         let schema = api.schema(&schema.property(name)?.schema);
         match schema.values.as_slice() {
@@ -226,7 +227,7 @@ fn implicit(api: &Api, schemas: &[Rc<Schema>]) -> Option<String> {
         }
     };
     let (first, others) = schemas.split_first()?;
-    let tells_apart = |name: &str| {
+    let is_discriminator = |name: &str| {
         let mut seen: BTreeSet<String> = single(first, name).into_iter().collect();
         !seen.is_empty()
             && others
@@ -234,10 +235,13 @@ fn implicit(api: &Api, schemas: &[Rc<Schema>]) -> Option<String> {
                 .all(|other| single(other, name).is_some_and(|value| seen.insert(value)))
     };
     let names = first.properties().iter().map(|property| &property.name);
-    names.into_iter().find(|name| tells_apart(name)).cloned()
+    names
+        .into_iter()
+        .find(|name| is_discriminator(name))
+        .cloned()
 }
 
-/// A name of a mapping, as the property's schema has it.
+/// A discriminator value, typed by the property's schema.
 fn typed(name: &str, schema: Option<&Schema>) -> Literal {
     let numeric = schema.is_some_and(|schema| {
         matches!(schema.shape, Shape::Integer | Shape::Number) && name.parse::<f64>().is_ok()

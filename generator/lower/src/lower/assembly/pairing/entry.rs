@@ -1,4 +1,4 @@
-//! The entry of a paired resource, below that of the user.
+//! Merges the mapping entry that the pairing search produced for a resource with the user's entry, whose keys win.
 
 use crate::infer::Proposal;
 use crate::lower::context::Context;
@@ -7,7 +7,7 @@ use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Fact;
 use crate::source::Sources;
 
-/// `own` with the keys that the pairing has found and the user has left open; `None` if there are none.
+/// The user's entry `own`, completed with the keys that the search found. `None` if the search found none.
 pub fn with_paired(
     context: Context<'_>,
     proposal: &Proposal,
@@ -54,6 +54,7 @@ pub fn with_paired(
     Some(entry)
 }
 
+/// Parses the entry that the search stored as JSON in the proposal's `Fact::Paired` reason.
 fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
     let reason = proposal.reasons.iter().find(|one| one.is(Fact::Paired))?;
     let (sources, mut mapping) = (Sources::default(), Mapping::default());

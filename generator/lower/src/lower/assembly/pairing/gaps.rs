@@ -1,12 +1,13 @@
-//! The operations that are worth a search, which takes far longer than the conventions.
+//! Selects the operations that the pairing search examines. The search is far slower than path conventions, so it skips
+//! resources that are already complete.
 
 use crate::infer::evidence::fields::Object;
 use crate::infer::{self, Form, Proposal};
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
 
-/// By index, whether an operation belongs to no resource that lacks nothing.
-pub fn open_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
+/// For each operation index, whether the operation belongs to no complete resource.
+pub fn searchable_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
     // A path that differs from a resource's only in the names of its parameters is that resource again.
     let shape = |index: usize| {
         (
@@ -18,20 +19,21 @@ pub fn open_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
         .iter()
         .filter_map(|one| Some((shape(one.create?), one.create?)))
         .collect();
-    let is_twin = |index: usize| creates.get(&shape(index)).is_some_and(|own| *own != index);
-    let mut open = Vec::from_iter((0..api.operations.len()).map(|index| !is_twin(index)));
+    let is_duplicate = |index: usize| creates.get(&shape(index)).is_some_and(|own| *own != index);
+    let mut open = Vec::from_iter((0..api.operations.len()).map(|index| !is_duplicate(index)));
     open[crate::infer::proposable(api).len()..].fill(false);
     for proposal in proposals
         .iter()
-        .filter(|one| is_whole(api, one).unwrap_or(false))
+        .filter(|one| is_complete(api, one).unwrap_or(false))
     {
         proposal.operations().for_each(|index| open[index] = false);
     }
     open
 }
 
-/// Whether it has all steps, its bodies have most fields of the create, and the create shows the object.
-fn is_whole(api: &Api, proposal: &Proposal) -> Option<bool> {
+/// Whether the proposal has all four operations, its read and update have most fields of the create, and the create
+/// returns the object.
+fn is_complete(api: &Api, proposal: &Proposal) -> Option<bool> {
     let [create, read, update, _] = [
         proposal.create?,
         proposal.read?,

@@ -1,10 +1,13 @@
-//! Completes what conventions have left incomplete, by the search of the live test on the document's schemas.
+//! Completes proposals (groups of operations) that path conventions left incomplete, in mapping version 4. It runs the
+//! search of `gen-search` against a server simulated from the document's schemas, to pair a create with its read,
+//! update and delete.
 //!
-//! Its result is a mapping entry. That is lowered on trial, and kept only if it gives the better resource.
+//! The result is a mapping entry that ranks below the user's. It is lowered on trial, and kept only if the resource is
+//! better.
 
 pub mod entry;
 mod gaps;
-mod merit;
+mod score;
 mod settings;
 
 use crate::check;
@@ -21,17 +24,18 @@ use crate::model::{Confidence, Doubt, Fact, Resource, Topic};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Envelope};
 use gen_search::{Entries, Family, Step, Structure};
-use merit::Merit;
+use score::Score;
 use std::rc::Rc;
 
-struct Found {
+/// The search result for one family of operations.
+struct SearchResult {
     structure: Structure,
     noun: String,
     has_plain_create: bool,
     takes_id: bool,
 }
 
-impl Entries for Found {
+impl Entries for SearchResult {
     fn structure(&self) -> &Structure {
         &self.structure
     }
@@ -41,6 +45,7 @@ impl Entries for Found {
     }
 }
 
+/// Improves `proposals` in place, and adds those that only the search finds.
 pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Proposal>) {
     let api = context.api;
     if matches!(api.envelope, Some(Envelope::Undocumented(_))) {
@@ -51,27 +56,24 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         version: context.mapping.version,
         ..Mapping::default()
     };
-    let (undeleted, uncalled, rules) = (
-        Default::default(),
-        Default::default(),
-        Rules::new(api, &mapping),
-    );
     let context = Context {
         mapping: &mapping,
-        undeleted: &undeleted,
-        uncalled: &uncalled,
-        rules: &rules,
+        undeleted: &Default::default(),
+        uncalled: &Default::default(),
+        rules: &Rules::new(api, &mapping),
         objects: &Rc::new(Objects::new(Default::default())),
         ..context
     };
-    let (mut added, open) = (Vec::new(), gaps::open_operations(api, proposals));
+    let (mut added, open) = (Vec::new(), gaps::searchable_operations(api, proposals));
     for family in gen_search::families(api, |index| open[index])
         .into_iter()
         .filter(Family::is_complete)
     {
         let create = Some(family.create.index);
         let at = proposals.iter().position(|one| one.create == create);
-        let Some(paired) = improved(context, family, at.map(|at| &proposals[at]), proposals) else {
+        let Some(paired) =
+            improved_proposal(context, family, at.map(|at| &proposals[at]), proposals)
+        else {
             continue;
         };
         match at {
@@ -85,7 +87,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     if context.mapping.follows(Rule::SettingsBySchema) {
         for proposal in proposals.iter_mut() {
             let listed = settings::in_list_of_one(api, proposal);
-            if let Some(listed) = listed.filter(|one| lowered(context, one).is_some()) {
+            if let Some(listed) = listed.filter(|one| try_lower(context, one).is_some()) {
                 *proposal = listed;
             }
         }
@@ -93,7 +95,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         let found = Vec::from_iter(
             found
                 .into_iter()
-                .filter(|one| lowered(context, one).is_some()),
+                .filter(|one| try_lower(context, one).is_some()),
         );
         added.extend(found.iter().filter_map(|one| one.create));
         proposals.extend(found);
@@ -101,8 +103,9 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     infer::admit(api, proposals, &added, provider);
 }
 
-/// The family's proposal, if it is better than the `known` one and takes nothing from the `others`.
-fn improved(
+/// The proposal that the search finds for `family`, if it is better than the `known` one and uses no write operation of
+/// the `others`.
+fn improved_proposal(
     context: Context<'_>,
     mut family: Family,
     known: Option<&Proposal>,
@@ -125,7 +128,7 @@ fn improved(
     family.updates.retain(|one| !is_taken(one.index));
     family.deletes.retain(|one| !is_taken(one.index));
     family.prefer(known.iter().flat_map(|one| one.operations()).collect());
-    let found = Found {
+    let found = SearchResult {
         has_plain_create: family.has_plain_create(),
         takes_id: family.takes_id(),
         structure: gen_search::rehearse(context.api, &family)?,
@@ -156,15 +159,15 @@ fn improved(
             .zip(steps(&paired))
             .any(|(old, new)| old.is_some() && old != new)
     };
-    if known
-        .is_some_and(|known| overrules(known) || merit::is_plain(&found.structure, known, &paired))
-    {
+    if known.is_some_and(|known| {
+        overrules(known) || score::adds_nothing(&found.structure, known, &paired)
+    }) {
         return None;
     }
     let before = known
         .filter(|known| infer::is_resource(known))
-        .and_then(|known| lowered(context, known));
-    let resource = lowered(context, &paired)?;
+        .and_then(|known| try_lower(context, known));
+    let resource = try_lower(context, &paired)?;
     // An element with a guessed key may be only a part of the object.
     let is_guessed = resource
         .doubts
@@ -175,13 +178,14 @@ fn improved(
     if is_guessed && is_element {
         return None;
     }
-    let after = Merit::of(&resource, &found.structure);
+    let after = Score::of(&resource, &found.structure);
     let is_better =
-        before.is_none_or(|before| after.surpasses(&Merit::of(&before, &found.structure)));
+        before.is_none_or(|before| after.surpasses(&Score::of(&before, &found.structure)));
     is_better.then_some(paired)
 }
 
-fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
+/// Converts the search result into a proposal, on top of the `known` one.
+fn proposal(api: &Api, found: &SearchResult, known: Option<&Proposal>) -> Proposal {
     let (structure, index) = (&found.structure, |step: &Step| step.call.operation.index);
     let is_listed = structure.read.call.key().is_none();
     let mut proposal = Proposal {
@@ -227,7 +231,7 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
     proposal.doubts.push(Doubt {
         rule: "create.paired".to_owned(),
         because: format!("only their schemas join `{call}` and its other operations"),
-        confidence: match known.is_none() && is_weak(api, found) {
+        confidence: match known.is_none() && is_doubtful_create(api, found) {
             true => Confidence::Low,
             false => Confidence::Medium,
         },
@@ -236,9 +240,9 @@ fn proposal(api: &Api, found: &Found, known: Option<&Proposal>) -> Proposal {
     proposal
 }
 
-/// Whether the create may link objects that exist, or begin something else: it takes a list with ids or has an unknown word in
-/// its path, and nothing calls it a create.
-fn is_weak(api: &Api, found: &Found) -> bool {
+/// Whether the create may only link existing objects or start something else: no word in its title means "create", and
+/// it takes a list with ids or has an unknown word in its path.
+fn is_doubtful_create(api: &Api, found: &SearchResult) -> bool {
     let create = &found.structure.create;
     let words = naming::words(&wording::title(
         &api.operations[create.call.operation.index],
@@ -257,8 +261,8 @@ fn is_weak(api: &Api, found: &Found) -> bool {
     !words.iter().any(says_create) && (!found.has_plain_create || takes_list && found.takes_id)
 }
 
-/// `None` if the proposal gives no resource, or one with an error.
-fn lowered(context: Context<'_>, proposal: &Proposal) -> Option<Resource> {
+/// Lowers `proposal` on trial. `None` if it gives no resource, or one with an error.
+fn try_lower(context: Context<'_>, proposal: &Proposal) -> Option<Resource> {
     let sink = &mut Sink::default();
     let own = entry::with_paired(context, proposal, None);
     (own.is_some() == proposal.is(Fact::Paired)).then_some(())?;

@@ -1,4 +1,5 @@
-//! Settings: a write whose schema a read of the same thing returns, wherever their paths and its response have it.
+//! Finds singleton resources (settings) by schema: a write whose request schema is returned by a GET of the same
+//! collection, whatever their exact paths and the response's envelope.
 
 use crate::infer::evidence::collection;
 use crate::infer::{self, Form, Proposal, json_pointer, wording};
@@ -8,7 +9,7 @@ use crate::openapi::{Api, Location, Method, Operation};
 use serde_json::json;
 use std::collections::{HashMap, HashSet};
 
-/// Those whose operations no resource among the `proposals` has.
+/// New singleton proposals, from operations that no resource among `proposals` uses.
 pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
     let resources = proposals.iter().filter(|one| one.create.is_some());
     let used: HashSet<usize> = resources.flat_map(Proposal::operations).collect();
@@ -37,8 +38,8 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
     writes.into_iter().filter_map(pair).collect()
 }
 
-/// The singleton with its envelope, if its read returns the write's schema in a list, as the write itself does. At a
-/// plural, such a list would be that of all objects.
+/// The singleton `known` with an envelope, if both its read and its write return the request schema inside a list. Not
+/// for a plural path, where the list would contain all objects.
 pub fn in_list_of_one(api: &Api, known: &Proposal) -> Option<Proposal> {
     let is_plain = known.form == Form::Singleton && known.create == known.update;
     let (write, read) = known.create.zip(known.read).filter(|_| is_plain)?;
@@ -67,6 +68,7 @@ fn may_set(api: &Api, write: &Operation) -> bool {
         && !infer::safety::is_search(api, write)
 }
 
+/// A singleton proposal, if `read` returns the request schema of `write`, directly or in one property.
 fn propose(api: &Api, write: usize, read: usize) -> Option<Proposal> {
     let (setter, getter) = (&api.operations[write], &api.operations[read]);
     let request = api.schema(setter.body()?.schema.as_ref()?);

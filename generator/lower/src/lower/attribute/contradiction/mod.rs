@@ -1,8 +1,10 @@
-//! Schemas that no value can satisfy. In a request of what the mapping lists that is an error, until the
-//! mapping leaves the attribute out; elsewhere it is left out with a warning. In an answer it is a
-//! warning, and the last member counts. What the document itself says to have no value is always left
-//! out.
+//! Reports and removes attributes whose schema no value can satisfy, such as an `allOf` of a string and an integer.
+//!
+//! In a request of a type that the mapping lists, that is an error until the mapping ignores the attribute. In other
+//! requests the attribute is dropped with a warning. In a response it is a warning, and the last `allOf` member wins.
+//! An attribute whose schema deliberately allows no value is always dropped.
 
+use super::address::is_within;
 use super::scope::{Contradicted, Scope};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::schema::relations;
@@ -10,8 +12,8 @@ use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Presence};
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Tells of what was found while the attributes were lowered, notes included. Only a resource has an `entry`. The
-/// addresses are those of attributes that have to be left out.
+/// Reports the contradictions and notes that `scope` has collected. Returns the addresses of the attributes to drop.
+/// Only a resource has an `entry`.
 pub fn report(
     scope: &Scope,
     entry: Option<&str>,
@@ -24,12 +26,11 @@ pub fn report(
     }
     let entries = own.map(|own| &own.attributes);
     for (address, by, found) in scope.contradictions.take() {
-        // An entry that leaves out the attribute, or one around it.
+        // The mapping ignores the attribute, or an object that contains it.
         let ignored = entries.is_some_and(|entries| {
-            entries.iter().any(|(name, entry)| {
-                let rest = address.strip_prefix(name.as_str());
-                entry.ignore && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-            })
+            entries
+                .iter()
+                .any(|(name, entry)| entry.ignore && is_within(&address, name))
         });
         if ignored {
             continue;
@@ -57,7 +58,7 @@ pub fn report(
                 let help = format!("{}{}", found.help, other.unwrap_or_default());
                 (Diagnostic::error(Code::Conflict, found.message), help)
             }
-            Contradicted::Answer => (
+            Contradicted::Response => (
                 Diagnostic::warning(Code::Conflict, found.message),
                 format!(
                     "{}; until then `{address}` uses the last member",
@@ -76,14 +77,14 @@ pub fn report(
     left_out
 }
 
-/// Takes attributes away, with what cannot be without them.
+/// Removes the attributes at `addresses`, and each object that requires one of them.
 ///
 /// # Errors
-/// The address of one that the object itself cannot be without.
+/// If the top-level object requires one.
 pub fn leave_out(attributes: &mut AttributeMap, addresses: &[String]) -> Result<(), String> {
     for address in addresses {
         let segments: Vec<&str> = address.split('.').collect();
-        if take(attributes, &segments) == Loss::OfOwner {
+        if remove(attributes, &segments) == Loss::Parent {
             return Err(format!(
                 "`{address}` is required, but its schema allows no value"
             ));
@@ -92,26 +93,26 @@ pub fn leave_out(attributes: &mut AttributeMap, addresses: &[String]) -> Result<
     Ok(())
 }
 
-/// What goes with an attribute.
+/// What else must be removed with an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Loss {
     Nothing,
-    /// The object that it belongs to.
-    OfOwner,
+    /// The object that contains it.
+    Parent,
 }
 
-fn take(attributes: &mut AttributeMap, segments: &[&str]) -> Loss {
+fn remove(attributes: &mut AttributeMap, segments: &[&str]) -> Loss {
     let Some((name, rest)) = segments.split_first() else {
-        return Loss::OfOwner;
+        return Loss::Parent;
     };
     let Some(attribute) = attributes.get_mut(*name) else {
         return Loss::Nothing;
     };
     if !rest.is_empty() {
-        // What is around it, and is not spelled as an object, goes as a whole.
+        // A container that is not a nested object is removed whole.
         let inner = attribute.kind.object_mut();
         let stays =
-            inner.is_some_and(|inner| take(inner, rest) == Loss::Nothing && !inner.is_empty());
+            inner.is_some_and(|inner| remove(inner, rest) == Loss::Nothing && !inner.is_empty());
         if stays {
             return Loss::Nothing;
         }
@@ -121,7 +122,7 @@ fn take(attributes: &mut AttributeMap, segments: &[&str]) -> Loss {
     relations::follow(attributes, name, None);
     relations::follow_value(attributes, name, None);
     match required {
-        true => Loss::OfOwner,
+        true => Loss::Parent,
         false => Loss::Nothing,
     }
 }

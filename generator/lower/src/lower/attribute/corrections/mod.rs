@@ -1,5 +1,5 @@
-//! The mapping's corrections of the document's schemas. They change fields before these become attributes, so every
-//! later rule sees what a correct document would have shown it.
+//! Applies the mapping's corrections of the document's schemas (`type`, `undocumented`). They change fields before
+//! these become attributes, so every later rule sees a correct schema.
 
 pub mod reference;
 pub mod retyped;
@@ -8,17 +8,18 @@ pub mod undocumented;
 use self::reference::Reference;
 use self::retyped::Retyped;
 use self::undocumented::Undocumented;
+use crate::lower::attribute::address::is_within;
 use std::collections::BTreeMap;
 
-/// By the address of the attribute.
+/// The corrections of one type, keyed by attribute address.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Corrections {
     pub types: BTreeMap<String, Retyped>,
     pub undocumented: BTreeMap<String, Undocumented>,
-    /// By the address that the object would have.
+    /// Keyed by the address that the referenced object would have.
     pub references: BTreeMap<String, Reference>,
-    /// Whether the create and the update send only what their templates name.
-    pub is_spelled_out: [bool; 2],
+    /// For the create and the update: whether the request sends only the properties in its `body` template.
+    pub has_closed_template: [bool; 2],
 }
 
 impl Corrections {
@@ -26,17 +27,16 @@ impl Corrections {
         self.types.is_empty() && self.undocumented.is_empty() && self.references.is_empty()
     }
 
-    /// Whether the attribute `name` of the object at `prefix` has a stated type, or is inside one.
+    /// Whether the mapping sets a `type` for the attribute `name` of the object at `prefix`, or for an object that
+    /// contains it.
     pub fn has_type(&self, prefix: &str, name: &str) -> bool {
-        self.types.keys().any(|typed| {
-            let rest = format!("{prefix}{name}");
-            let rest = rest.strip_prefix(typed.as_str());
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-        })
+        self.types
+            .keys()
+            .any(|typed| is_within(&format!("{prefix}{name}"), typed))
     }
 }
 
-/// Those of `all` that are in the object at `prefix`, by their names.
+/// The entries of `all` for direct members of the object at `prefix`, by member name.
 fn members<'a, T>(
     all: &'a BTreeMap<String, T>,
     prefix: &'a str,

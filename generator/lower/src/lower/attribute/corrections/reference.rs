@@ -1,4 +1,5 @@
-//! `type: reference`: requests take the id of an object that the document spells out, and responses return the object.
+//! Applies the mapping's `type: reference`: the document describes a nested object, but requests take only its id, and
+//! responses return the whole object. The object `site` becomes the argument `site_id`.
 
 use crate::infer::{self, json_pointer};
 use crate::lower::attribute::scope::Scope;
@@ -12,7 +13,7 @@ use tfsdk_conventions::id;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reference {
-    /// The object's place in responses.
+    /// The object's property path in responses.
     pub wire: String,
     /// The property that identifies the object; empty for its id.
     pub key: String,
@@ -29,7 +30,7 @@ pub fn name(object: &str, key: &str, is_list: bool) -> String {
     }
 }
 
-/// The name and the place in responses of the object for which `attribute` stands.
+/// The name and the response path of the object that a reference `attribute` replaces.
 pub fn origin(attribute: &Attribute) -> Option<(&str, &str)> {
     let reason = attribute
         .reasons
@@ -39,21 +40,23 @@ pub fn origin(attribute: &Attribute) -> Option<(&str, &str)> {
     names.next().zip(names.next())
 }
 
-/// The fields of an object, with each stated reference as its key. A response's own copy of that key gives way.
+/// The fields of an object, with each referenced object replaced by its key. A response-only field with the key's name
+/// is dropped.
 pub fn apply<'f>(
     api: &Api,
     fields: impl Iterator<Item = &'f Field>,
     scope: &Scope,
 ) -> Vec<Cow<'f, Field>> {
     let mut fields = Vec::from_iter(fields.map(Cow::Borrowed));
-    for (object, stated) in super::members(&scope.wishes.corrections.references, &scope.address) {
+    for (object, stated) in super::members(&scope.overrides.corrections.references, &scope.address)
+    {
         let found = fields.iter().position(|one| one.wire == stated.wire);
         let Some((at, key)) =
             found.and_then(|at| Some((at, stated.field(api, &fields[at], object)?)))
         else {
             continue;
         };
-        let is_twin = |one: &Field| {
+        let has_key_name = |one: &Field| {
             let name = one
                 .name
                 .clone()
@@ -64,9 +67,12 @@ pub fn apply<'f>(
             let request = one.bodies.request();
             request.is_some_and(|one| !api.schema(&one.schema).read_only)
         };
-        if !fields.iter().any(|one| is_twin(one) && is_argument(one)) {
+        if !fields
+            .iter()
+            .any(|one| has_key_name(one) && is_argument(one))
+        {
             fields.remove(at);
-            fields.retain(|one| !is_twin(one));
+            fields.retain(|one| !has_key_name(one));
             fields.push(Cow::Owned(key));
         }
     }

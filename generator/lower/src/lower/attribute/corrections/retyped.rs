@@ -1,4 +1,5 @@
-//! `type`, where the document's schema cannot be converted to it.
+//! Applies an attribute's `type` from the mapping where the documented schema cannot be converted to it: the schema is
+//! replaced in every body.
 
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::{Field, Occurrence};
@@ -10,23 +11,23 @@ use crate::source::Position;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Retyped {
     pub of: StatedType,
-    /// The line of the mapping.
+    /// The location of `type` in the mapping.
     pub position: Position,
     /// Whether the document's schema has a secret, which the new one must hide too.
     pub has_secret: bool,
 }
 
-/// What the mapping states for the attribute `name`.
+/// The type that the mapping sets for the attribute `name`, if any.
 pub fn of<'a>(scope: &'a Scope, name: &str) -> Option<&'a Retyped> {
-    let types = &scope.wishes.corrections.types;
+    let types = &scope.overrides.corrections.types;
     types.first_key_value()?;
     types.get(&format!("{}{name}", scope.address))
 }
 
 impl Retyped {
-    /// `field` with the stated type in each body. Who sets it and what it means stay as documented.
+    /// `field` with the new type in each body. Flags such as `readOnly`, and the description, stay as documented.
     pub fn apply(&self, api: &Api, field: &Field) -> Field {
-        // Schemas and lowered objects are kept by position, and an entry is also lowered without some of its lines.
+        // Schemas and objects are cached by position, and an entry is also lowered without some of its keys.
         let label = format!(
             "{:08x}",
             crc32fast::hash(format!("{:?}", self.of).as_bytes())
@@ -53,6 +54,7 @@ impl Retyped {
     }
 }
 
+/// Builds the OpenAPI schema of a mapping type.
 fn schema(api: &Api, of: &StatedType, position: &Position) -> Schema {
     let inner = |of: &StatedType, step: &str, nullable| {
         let schema = schema(api, of, &position.child(step));

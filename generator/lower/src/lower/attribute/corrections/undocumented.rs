@@ -1,4 +1,5 @@
-//! `undocumented`: a field in the bodies whose schemas omit it.
+//! Applies `undocumented` on an attribute in the mapping: adds the field to the request and response schemas that omit
+//! it.
 
 use crate::infer::json_pointer;
 use crate::lower::attribute::relocated::{self, Path};
@@ -38,15 +39,20 @@ impl From<&AttributeMapping> for Undocumented {
 
 /// Whether the mapping adds a member to the attribute `name`, or to the element that is being lowered.
 pub fn is_inside(scope: &Scope, name: &str) -> bool {
-    scope.wishes.corrections.undocumented.keys().any(|address| {
-        let outer = address.rsplit_once('.').map(|(outer, _)| outer);
-        outer == Some(format!("{}{name}", scope.address).trim_end_matches('.'))
-    })
+    scope
+        .overrides
+        .corrections
+        .undocumented
+        .keys()
+        .any(|address| {
+            let outer = address.rsplit_once('.').map(|(outer, _)| outer);
+            outer == Some(format!("{}{name}", scope.address).trim_end_matches('.'))
+        })
 }
 
 /// Whether the mapping adds the property `wire` to this object's requests.
 pub fn is_sent_as(scope: &Scope, wire: &str) -> bool {
-    let mut all = super::members(&scope.wishes.corrections.undocumented, &scope.address);
+    let mut all = super::members(&scope.overrides.corrections.undocumented, &scope.address);
     all.any(|(name, stated)| match &stated.to {
         Some(to) => json_pointer::steps(to)
             .first()
@@ -55,10 +61,11 @@ pub fn is_sent_as(scope: &Scope, wire: &str) -> bool {
     })
 }
 
-/// The undocumented attributes of this object, and its schemas without what they do describe of them.
+/// Lowers the undocumented attributes of this object. Also returns its schemas without their properties.
 pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
     let (mut added, mut left) = (Vec::new(), shapes.clone());
-    for (name, stated) in super::members(&scope.wishes.corrections.undocumented, &scope.address) {
+    for (name, stated) in super::members(&scope.overrides.corrections.undocumented, &scope.address)
+    {
         let (read, sent) = stated.paths(shapes, scope, name);
         let mut field = Field::at(api, shapes, &read, &sent);
         stated.complete(api, &mut field, shapes, scope);
@@ -81,10 +88,10 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
     (added, left)
 }
 
-/// `shapes`, in which an object without properties has named ones once the mapping adds some. Inside another object
-/// it was a JSON value, so it keeps room for the rest.
+/// `shapes`, in which a free-form object gets a named property once the mapping adds one. A nested object keeps
+/// allowing additional properties, because it was a JSON value before.
 pub fn with_names<'s>(shapes: &'s Shapes, scope: &Scope) -> Cow<'s, Shapes> {
-    let mut added = super::members(&scope.wishes.corrections.undocumented, &scope.address);
+    let mut added = super::members(&scope.overrides.corrections.undocumented, &scope.address);
     let Some((name, stated)) = added.next() else {
         return Cow::Borrowed(shapes);
     };
@@ -108,10 +115,11 @@ pub fn with_names<'s>(shapes: &'s Shapes, scope: &Scope) -> Cow<'s, Shapes> {
 }
 
 impl Undocumented {
-    /// Where responses and requests have it. Without `from` or `to`, that is its name, as the API is known to spell it.
+    /// The property paths in responses and in requests. Without `from` or `to`, that is the attribute's name, in the
+    /// API's spelling if known.
     fn paths(&self, shapes: &Shapes, scope: &Scope, name: &str) -> (Path, Path) {
         let [from, to] = [&self.from, &self.to].map(|text| {
-            let mut readings = relocated::readings(text.as_deref(), scope);
+            let mut readings = relocated::interpretations(text.as_deref(), scope);
             let is_property =
                 |path: &Path| shapes.all().any(|one| one.property(&path[0]).is_some());
             let whole = readings.first().filter(|path| is_property(path)).cloned();
@@ -125,7 +133,7 @@ impl Undocumented {
         (from.unwrap_or(usual.clone()), to.unwrap_or(usual))
     }
 
-    /// Adds the field to each body that the mapping says has it, with the schema of a body that describes it.
+    /// Adds the field to each body that should have it, with the schema from a body that documents it, or as a string.
     fn complete(&self, api: &Api, field: &mut Field, shapes: &Shapes, scope: &Scope) {
         let documented = field.bodies.all().next().map(|one| api.schema(&one.schema));
         let string = Schema {
@@ -144,8 +152,9 @@ impl Undocumented {
             schema: api.derive(&self.position, &label, schema),
         };
         let is_root = scope.address.is_empty();
-        let [create_is_closed, update_is_closed] = (scope.wishes.corrections.is_spelled_out)
-            .map(|is_spelled_out| is_spelled_out && is_root);
+        let [create_is_closed, update_is_closed] =
+            (scope.overrides.corrections.has_closed_template)
+                .map(|is_spelled_out| is_spelled_out && is_root);
         let has_update = shapes.update.is_some() || is_root && scope.updatable == Updatable::Yes;
         let has_create = shapes.create.is_some() || is_root && shapes.update.is_some();
         let bodies = &mut field.bodies;

@@ -1,4 +1,4 @@
-//! What the tables of presence are asked with, and what they answer.
+//! The input ([`Facts`]) and the output ([`Decided`]) of the decision tables in `presence`, for one property.
 
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::field::per_body::Shapes;
@@ -10,11 +10,11 @@ use crate::model::{
 };
 use crate::openapi::{Api, Schema};
 
-/// What the operations say of one property.
+/// What the requests and responses specify about one property.
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
     pub name: &'a str,
-    /// Of what is sent, or else of what is answered.
+    /// The request's schema, or else the response's.
     pub schema: &'a Schema,
     pub kind: &'a Kind,
     pub updatable: Updatable,
@@ -25,7 +25,7 @@ pub struct Facts<'a> {
     pub read_back: ReadBack,
     pub required: bool,
     pub required_in_update: bool,
-    /// Answers show something else in its place.
+    /// Responses return a mask, such as `****`, instead of the value.
     pub masked: bool,
     /// Requests accept it, and responses mark it read-only.
     pub is_derived: bool,
@@ -33,9 +33,9 @@ pub struct Facts<'a> {
     pub describes_target: bool,
     /// Responses document the empty string as its default.
     pub is_empty_unless_set: bool,
-    /// It is one of several forms of the object that has it.
-    pub is_form: bool,
-    /// A secret is in it and has no attribute of its own that could be hidden.
+    /// It is a `oneOf` variant of its parent object.
+    pub is_variant: bool,
+    /// It contains a secret that has no attribute of its own to mark sensitive.
     pub holds_secret: bool,
     /// The default of the document, if it is one that the schema allows.
     pub default: Option<Literal>,
@@ -46,7 +46,7 @@ impl<'a> Facts<'a> {
         self.version.is_some_and(|version| version.follows(rule))
     }
 
-    /// Of a value that the operations of `shapes` have, when nothing else is known of it.
+    /// The facts that follow from `shapes` alone; the others are false or empty.
     pub fn of(
         api: &Api,
         shapes: &Shapes,
@@ -70,14 +70,14 @@ impl<'a> Facts<'a> {
             is_derived: false,
             is_empty_unless_set: false,
             describes_target: false,
-            is_form: false,
+            is_variant: false,
             holds_secret: scope.objects.secrets.is_inside(api, shapes, kind),
             default: None,
         }
     }
 }
 
-/// The answers to all questions.
+/// The decisions of all tables.
 #[derive(Clone, Debug)]
 pub struct Decided {
     pub presence: Presence,
@@ -93,7 +93,7 @@ pub struct Decided {
 }
 
 impl Decided {
-    /// An attribute with these answers, and with `more` reasons after theirs.
+    /// An attribute with these decisions, and with `more` reasons after theirs.
     pub fn attribute(self, wire: &str, kind: Kind, more: Vec<Reason>) -> Attribute {
         Attribute {
             wire: wire.to_owned(),

@@ -1,6 +1,7 @@
-//! Who sets an attribute and what a plan knows of it. These are where generated providers go wrong
-//! most often, so all of it is decided by the tables of this file: the first rule of a table that
-//! holds answers its question, and its name goes to the model as the reason.
+//! Decides whether an attribute is required, optional or computed, and how it is planned, sent, read back and hidden.
+//!
+//! Generated providers most often go wrong here, so each decision is a table of rules. The first rule that matches
+//! decides, and its name is recorded in the model as the reason.
 
 mod facts;
 mod removal;
@@ -16,10 +17,10 @@ use crate::openapi::Schema;
 
 pub use facts::{Decided, Facts};
 
-/// A rule: its name, what it saw, and the answer if it holds.
+/// One row of a decision table. `gives` returns the decision if the rule matches.
 struct Rule<T> {
     name: &'static str,
-    /// Empty where the reason would say no more than the presence does.
+    /// The explanation to record. Empty where it would add nothing to the decision.
     because: &'static str,
     gives: fn(&Facts, Presence) -> Option<T>,
 }
@@ -36,7 +37,7 @@ const fn rule<T>(
     }
 }
 
-/// Who sets it.
+/// Whether the attribute is required, optional, computed or constant.
 const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.shown_once",
@@ -51,7 +52,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.form",
         "another variant may be set instead",
-        |facts, _| facts.is_form.then_some(Presence::Optional),
+        |facts, _| facts.is_variant.then_some(Presence::Optional),
     ),
     rule(
         "presence.constant",
@@ -181,7 +182,7 @@ const PLAN: &[Rule<PlanRule>] = &[
     ),
 ];
 
-/// Whether a change makes a new object.
+/// Whether a change forces replacement.
 const REPLACES: &[Rule<bool>] = &[
     rule("replace.nobody_sets_it", "", |_, presence| {
         let unset = [Presence::Computed, Presence::Constant];
@@ -199,7 +200,7 @@ const REPLACES: &[Rule<bool>] = &[
     ),
 ];
 
-/// In which bodies it travels.
+/// Which requests send the attribute.
 const SENT: &[Rule<Sent>] = &[
     rule(
         Fact::SentOnCreate.rule(),
@@ -216,7 +217,7 @@ const SENT: &[Rule<Sent>] = &[
     ),
 ];
 
-/// What is sent when it has no value.
+/// How a null value is sent.
 const CLEAR: &[Rule<Clear>] = &[rule(
     "clear.required_nullable",
     "it is required but nullable, and a required Terraform attribute cannot be null",
@@ -226,7 +227,7 @@ const CLEAR: &[Rule<Clear>] = &[rule(
     },
 )];
 
-/// Whether answers are to be believed.
+/// Whether the value in responses is used.
 const RETURNED: &[Rule<Returned>] = &[
     rule(
         "kind.disagrees",
@@ -240,16 +241,16 @@ const RETURNED: &[Rule<Returned>] = &[
             (facts.masked && presence != Presence::Computed).then_some(Returned::Never)
         },
     ),
-    // The rule of the presence says it already.
+    // The presence rule has already recorded the reason.
     rule("returned.never", "", |facts, _| {
         (!facts.read_back.detects_drift()).then_some(Returned::Never)
     }),
 ];
 
-/// Whether Terraform hides it.
+/// Whether the attribute is sensitive.
 const SENSITIVE: &[Rule<bool>] = &[
     rule("sensitive.no_secret", "", |facts, _| {
-        // One of two values, or one of a few, is no secret worth hiding.
+        // A boolean is not worth hiding.
         matches!(facts.kind, Kind::Boolean).then_some(false)
     }),
     rule(
@@ -285,27 +286,27 @@ const SENSITIVE: &[Rule<bool>] = &[
     ),
 ];
 
-/// All answers for one property. An answer that is what everybody expects has no reason.
+/// Applies all tables to one property. Default decisions record no reason.
 pub fn decide(facts: &Facts) -> Decided {
     let mut reasons = Vec::new();
     let facts = &without_public_secret(facts, &mut reasons);
-    let presence = first(
+    let presence = first_match(
         (PRESENCE, Presence::OptionalComputed),
         facts,
         Presence::Optional,
         &mut reasons,
     );
-    let replaces = first((REPLACES, false), facts, presence, &mut reasons);
-    let plan = first(
+    let replaces = first_match((REPLACES, false), facts, presence, &mut reasons);
+    let plan = first_match(
         (PLAN, PlanRule::ChangesOnUpdate),
         facts,
         presence,
         &mut reasons,
     );
-    let sent = first((SENT, Sent::Always), facts, presence, &mut reasons);
-    let clear = first((CLEAR, Clear::ByBody), facts, presence, &mut reasons);
-    let returned = first((RETURNED, Returned::Always), facts, presence, &mut reasons);
-    let sensitive = first((SENSITIVE, false), facts, presence, &mut reasons);
+    let sent = first_match((SENT, Sent::Always), facts, presence, &mut reasons);
+    let clear = first_match((CLEAR, Clear::ByBody), facts, presence, &mut reasons);
+    let returned = first_match((RETURNED, Returned::Always), facts, presence, &mut reasons);
+    let sensitive = first_match((SENSITIVE, false), facts, presence, &mut reasons);
     if replaces && sent == Sent::OnCreate {
         // The reason for the replacement says the same.
         reasons.retain(|reason| !reason.is(Fact::SentOnCreate));
@@ -319,7 +320,7 @@ pub fn decide(facts: &Facts) -> Decided {
         clear,
         returned,
         sensitive,
-        // A request without it is refused, so the provider says what the server would.
+        // The request requires the property, so the provider sends the documented default.
         default: facts
             .default
             .clone()
@@ -348,10 +349,10 @@ fn follow_derived(facts: &Facts, decided: &mut Decided) {
     }
 }
 
-/// What everybody can read in a document protects nothing: somebody has to choose another value.
+/// Drops the documented default of a secret: it is public, so the user must choose a value.
 fn without_public_secret<'a>(facts: &Facts<'a>, reasons: &mut Vec<Reason>) -> Facts<'a> {
     let secret = facts.default.is_some()
-        && first(
+        && first_match(
             (SENSITIVE, false),
             facts,
             Presence::Optional,
@@ -367,32 +368,32 @@ fn without_public_secret<'a>(facts: &Facts<'a>, reasons: &mut Vec<Reason>) -> Fa
     facts
 }
 
-/// The answer of the first rule that holds. Where none does, nothing is special.
-fn first<T: Copy>(
+/// The decision of the first matching rule of `table`, or else `otherwise`.
+fn first_match<T: Copy>(
     (table, otherwise): (&[Rule<T>], T),
     facts: &Facts,
     presence: Presence,
     reasons: &mut Vec<Reason>,
 ) -> T {
-    let mut answers = table
+    let mut matches = table
         .iter()
         .filter_map(|rule| Some((rule, (rule.gives)(facts, presence)?)));
-    let Some((rule, answer)) = answers.next() else {
+    let Some((rule, decision)) = matches.next() else {
         return otherwise;
     };
     if !rule.because.is_empty() {
         reasons.push(infer::reason(rule.name, rule.because.to_owned()));
     }
-    answer
+    decision
 }
 
-/// Whether the schema allows but one value.
+/// Whether the schema allows only one value.
 fn is_constant(schema: &Schema) -> bool {
     let one = schema.values.len() == 1 && !schema.nullable;
     (one || schema.only_null) && !schema.extensions.contains_key("x-extensible-enum")
 }
 
-/// Plans the prior value, of a computed object with all that is in it.
+/// Keeps the prior value in plans (`UseStateForUnknown`), also for the computed members of a computed object.
 pub fn keep_prior(attribute: &mut Attribute) {
     attribute.plan = PlanRule::KeepsPriorValue;
     if let (Presence::Computed, Kind::Object(members)) = (attribute.presence, &mut attribute.kind) {

@@ -1,6 +1,7 @@
-//! What happens when an optional argument is removed from the configuration.
+//! Decides what the provider sends when an optional argument is removed from the configuration. Runs after the tables
+//! in `presence`; the first matching rule of `REMOVAL` wins.
 
-use super::{Decided, Facts, Rule, first, rule};
+use super::{Decided, Facts, Rule, first_match, rule};
 use crate::infer::{prose, server_fields};
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
@@ -79,7 +80,7 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
         Presence::Optional | Presence::OptionalComputed
     );
     // A generated secret must reach the state, and an empty password is not the absence of one.
-    let is_servers = decided.sensitive
+    let is_server_owned = decided.sensitive
         || decided.plan == PlanRule::ChangesOnUpdate
         || facts.server_defaults == ServerDefaults::AllOptional;
     let is_unverifiable = decided.returned == Returned::Never
@@ -89,15 +90,15 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
     let replaces_already = decided.replaces && decided.presence == Presence::Optional;
     if !is_optional
         || facts.required
-        || facts.is_form
+        || facts.is_variant
         || facts.name.is_empty()
-        || is_servers
+        || is_server_owned
         || is_unverifiable
         || replaces_already
     {
         return;
     }
-    let removal = first(
+    let removal = first_match(
         (REMOVAL, Removal::Keeps),
         facts,
         decided.presence,
@@ -166,7 +167,7 @@ fn is_plain_value(facts: &Facts) -> bool {
         }
         // An import cannot distinguish the server's `{}` from a configured one.
         Kind::Json | Kind::Dynamic => false,
-        // What a create cannot set starts with the server's defaults, and so does a `spec`.
+        // An object that a create cannot set starts with the server's defaults, and so does a `spec`.
         Kind::Object(_) if !facts.in_create || facts.name == "spec" => false,
         Kind::Object(members) => members.values().all(|one| match one.presence {
             Presence::Computed => false,

@@ -1,4 +1,5 @@
-//! Ids and names in requests that responses expand into objects: `editors: [4]` is read from `editors.*.id`.
+//! Reads back ids and names that requests send as scalars and responses expand into objects: `editors: [4]` is read
+//! from `editors.*.id`.
 
 use super::row::{self, Row};
 use super::{Table, is_same_noun, references};
@@ -11,7 +12,7 @@ use crate::source::Position;
 use std::rc::Rc;
 use tfsdk_conventions::id;
 
-/// Words for what identifies an object, each with the properties that may hold it.
+/// Last words of a name such as `owner_id`, each with the properties of the expanded object that may hold the value.
 const KEYS: [(&str, &[&str]); 12] = [
     ("id", &["id", "pk", "uuid", "uid"]),
     ("pk", &["pk", "id"]),
@@ -27,14 +28,14 @@ const KEYS: [(&str, &[&str]); 12] = [
     ("url", &["url", "href", "self"]),
 ];
 
-/// The usual properties with the key, best first.
-const USUAL: [&str; 12] = [
+/// The properties to try when the name suggests none, best first.
+const DEFAULT_KEYS: [&str; 12] = [
     "value", "raw", "id", "pk", "uuid", "slug", "login", "username", "name", "key", "code",
     "number",
 ];
 
-/// Ends of names of an expanded twin: `owner_details` beside `owner`.
-const TWINS: [&str; 7] = [
+/// Suffixes of an expanded copy: `owner_details` beside `owner`.
+const COPY_SUFFIXES: [&str; 7] = [
     "details", "detail", "obj", "object", "objects", "info", "data",
 ];
 
@@ -55,13 +56,14 @@ const CONTENTS: [&str; 9] = [
 pub struct Wanted<'a> {
     /// The name without its key: `owner` of `owner_id`.
     pub stem: &'a str,
-    /// The properties that the name asks for; empty if it does not.
+    /// The properties that the name's last word suggests; empty if none.
     pub keys: &'static [&'static str],
     scalar: Rc<Schema>,
     is_list: bool,
     description: &'a str,
 }
 
+/// Points each sent field that responses do not return as it is at its value inside an expanded object.
 pub fn project(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| is_unread(api, row)) {
@@ -126,7 +128,7 @@ fn read_as_many(api: &Api, row: &mut Row) {
     }
 }
 
-/// The same for the values of a map: `parts: {front: [4]}` is read from `parts.*.*.id`.
+/// Like [`project`], for the values of a map: `parts: {front: [4]}` is read from `parts.*.*.id`.
 pub fn project_maps(table: &mut Table<'_>) {
     let api = table.api;
     let values = |map: &Option<Rc<Schema>>| {
@@ -140,7 +142,8 @@ pub fn project_maps(table: &mut Table<'_>) {
             continue;
         };
         let wanted = Wanted::of(api, &row.name, &sent);
-        if let Some(steps) = wanted.and_then(|one| one.inside(api, &read.position, one.is_list, 4))
+        if let Some(steps) =
+            wanted.and_then(|one| one.find_inside(api, &read.position, one.is_list, 4))
         {
             row.read_from(api, &row.clone(), &[row::steps(&[EACH]), steps].concat());
             let because = format!("responses have it at `{}`", row.source());
@@ -172,7 +175,7 @@ fn keys_of(word: &str) -> Option<&'static [&'static str]> {
 /// `owner` for `owner_details`.
 pub fn twin_of(name: &str) -> Option<&str> {
     let (stem, end) = name.rsplit_once('_')?;
-    TWINS.contains(&end).then_some(stem)
+    COPY_SUFFIXES.contains(&end).then_some(stem)
 }
 
 fn split_key(name: &str) -> (&str, &'static [&'static str]) {
@@ -201,14 +204,14 @@ impl<'a> Wanted<'a> {
         let located = siblings
             .into_iter()
             .filter_map(|at| Some((at, self.locate(table.api, &table.rows[at])?)))
-            .filter(|(at, steps)| !steps.is_empty() || self.may_be(&table.rows[*at]));
+            .filter(|(at, steps)| !steps.is_empty() || self.may_be_same(&table.rows[*at]));
         located.min_by_key(|(_, steps)| steps.len())
     }
 
     /// The steps to the value in `row`, a member of a section.
     pub fn in_member(&self, table: &Table<'_>, row: &Row) -> Option<Vec<String>> {
         let steps = self.is_about(row).then(|| self.locate(table.api, row))??;
-        // Where ids have a type of their own, a plain string is none.
+        // Where ids are integers or UUIDs, a plain string is not an id.
         let is_typed = |id: &Schema| id.shape == Shape::Integer || id.format == "uuid";
         let is_no_id = self.keys.is_empty()
             && self.scalar.shape == Shape::String
@@ -217,7 +220,7 @@ impl<'a> Wanted<'a> {
         let is_it = match (is_no_id, steps.last()) {
             (true, None) => is_name(split_key(&row.name).1),
             (true, Some(key)) => key != "id",
-            (false, last) => last.is_some() || self.may_be(row),
+            (false, last) => last.is_some() || self.may_be_same(row),
         };
         is_it.then_some(steps)
     }
@@ -228,7 +231,7 @@ impl<'a> Wanted<'a> {
     }
 
     /// Whether a scalar of a similar name is the same value: `owner_id` may be `owner`, but not `owner_name`.
-    fn may_be(&self, row: &Row) -> bool {
+    fn may_be_same(&self, row: &Row) -> bool {
         let keys = split_key(&row.name).1;
         let is_id = |keys: &[&str]| keys.contains(&"id");
         match (self.keys, keys) {
@@ -241,7 +244,7 @@ impl<'a> Wanted<'a> {
 
     fn locate(&self, api: &Api, row: &Row) -> Option<Vec<String>> {
         row.read.as_ref()?;
-        let mut steps = self.inside(
+        let mut steps = self.find_inside(
             api,
             &row.field.bodies.read.as_ref()?.schema,
             self.is_list,
@@ -251,13 +254,20 @@ impl<'a> Wanted<'a> {
         Some(steps)
     }
 
-    fn inside(&self, api: &Api, at: &Position, is_list: bool, depth: u8) -> Option<Vec<String>> {
+    /// The path to the wanted value inside the schema `at`, at most `depth` levels down.
+    fn find_inside(
+        &self,
+        api: &Api,
+        at: &Position,
+        is_list: bool,
+        depth: u8,
+    ) -> Option<Vec<String>> {
         let (schema, depth) = (infer::flat(api, at), depth.checked_sub(1)?);
         let below = |step: &str, inner: &Position, is_list| {
             Some(
                 [
                     row::steps(&[step]),
-                    self.inside(api, inner, is_list, depth)?,
+                    self.find_inside(api, inner, is_list, depth)?,
                 ]
                 .concat(),
             )
@@ -273,7 +283,7 @@ impl<'a> Wanted<'a> {
                 below(&only.name, &only.schema, true)
             }
             Shape::Object(_) => {
-                // The `channel` of a `Channel` with an id is one of its values.
+                // In a schema `Channel` with its own id, a property `channel` is a value and not a wrapper.
                 let is_it = schema
                     .property("id")
                     .is_some_and(|id| api.schema(&id.schema).read_only)
@@ -329,8 +339,8 @@ impl<'a> Wanted<'a> {
         };
         let is_content = CONTENTS.contains(&self.stem.rsplit('_').next().unwrap_or_default());
         let usual = match is_content && self.scalar.shape == Shape::String {
-            true => &USUAL[..2],
-            false => &USUAL[..],
+            true => &DEFAULT_KEYS[..2],
+            false => &DEFAULT_KEYS[..],
         };
         by_example()
             .or_else(|| first(&self.hints().collect::<Vec<_>>(), true))

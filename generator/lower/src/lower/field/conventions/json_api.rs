@@ -1,4 +1,5 @@
-//! JSON:API: the members of `attributes` and `relationships` are the resource's own fields.
+//! Flattens JSON:API resource objects: the members of `attributes` and `relationships` become the resource's own
+//! fields.
 
 use super::row::Row;
 use super::{Table, references};
@@ -33,8 +34,8 @@ pub fn flatten(table: &mut Table<'_>) {
     if attributes.is_empty() && relationships.is_empty() {
         return;
     }
-    settle_type(table, &attributes);
-    settle_id(table);
+    require_type(table, &attributes);
+    leave_id_to_server(table);
     for mut row in attributes {
         if table.is_taken(&row.name) {
             row.name = format!("attributes_{}", row.name);
@@ -59,7 +60,7 @@ fn take_members(table: &mut Table<'_>, name: &str) -> Vec<Row> {
 }
 
 /// Every request must have `type`, also where the document does not require it.
-fn settle_type(table: &mut Table<'_>, attributes: &[Row]) {
+fn require_type(table: &mut Table<'_>, attributes: &[Row]) {
     let Some(at) = table.position("type") else {
         return;
     };
@@ -81,7 +82,8 @@ fn settle_type(table: &mut Table<'_>, attributes: &[Row]) {
     row.note(Fact::Repeated.rule(), "JSON:API requests require it");
 }
 
-fn settle_id(table: &mut Table<'_>) {
+/// Removes `id` from the requests' arguments, unless the create requires it or the mapping names it.
+fn leave_id_to_server(table: &mut Table<'_>) {
     let Some(at) = table.position("id") else {
         return;
     };

@@ -1,4 +1,5 @@
-//! What a request needs in order to refer to another object, where its schema says more or less than that.
+//! Corrects request schemas of references to other objects, where they demand more or less than the reference needs: a
+//! read-only `id` and `type`, a choice of "id or object", or an integer where ids are strings.
 
 use super::row::{self, Row};
 use super::{Table, references};
@@ -10,7 +11,7 @@ use std::rc::Rc;
 /// Levels of lists and maps around a reference.
 const DEEPEST: usize = 3;
 
-pub fn settle(table: &mut Table<'_>) {
+pub fn correct_references(table: &mut Table<'_>) {
     let (api, may_reshape) = (table.api, table.site.may_reshape);
     let has_text_ids = table.own_id().is_some_and(|id| id.shape == Shape::String);
     for at in table.select(|row| row.sent.is_some() && !table.is_named(row)) {
@@ -27,7 +28,8 @@ pub fn settle(table: &mut Table<'_>) {
     }
 }
 
-/// A reference that requires `id` and `type` has them from the schema of its target, which marks them read-only.
+/// Makes the required `id` and `type` of a reference writable. They come from the target's schema, which marks them
+/// read-only.
 fn require_type(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     let required = |name| sent.property(name).filter(|one| one.required);
     let (Some(_), Some(kind)) = (required("id"), required("type")) else {
@@ -53,7 +55,7 @@ fn require_type(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     row.note("field.reference", "requests require its `id` and `type`");
 }
 
-/// Of "an id or an object", only the id can be updated or read back if responses have an object with that id.
+/// Narrows "an id or an object" to the id, if only the id can be updated or read back.
 fn narrow_to_key(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     let Shape::Union(choice) = &sent.shape else {
         return;
@@ -69,7 +71,7 @@ fn narrow_to_key(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     });
     let is_only_reference = choice.properties.iter().any(|one| one.name == "id")
         && (choice.properties.iter()).all(|one| one.name == "id" || !one.required);
-    // Of a lone value, the variant for the key is an attribute that can be used as it is.
+    // Outside a collection, the id's variant is already a usable attribute.
     let is_in_collection = row
         .sent
         .as_ref()
@@ -92,7 +94,7 @@ fn narrow_to_key(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     }
 }
 
-/// An id that requests call an integer may be a string, if responses and the object's own id say so.
+/// Lets an id that requests declare as an integer be a string, if responses and the object's own id are strings.
 fn accept_text(api: &Api, row: &mut Row, may_reshape: bool) {
     let (Some(sent), Some(read)) = (&row.sent, &row.read) else {
         return;
@@ -134,7 +136,7 @@ fn inner(api: &Api, schema: &Rc<Schema>) -> Option<Rc<Schema>> {
     }
 }
 
-/// What is inside all lists and maps.
+/// The innermost schema inside lists and maps.
 fn leaf(api: &Api, schema: &Rc<Schema>) -> Rc<Schema> {
     let levels = std::iter::successors(Some(Rc::clone(schema)), |one| inner(api, one));
     levels.take(DEEPEST + 1).last().unwrap_or_default()

@@ -1,4 +1,5 @@
-//! An object whose arguments are all inside one property, such as `profile`: its members are the attributes.
+//! Flattens an object whose arguments are all inside one property, such as `profile`: that property's members become
+//! the attributes.
 
 use super::sections::SECTIONS;
 use super::{Table, is_same_noun, references};
@@ -14,7 +15,7 @@ pub fn flatten(table: &mut Table<'_>) {
     let (Some(sent), Some(outer)) = (&wrapper.sent, &wrapper.field.bodies.create) else {
         return;
     };
-    // An optional object with a name of its own, such as `ipv4`, is a feature that others may join.
+    // An optional object with a specific name, such as `ipv4`, may get siblings in later API versions.
     let only_groups = outer.required
         || SECTIONS.contains(&wrapper.name.as_str())
         || is_same_noun(&wrapper.name, table.site.noun);

@@ -1,7 +1,8 @@
-//! Rules that make one field of properties which conventions spread over requests and responses.
+//! Pairs properties that requests and responses name or nest differently, so that they become one field: `owner_id` in
+//! the request and `owner.id` in the response.
 //!
-//! Each rule rewrites the rows of a [`Table`] and records a reason. A property that the mapping names keeps its
-//! name and structure.
+//! Each submodule handles one API convention: it rewrites the rows (fields) of a [`Table`] and records a reason.
+//! [`apply`] has their order. A property that the mapping names keeps its name and structure.
 
 mod expanded;
 mod json_api;
@@ -30,7 +31,7 @@ pub use self::sections::is_section_name;
 pub struct Site<'a> {
     pub is_root: bool,
     pub flattens_wrapper: bool,
-    /// Whether evidence may change the type of an attribute that could be used as it is.
+    /// Whether a rule may change the type of an attribute that would also work unchanged.
     pub may_reshape: bool,
     /// See [`Rule::PublishableAttributes`](crate::mapping::version::Rule).
     pub is_publishable: bool,
@@ -47,6 +48,7 @@ pub struct Site<'a> {
     pub chosen: Vec<&'a str>,
 }
 
+/// The fields of one object, while the rules rewrite them.
 struct Table<'a> {
     api: &'a Api,
     site: &'a Site<'a>,
@@ -79,7 +81,7 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         json_api::flatten(&mut table);
     }
     if shapes.request().is_some() {
-        keys::settle(&mut table);
+        keys::correct_references(&mut table);
         server_owned::withhold(&mut table);
         sections::lift_embedded(&mut table);
         references::collapse(&mut table);
@@ -114,6 +116,7 @@ impl Table<'_> {
         rows.any(|row| row.name == name) || self.site.placed.contains(&name)
     }
 
+    /// Whether the mapping has an entry for the row.
     fn is_named(&self, row: &Row) -> bool {
         self.site.named.contains(&row.name.as_str())
     }

@@ -1,4 +1,5 @@
-//! Marks link collections and expanded copies of other objects, and adds what is worth keeping of them.
+//! Marks response fields as noise: collections of links, and expanded copies of other objects. Their useful parts, the
+//! object's own URL and the other objects' ids, become fields of their own.
 //!
 //! `attribute::noise` removes the marked attributes once it is known which of them the mapping names.
 
@@ -11,7 +12,7 @@ use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
 use std::collections::BTreeSet;
 
-/// So many `…_url` properties of one object are a link collection.
+/// This many `…_url` properties in one object count as a link collection.
 const MANY_LINKS: usize = 8;
 
 /// Names of related objects whose collection has another name.
@@ -46,7 +47,7 @@ pub fn collections(api: &Api) -> BTreeSet<String> {
 }
 
 /// Whether the singular `name` ends like one of the `collections`, or like the role of a related object.
-pub fn is_elsewhere(collections: &BTreeSet<String>, name: &str) -> bool {
+pub fn names_other_object(collections: &BTreeSet<String>, name: &str) -> bool {
     let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
     ends.any(|end| collections.contains(end) || ROLES.contains(&end))
 }
@@ -58,7 +59,7 @@ pub(super) fn mark(table: &mut Table<'_>) {
         let row = table.rows[at].clone();
         let because = if is_link_collection(&row) {
             let own = own_link(api, &row).filter(|_| table.site.is_root);
-            keep(
+            keep_part(
                 table,
                 &row,
                 own.map(|steps| ("self_link".to_owned(), steps)),
@@ -70,7 +71,7 @@ pub(super) fn mark(table: &mut Table<'_>) {
             "it is the server's record of field managers"
         } else if let Some(ids) = ids_of_copy(table, &row) {
             let has_twin = expanded::twin_of(&row.name).is_some_and(|name| table.is_taken(name));
-            keep(table, &row, Some(ids).filter(|_| !has_twin));
+            keep_part(table, &row, Some(ids).filter(|_| !has_twin));
             "it is a copy of another object"
         } else {
             continue;
@@ -80,7 +81,7 @@ pub(super) fn mark(table: &mut Table<'_>) {
 }
 
 /// Adds a field for a part of `row`, unless one has that part or name already.
-fn keep(table: &mut Table<'_>, row: &Row, part: Option<(String, Vec<String>)>) {
+fn keep_part(table: &mut Table<'_>, row: &Row, part: Option<(String, Vec<String>)>) {
     let Some((name, steps)) = part else { return };
     let mut kept = row.selection(table.api, &name, &steps);
     let is_read = table.rows.iter().any(|one| one.read_at == kept.read_at);
@@ -125,12 +126,12 @@ fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
     let name = expanded::twin_of(&row.name).unwrap_or(&row.name);
     let noun = naming::singular(name);
     let schema = object.name().and_then(|name| naming::attribute(&name).ok());
-    let is_elsewhere = |name: &str| is_elsewhere(site.collections, name);
+    let names_other_object = |name: &str| names_other_object(site.collections, name);
     let is_copy = name != row.name
         && (table.is_taken(name) || site.parameters.item.iter().any(|one| one == name))
         || row.read_at[0] == "_embedded"
-        || is_elsewhere(&noun)
-        || schema.is_some_and(|name| is_elsewhere(&name));
+        || names_other_object(&noun)
+        || schema.is_some_and(|name| names_other_object(&name));
     let is_own = OWN.contains(&name) || !is_list && site.noun.ends_with(name);
     // Credentials that come with the object are what its users need.
     let mut properties = object.properties().iter();

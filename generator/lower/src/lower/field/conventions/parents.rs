@@ -1,4 +1,5 @@
-//! Path parameters that responses expand into objects: `{owner}` and `owner: {login}`.
+//! Handles parent path parameters that responses expand into objects, such as `{owner}` and `owner: {login}`: reads the
+//! parameter back from the object, and renames the object to `owner_details`.
 
 use super::Table;
 use super::expanded::Wanted;
@@ -60,7 +61,8 @@ pub fn bind(table: &mut Table<'_>) {
     }
 }
 
-/// A wrong guess would replace the object after an import, so the key must be certain.
+/// Adds a field that reads the parent `name` from responses. A wrong guess would replace the object after an import, so
+/// the key must be certain.
 fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
     let api = table.api;
     let is_expanded = table.rows.iter().any(|row| is_object(table, row, name));
@@ -86,7 +88,7 @@ fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
     }
 }
 
-/// Leaves the name to the path parameter.
+/// Renames a response object that has the name of a path parameter.
 fn free_name(table: &mut Table<'_>, name: &str) {
     let other = format!("{name}_details");
     if !table.is_taken(&other)

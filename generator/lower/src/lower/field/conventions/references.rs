@@ -1,4 +1,4 @@
-//! Objects in requests that only carry the id of another object: `rack: {id}` becomes `rack_id`.
+//! Collapses request objects that only carry the id of another object: `rack: {id}` becomes `rack_id`.
 
 use super::row::{self, Row};
 use super::{Table, noise};
@@ -11,10 +11,11 @@ use crate::source::Tree;
 use std::rc::Rc;
 use tfsdk_conventions::id;
 
+/// Which properties a reference object may have beside the id.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Style {
     Plain,
-    /// Optional names and links may stand beside the id.
+    /// Optional names and links.
     Described,
     /// A resource identifier object, which must have its `type`.
     JsonApi,
@@ -34,11 +35,12 @@ pub fn collapse(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| row.sent.is_some() && !table.is_named(row)) {
         let noun = naming::singular(&table.rows[at].name);
-        let style =
-            match table.site.is_publishable && noise::is_elsewhere(table.site.collections, &noun) {
-                true => Style::Described,
-                false => Style::Plain,
-            };
+        let style = match table.site.is_publishable
+            && noise::names_other_object(table.site.collections, &noun)
+        {
+            true => Style::Described,
+            false => Style::Plain,
+        };
         if table.site.is_publishable {
             prefer_bare_ids(api, &mut table.rows[at]);
         }
@@ -108,7 +110,7 @@ fn id_property(api: &Api, object: &Schema) -> Option<String> {
     Some(key.name.clone())
 }
 
-/// Turns the row into that of its ids, if it is a reference.
+/// Rewrites the row to send and read only ids, if it is a reference.
 pub fn to_ids(api: &Api, row: &mut Row, style: Style) {
     let expanded = row.read.as_ref().and_then(|read| id_steps(api, read));
     let is_list = match (of_requests(api, row, style), &expanded) {

@@ -1,4 +1,5 @@
-//! A field while the rules work on it.
+//! [`Row`]: one field of an object while the convention rules move, merge and rename it. It tracks separate paths and
+//! schemas for requests and responses.
 
 use crate::infer::{self, json_pointer};
 use crate::lower::field::per_body::PerBody;
@@ -13,13 +14,15 @@ pub struct Row {
     pub field: Field,
     /// Its name in snake case.
     pub name: String,
+    /// Its property path in responses.
     pub read_at: Vec<String>,
+    /// Its property path in requests.
     pub sent_at: Vec<String>,
     /// Its schema in requests, unless it is read-only.
     pub sent: Option<Rc<Schema>>,
     /// Its schema in the read response, unless it is write-only.
     pub read: Option<Rc<Schema>>,
-    /// Another row stands for it now.
+    /// It was merged into another row, and will be removed.
     pub is_merged: bool,
 }
 
@@ -51,7 +54,7 @@ impl Row {
         row
     }
 
-    /// Follows a change of `field.bodies`.
+    /// Recomputes `sent` and `read` after a change of `field.bodies`.
     pub fn refresh(&mut self, api: &Api) {
         let bodies = &self.field.bodies;
         let schema = |one: &Occurrence| api.schema(&one.schema);
@@ -69,7 +72,7 @@ impl Row {
         self.sent.is_none() && self.read.is_some() && !self.is_merged
     }
 
-    /// Whether each body that has it has an object with named properties only.
+    /// Whether it is an object with only named properties in every body.
     pub fn is_plain_object(&self, api: &Api) -> bool {
         let schemas = self.field.schemas(api);
         schemas.iter().all(|one| is_plain_object(one))
@@ -94,14 +97,14 @@ impl Row {
         names.iter().map(|name| self.member(api, name)).collect()
     }
 
-    /// A row that only responses have, for what `steps` select in this one.
+    /// A response-only row for the value at `steps` inside this one.
     pub fn selection(&self, api: &Api, name: &str, steps: &[String]) -> Self {
         let mut row = Self::at(api, name, PerBody::default(), (Vec::new(), Vec::new()));
         row.read_from(api, self, steps);
         row
     }
 
-    /// Reads it back from what `steps` select in `source`.
+    /// Reads this row back from the value at `steps` inside `source`.
     pub fn read_from(&mut self, api: &Api, source: &Self, steps: &[String]) {
         let select = |one: &Option<Occurrence>| projection::follow(api, one.as_ref()?, steps);
         let (own, other) = (&mut self.field.bodies, &source.field.bodies);
@@ -133,13 +136,13 @@ impl Row {
 
     pub fn into_field(self) -> Field {
         let is_own_name = matches!(&self.read_at[..], [_]) && self.field.reasons.is_empty();
-        let is_apart = self.sent.is_some() && self.sent_at != self.read_at;
+        let is_sent_elsewhere = self.sent.is_some() && self.sent_at != self.read_at;
         Field {
             wire: match &self.read_at[..] {
                 [only] => only.clone(),
                 deeper => json_pointer::of(deeper),
             },
-            sent_at: is_apart.then(|| json_pointer::of(&self.sent_at)),
+            sent_at: is_sent_elsewhere.then(|| json_pointer::of(&self.sent_at)),
             name: (!is_own_name).then_some(self.name),
             ..self.field
         }

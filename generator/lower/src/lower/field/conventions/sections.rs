@@ -1,4 +1,5 @@
-//! Fields that one direction has at the root of the object and the other in a section such as `settings`.
+//! Pairs fields that requests have at the top level and responses inside a *section* (a grouping object such as
+//! `settings`), or the other way round.
 
 use super::expanded::Wanted;
 use super::row::{self, Row};
@@ -118,7 +119,7 @@ fn require_with(member: &mut Row, wrapper: &Row, is_section: bool) {
     }
 }
 
-/// Reads flat request fields from the sections of the response, which lose them.
+/// Reads top-level request fields from the response's sections, and removes them from those sections.
 pub fn read_from_sections(table: &mut Table<'_>) {
     let (api, unread) = (table.api, table.select(Row::is_request_only));
     if unread.is_empty() {
@@ -141,7 +142,7 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         let in_same = repeated.iter().filter(|one| one.section == member.section);
         let is_in_sections = || {
             member.steps.len() == 1
-                && !noise::is_elsewhere(table.site.collections, &member.section)
+                && !noise::names_other_object(table.site.collections, &member.section)
                 && repeated
                     .iter()
                     .any(|one| one.steps.len() == 1 && is_section_name(&one.section))
@@ -173,7 +174,7 @@ pub fn read_from_sections(table: &mut Table<'_>) {
     table.remove_merged();
 }
 
-/// Reads ids and names from the objects that sections have in their place.
+/// Reads ids and names from the expanded objects inside sections.
 fn read_references(table: &mut Table<'_>, members: &[&Member]) {
     let api = table.api;
     // The server's choice for an optional create-only value would replace an imported object.

@@ -1,8 +1,10 @@
-//! Properties that a request schema has only because responses share it.
+//! Removes from requests the properties that only the server sets, such as `created_at`. They are in the request schema
+//! only because responses share it.
 
 use super::row::Row;
 use super::{Table, noise};
 use crate::lower::field::Occurrence;
+use crate::lower::word_list::is_in;
 use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
@@ -76,7 +78,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
             "self" if table.site.is_publishable && is_shared && has_id => {
                 (Fact::ServerOwned, "it is the object's own URL")
             }
-            _ if let Some(found) = audited(name)
+            _ if let Some(found) = audit_field(name)
                 .filter(|_| table.site.is_publishable && has_key && is_inherited(row)) =>
             {
                 found
@@ -90,16 +92,14 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         row.note(fact.rule(), because);
     }
     if is_kubernetes && table.site.is_root {
-        fix_type(table);
+        make_kind_constant(table);
     }
 }
 
-/// Whether the name says only when, or by whom, the object was created or changed.
-fn audited(name: &str) -> Option<(Fact, &'static str)> {
+/// The fact and the reason, if `name` only records when or by whom the object was created or changed.
+fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
     const CIRCUMSTANCES: &str = "at by date datetime id last name on time timestamp ts user utc";
-    let mut others = name
-        .split('_')
-        .filter(|word| !CIRCUMSTANCES.split(' ').any(|one| one == *word));
+    let mut others = name.split('_').filter(|word| !is_in(CIRCUMSTANCES, word));
     let word = others.next().filter(|_| others.next().is_none())?;
     match word {
         // Alone, a noun may be a section of settings.
@@ -112,7 +112,8 @@ fn audited(name: &str) -> Option<(Fact, &'static str)> {
     }
 }
 
-/// Whether requests have it only through the response's own definition. One of their own means it.
+/// Whether requests have it only by sharing the response's schema. A request that declares it separately does accept
+/// it.
 fn is_inherited(row: &Row) -> bool {
     let bodies = &row.field.bodies;
     let mut requests = bodies.create.iter().chain(&bodies.update);
@@ -130,7 +131,7 @@ fn is_required(row: &Row) -> bool {
     requests.any(|one| one.required)
 }
 
-/// Whether a request can set nothing in it. One that requires its id is a reference.
+/// Whether all its properties are read-only. An object that requires its `id` is a reference instead.
 fn is_filled_by_server(api: &Api, row: &Row) -> bool {
     let is_filled = |sent: &Schema| {
         let mut properties = sent.properties().iter();
@@ -144,7 +145,7 @@ fn is_filled_by_server(api: &Api, row: &Row) -> bool {
 }
 
 /// `apiVersion` and `kind` are constants where the schema states its group, version and kind.
-fn fix_type(table: &mut Table<'_>) {
+fn make_kind_constant(table: &mut Table<'_>) {
     let api = table.api;
     let stated = table
         .shapes

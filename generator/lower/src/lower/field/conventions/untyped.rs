@@ -1,4 +1,4 @@
-//! Properties that responses have without a type. They may return the members that requests send.
+//! Gives a property that responses leave untyped the schema that requests send, so that its members can be read back.
 
 use super::Table;
 use super::row::{self, Row};
@@ -20,7 +20,8 @@ pub fn assume(table: &mut Table<'_>) {
     }
 }
 
-/// A create-only value stays unread, because an import that did not find it would replace the object.
+/// Whether requests describe its members and responses do not. A create-only value stays unread, because an import that
+/// did not find it would replace the object.
 fn hides_members(api: &Api, row: &Row) -> bool {
     let (Some(sent), Some(read), Some(_)) = (&row.sent, &row.read, &row.field.bodies.update) else {
         return false;

@@ -1,4 +1,5 @@
-//! An attribute that only inference gives is added in a form that no existing configuration needs.
+//! Adds a newly inferred attribute to a type from the previous model (the lock), such that existing configurations stay
+//! valid.
 
 use super::{Merge, Scope, Usage, decisions, limits};
 use crate::lower::locked::body::{is_sent, request_pointer};
@@ -60,7 +61,7 @@ impl Merge<'_> {
     }
 }
 
-/// Whether a request has another attribute at, around or inside its place.
+/// Whether another attribute is sent at, above or below its request path.
 fn is_taken(attribute: &Attribute, object: &AttributeMap, outer: &BTreeSet<String>) -> bool {
     let path = attribute.request_path();
     let overlaps = |other: &Attribute| match &other.kind {

@@ -1,4 +1,5 @@
-//! For one property that the lock and inference both have: which decision is kept, and which is taken or followed.
+//! Merges one attribute of the previous model (the lock) with the newly inferred attribute for the same property. Each
+//! locked decision (type, presence, replacement, validators) is kept unless the API or the mapping has changed it.
 
 use super::stated::Stated;
 use super::{Usage, limits};
@@ -9,7 +10,7 @@ use crate::model::{
     Attribute, AttributeMap, Equality, Fact, Kind, PlanRule, Presence, Reset, Returned, Sent, Topic,
 };
 
-/// Whether the two differ in type or place, or only the locked one is an argument, so that their decisions do not mix.
+/// Whether the two cannot be merged: they differ in type or property path, or only the locked one is an argument.
 pub fn is_other_attribute(
     locked: &Attribute,
     inferred: &Attribute,
@@ -38,7 +39,7 @@ pub fn is_other_attribute(
             (Presence::Constant, Presence::Constant) => false,
             // No refresh would give existing objects the default.
             (Presence::Constant, _) => {
-                !inferred.is_readable() && takes(inferred, locked)
+                !inferred.is_readable() && accepts_constant(inferred, locked)
                     || inferred.presence == Presence::Computed
             }
             (Presence::Computed, Presence::Computed) => false,
@@ -51,8 +52,8 @@ pub fn is_other_attribute(
     is_retyped && !stated.kind || has_moved && !stated.place || is_lost
 }
 
-/// The `inferred` argument as a read-only attribute, if the `locked` one is that and cannot simply become optional:
-/// a change would replace the object, it has required members, or it would only fill a path that keeps its attributes.
+/// The `inferred` argument as a computed attribute, if the `locked` one is computed and cannot simply become optional:
+/// it forces replacement, has required members, or is sent in no body.
 pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
     fn is_demanding(members: &AttributeMap) -> bool {
         members.values().any(|one| {
@@ -75,13 +76,13 @@ pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attri
         }
     }
     let is_argument = !matches!(inferred.presence, Presence::Computed | Presence::Constant);
-    let is_held = inferred.replaces
+    let cannot_be_optional = inferred.replaces
         || inferred.sent == Sent::Never
         || inferred.kind.object().is_some_and(|all| is_demanding(all));
     let applies = locked.presence == Presence::Computed
         && is_argument
         && (inferred.is_readable() || !locked.is_readable())
-        && is_held;
+        && cannot_be_optional;
     let mut attribute = applies.then(|| inferred.clone())?;
     make_computed(&mut attribute);
     show_constants(locked, &mut attribute);
@@ -119,7 +120,7 @@ fn in_containers(locked: &Kind, inferred: &Kind) -> Kind {
 }
 
 /// Whether the value of a `constant` is one that `attribute` can have.
-fn takes(attribute: &Attribute, constant: &Attribute) -> bool {
+fn accepts_constant(attribute: &Attribute, constant: &Attribute) -> bool {
     use crate::model::Literal::{Boolean, Number, String};
     constant.default.as_ref().is_some_and(|value| {
         matches!(
@@ -134,6 +135,7 @@ fn takes(attribute: &Attribute, constant: &Attribute) -> bool {
     })
 }
 
+/// A locked attribute and the inferred one for the same property.
 pub struct Pair<'a> {
     pub locked: &'a Attribute,
     pub inferred: &'a Attribute,
@@ -199,7 +201,7 @@ impl Pair<'_> {
         was_unread && merged.returned == Returned::Always && !self.stated.place
     }
 
-    /// It stays in each body that had it and still has its property.
+    /// Keeps the attribute in each body that had it and still has its property.
     fn keep_bodies(&self, merged: &mut Attribute) {
         let (locked, place) = (self.locked, self.place);
         if locked.returned == Returned::Always && place.returns(&merged.kind) && !merged.sensitive {
@@ -245,7 +247,7 @@ impl Pair<'_> {
                 || !place.is_writable() && (is_parameter || is_sent(inferred)));
         match (locked.presence, inferred.presence) {
             (_, Presence::Constant | Presence::Computed) | (Presence::Required, _) => {}
-            (Presence::Constant, _) if takes(inferred, locked) => {
+            (Presence::Constant, _) if accepts_constant(inferred, locked) => {
                 leave_to_server(merged);
                 (merged.presence, merged.plan) =
                     (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
@@ -313,7 +315,7 @@ fn has_other_default(locked: &Attribute, inferred: &Attribute) -> bool {
     old.zip(new).is_some_and(|(old, new)| old != new)
 }
 
-/// Makes it an optional argument for which no plan changes what an existing object has.
+/// Makes the attribute an optional argument whose omission plans no change to an existing object.
 pub fn leave_to_server(attribute: &mut Attribute) {
     attribute.default = None;
     if !attribute.is_readable() {
@@ -332,8 +334,12 @@ pub fn leave_to_server(attribute: &mut Attribute) {
     };
 }
 
-/// Records which decisions are not those of inference.
-pub fn explained(mut merged: Attribute, inferred: &Attribute, is_renamed: bool) -> Attribute {
+/// Records as a reason which decisions come from the lock instead of inference.
+pub fn with_lock_reason(
+    mut merged: Attribute,
+    inferred: &Attribute,
+    is_renamed: bool,
+) -> Attribute {
     let presence = |one: &Attribute| {
         (
             one.presence,

@@ -1,11 +1,12 @@
-//! Validators. One that the document has changed is followed, and one that it has only begun to state is held back.
+//! Merges validators with those of the previous model (the lock). A validator that the document has changed is updated.
+//! One that it has newly added is dropped, because an existing configuration may fail it.
 
 use crate::compare::strictness::implies;
 use crate::model::{AttributeMap, Presence, Validator};
 use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant};
 
-/// Drops the checks of a value that are new, and that a valid configuration may fail.
+/// Drops the new value validators that a configuration valid under `locked` may fail.
 pub fn keep(locked: &[Validator], inferred: &mut Vec<Validator>) {
     let changed = Vec::from_iter(
         locked
@@ -20,7 +21,7 @@ pub fn keep(locked: &[Validator], inferred: &mut Vec<Validator>) {
     });
 }
 
-/// Equal for checks of which one may take the place of the other.
+/// Equal for validators that may replace each other, such as `>` and `>=`.
 fn family(check: &Validator) -> (Discriminant<Validator>, bool) {
     match check {
         Validator::GreaterThan(_) => family(&Validator::AtLeast(String::new())),
@@ -30,7 +31,8 @@ fn family(check: &Validator) -> (Discriminant<Validator>, bool) {
     }
 }
 
-/// Drops the relations that are new between attributes that are not. `old` has the resulting names of the locked ones.
+/// Drops new relations, such as `ConflictsWith`, between existing attributes. `old` has the resulting names of the
+/// locked ones.
 pub fn keep_relations(locked: &AttributeMap, old: &BTreeSet<String>, merged: &mut AttributeMap) {
     let all = locked.iter();
     let groups = all.flat_map(|(name, one)| {

@@ -1,4 +1,8 @@
-//! Merges the locked attributes of an object with the inferred ones.
+//! Merges the attributes of an object in the lock (the previous model) with the newly inferred ones, so that existing
+//! configurations keep working.
+//!
+//! `pairs` matches the two sets. `decisions` merges each pair, `retained` keeps attributes that only the lock has, and
+//! `addition` adds new ones. A decision that the mapping makes is *open*: the lock does not keep it (see `stated`).
 
 mod addition;
 mod decisions;
@@ -22,7 +26,7 @@ use crate::lower::schema::relations;
 use crate::model::{Attribute, AttributeMap, Attributes, Presence, Sent};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What users do with the attributes.
+/// Whether users configure the attributes, or only read them.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Usage {
     #[default]
@@ -35,9 +39,9 @@ pub enum Usage {
 #[derive(Default)]
 pub struct Merge<'a> {
     pub usage: Usage,
-    /// The lines of the mapping that have changed. A type that they reshape keeps only names, limits and secrets.
+    /// The mapping keys that have changed. If they reshape the type, it keeps only names, validators and sensitivity.
     pub changed: Option<&'a Changed>,
-    /// The addresses that those lines decide, such as that of the key.
+    /// The addresses that those keys decide, such as that of the id.
     pub opened: BTreeSet<String>,
     /// The properties that `from` and `to` have begun or ceased to name, which they take from other attributes.
     pub moved: BTreeSet<String>,
@@ -46,7 +50,7 @@ pub struct Merge<'a> {
     pub has_update: bool,
     /// Locked addresses that the operations depend on as they are.
     pub fixed: BTreeSet<String>,
-    /// Inferred addresses that only operations need which are not kept.
+    /// Inferred addresses that are left out, because only discarded operations need them.
     pub withheld: BTreeSet<String>,
     /// Locked addresses whose entries in the mapping are applied afterwards.
     pub deferred: BTreeSet<String>,
@@ -65,7 +69,7 @@ struct Scope<'a> {
     /// Its address with a final dot, in the result and in the inferred type.
     prefix: String,
     inferred_prefix: String,
-    /// What is open in all members, by a line for the object.
+    /// The decisions that the object's mapping entry opens for all its members.
     stated: Stated,
     /// Whether a refresh has not read the object before.
     is_newly_read: bool,
@@ -102,7 +106,7 @@ impl Merge<'_> {
         self.changed.is_some_and(Changed::reshapes)
     }
 
-    /// Whether inference and the mapping decide the attribute at `address`, apart from its name and its limits.
+    /// Whether inference and the mapping decide the attribute at `address`, except for its name and validators.
     fn is_open(&self, address: &str) -> bool {
         self.is_reshaped() || self.opened.contains(address)
     }
@@ -158,7 +162,7 @@ impl Merge<'_> {
             let stated = self.stated(old_name, old, fresh, scope);
             let name = if stated.name { new_name } else { old_name };
             let attribute = self.pair((name, old), (new_name, fresh), stated, scope);
-            // A request has begun to take, in another type, what a read-only attribute shows.
+            // A request now takes this property in another type, so it also needs a new attribute.
             let is_displaced = attribute.presence == Presence::Computed
                 && is_sent(fresh)
                 && !fresh.is_mapped()
@@ -179,7 +183,7 @@ impl Merge<'_> {
         for name in new {
             if let Some(added) = self.addition(name, &candidates[name], &merged, scope) {
                 let free = addition::free_name(name, &merged, locked, candidates);
-                let added = decisions::explained(added, &candidates[name], free != name);
+                let added = decisions::with_lock_reason(added, &candidates[name], free != name);
                 names.insert(name, free.clone());
                 merged.insert(free, added);
             }
@@ -221,7 +225,7 @@ impl Merge<'_> {
             .or(open.unwrap_or_default())
     }
 
-    /// The attribute for one property that both have, under its resulting name.
+    /// Merges a locked attribute with the inferred one for the same property.
     fn pair(
         &mut self,
         (name, locked): (&str, &Attribute),
@@ -231,7 +235,7 @@ impl Merge<'_> {
     ) -> Attribute {
         let address = format!("{}{name}", scope.prefix);
         if !scope.is_newly_read && equivalence::attribute(locked, inferred) {
-            return decisions::explained(inferred.clone(), inferred, name != inferred_name);
+            return decisions::with_lock_reason(inferred.clone(), inferred, name != inferred_name);
         }
         let place = scope.place.of(locked, true);
         let is_needed = self
@@ -249,7 +253,7 @@ impl Merge<'_> {
                 false => self.retained(&address, locked, &place),
             };
             let followed =
-                || decisions::explained(inferred.clone(), inferred, name != inferred_name);
+                || decisions::with_lock_reason(inferred.clone(), inferred, name != inferred_name);
             return kept
                 .and_then(|kept| retained::with_mapping(kept, inferred, stated))
                 .unwrap_or_else(followed);
@@ -273,7 +277,7 @@ impl Merge<'_> {
             stated.members,
         ) {
             let mut place = place.inside(&locked.kind);
-            // What the create demands of a value that it did not take has not changed.
+            // The create did not take this value before, so its requirements are not a change of the API.
             if locked.sent == Sent::OnUpdate && place.update.exists() {
                 place.create = Default::default();
             }
@@ -292,10 +296,10 @@ impl Merge<'_> {
             };
             *members = self.object(old, members, &inner);
         }
-        decisions::explained(merged, original, name != inferred_name)
+        decisions::with_lock_reason(merged, original, name != inferred_name)
     }
 
-    /// Lets relations between attributes, and later the operations, use the resulting names.
+    /// Renames attributes in the validators that relate them, and records the renames for the operations.
     fn follow_names(
         &mut self,
         merged: &mut AttributeMap,

@@ -1,4 +1,5 @@
-//! Which inferred attribute stands for the same property or variant as a locked one.
+//! Matches each attribute of the previous model (the lock) to the newly inferred attribute for the same property or
+//! variant.
 
 use super::Usage;
 use crate::lower::locked::body::{is_sent, request_pointer};
@@ -9,7 +10,7 @@ use std::collections::BTreeSet;
 /// Compares a locked name and attribute with inferred ones.
 type IsSame<'a> = &'a dyn Fn(&str, &Attribute, &str, &Attribute) -> bool;
 
-/// Names of attributes.
+/// The matched names, those only in the lock (`gone`), and those only inferred (`new`).
 pub struct Pairs<'a> {
     /// The locked name and the inferred one.
     pub paired: Vec<(&'a str, &'a str)>,
@@ -121,6 +122,7 @@ fn likeness((old, one): (&str, &Attribute), (new, other): (&str, &Attribute)) ->
     }
 }
 
+/// The property names of the members, except variants and inline maps.
 pub fn wires(members: &AttributeMap) -> BTreeSet<&str> {
     let plain = members.values().filter(|one| !one.inline);
     plain.map(|one| one.wire.as_str()).collect()

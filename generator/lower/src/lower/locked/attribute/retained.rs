@@ -1,4 +1,5 @@
-//! A locked attribute that stays as a whole, because inference gives none for its property or one of another type.
+//! Keeps an attribute of the previous model (the lock) whole, when inference now gives none for its property, or one of
+//! another type.
 
 use super::stated::{Hidden, Stated};
 use super::{Merge, Scope, Usage, limits};
@@ -81,7 +82,7 @@ impl Merge<'_> {
     }
 }
 
-/// `kept` with what the mapping says of the `inferred` attribute, whose type is another. `None` if that depends on the type.
+/// Applies the mapping's settings for the retyped `inferred` attribute to `kept`. `None` if they depend on the type.
 pub fn with_mapping(
     mut kept: Attribute,
     inferred: &Attribute,
@@ -120,7 +121,7 @@ pub fn with_mapping(
     Some(kept)
 }
 
-/// Marks an attribute that is taken from the lock. Its objects lose the names that sharing gave them there.
+/// Marks an attribute as taken from the lock. Its nested objects lose the names that deduplication gave them there.
 pub fn as_locked(mut attribute: Attribute) -> Attribute {
     if let Some(members) = attribute.kind.object_mut() {
         let all = members.iter();

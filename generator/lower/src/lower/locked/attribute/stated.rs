@@ -1,4 +1,5 @@
-//! The decisions about an attribute that the mapping takes, or took when the lock was written. The lock keeps none of them.
+//! Determines which decisions about an attribute the mapping makes, or made when the previous model (the lock) was
+//! written. The lock keeps none of those.
 
 use crate::lower::attribute::extensions;
 use crate::lower::overrides::renaming;
@@ -6,6 +7,7 @@ use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, Presence, Reason};
 use std::collections::BTreeSet;
 
+/// For each kind of decision, whether the mapping makes it.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Stated {
     pub name: bool,
@@ -31,7 +33,7 @@ impl Stated {
         ..Self::RESHAPED
     };
 
-    /// What a changed line of the resource may affect.
+    /// The decisions that a reshaping key of the resource, such as `variants`, may affect.
     pub const RESHAPED: Self = Self {
         name: false,
         kind: true,
@@ -45,7 +47,7 @@ impl Stated {
         limits: false,
     };
 
-    /// A key decides what it names for as long as it is there. When it comes or goes, it may change the presence too.
+    /// A mapping key opens the decisions that it names. Adding or removing it may change the presence too.
     pub fn of(locked: &Attribute, inferred: &Attribute) -> Self {
         let [then, now] = [locked, inferred].map(keys);
         let mut stated = then
@@ -54,7 +56,7 @@ impl Stated {
             .fold(Self::default(), Self::or);
         let mut changed = then.symmetric_difference(&now).map(|key| Self::of_key(key));
         stated.presence |= changed.any(|one| one.kind || one.replacement || one.secrecy);
-        // A vendor extension that comes or goes is a statement of the API.
+        // A vendor extension that was added or removed is a change of the API.
         let [then, now] = [locked, inferred]
             .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| extensions::is_reason(one))));
         let is_corrected = [locked, inferred]
@@ -136,7 +138,7 @@ fn keys(attribute: &Attribute) -> BTreeSet<&str> {
         .collect()
 }
 
-/// The steps of the property paths that the mapping has given to attributes in only one of the two.
+/// The steps of the `from` and `to` paths that only one of the two attribute sets has.
 pub fn moved_properties(locked: &AttributeMap, inferred: &AttributeMap) -> BTreeSet<String> {
     fn collect<'a>(attributes: &'a AttributeMap, found: &mut BTreeSet<&'a str>) {
         for one in attributes.values() {
@@ -164,7 +166,7 @@ pub enum Hidden {
     Attribute,
 }
 
-/// By the entries and rules for `address` in the type `name`.
+/// What the mapping's entries and rules hide at `address` in the type `name`.
 pub fn hidden(
     mapping: &Mapping,
     own: Option<&ResourceMapping>,

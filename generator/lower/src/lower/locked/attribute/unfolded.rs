@@ -1,4 +1,5 @@
-//! A plain object that has become a union stays one object: it has the members of all variants side by side.
+//! Keeps a plain object of the previous model (the lock) flat after the document has made it a `oneOf`: the members of
+//! all variants stay side by side.
 
 use super::decisions::leave_to_server;
 use super::pairs::wires;
@@ -18,10 +19,10 @@ pub fn of(locked: &AttributeMap, inferred: &Attributes) -> Option<Attributes> {
     let beside = inferred.iter().filter(|(_, one)| !one.is_form());
     let mut all = AttributeMap::from_iter(beside.map(|(name, one)| (name.clone(), one.clone())));
     for name in BTreeSet::from_iter(variants.iter().flat_map(|one| one.keys())) {
-        let forms = Vec::from_iter(variants.iter().filter_map(|one| one.get(name)));
-        let former = locked.values().find(|one| one.wire == forms[0].wire);
-        if all.values().all(|one| one.wire != forms[0].wire) && !all.contains_key(name) {
-            all.extend(member(&forms, variants.len(), former).map(|one| (name.clone(), one)));
+        let occurrences = Vec::from_iter(variants.iter().filter_map(|one| one.get(name)));
+        let former = locked.values().find(|one| one.wire == occurrences[0].wire);
+        if all.values().all(|one| one.wire != occurrences[0].wire) && !all.contains_key(name) {
+            all.extend(member(&occurrences, variants.len(), former).map(|one| (name.clone(), one)));
         }
     }
     let all = all.into();
@@ -36,30 +37,43 @@ fn has_any(variant: &AttributeMap, wanted: &BTreeSet<&str>) -> bool {
             .any(|one| has_any(one, wanted))
 }
 
-/// One attribute for the `forms` that a member has in some of the `count` variants.
-fn member(forms: &[&Attribute], count: usize, locked: Option<&Attribute>) -> Option<Attribute> {
-    if forms.iter().any(|one| one.presence == Presence::Constant) {
-        return discriminator(forms, locked?);
+/// One attribute for a member that some of the `count` variants have, as `occurrences`.
+fn member(
+    occurrences: &[&Attribute],
+    count: usize,
+    locked: Option<&Attribute>,
+) -> Option<Attribute> {
+    if occurrences
+        .iter()
+        .any(|one| one.presence == Presence::Constant)
+    {
+        return discriminator(occurrences, locked?);
     }
     let has_type = |one: &&&Attribute| {
         locked.is_some_and(|own| discriminant(&own.kind) == discriminant(&one.kind))
     };
-    let mut member = (*forms.iter().find(has_type).or(forms.first())?).clone();
-    let is_shared = forms.len() == count && forms.iter().all(|one| one.presence == member.presence);
+    let mut member = (*occurrences.iter().find(has_type).or(occurrences.first())?).clone();
+    let is_shared = occurrences.len() == count
+        && occurrences
+            .iter()
+            .all(|one| one.presence == member.presence);
     let is_demanding =
         member.presence == Presence::Required || member.default.is_some() || member.is_enforced();
     if is_demanding && !is_shared {
         leave_to_server(&mut member);
     }
-    if forms.iter().any(|one| one.validators != member.validators) {
+    if occurrences
+        .iter()
+        .any(|one| one.validators != member.validators)
+    {
         member.validators.clear();
     }
     Some(member)
 }
 
-/// A choice of the variants' constants. `None` lets the `locked` attribute stay as it is.
-fn discriminator(forms: &[&Attribute], locked: &Attribute) -> Option<Attribute> {
-    let tags = forms.iter().map(|one| match &one.default {
+/// An enum argument of the variants' constants. `None` lets the `locked` attribute stay as it is.
+fn discriminator(occurrences: &[&Attribute], locked: &Attribute) -> Option<Attribute> {
+    let tags = occurrences.iter().map(|one| match &one.default {
         Some(Literal::String(tag)) if one.presence == Presence::Constant => Some(tag.clone()),
         _ => None,
     });
@@ -76,8 +90,8 @@ fn discriminator(forms: &[&Attribute], locked: &Attribute) -> Option<Attribute> 
         presence: Presence::Required,
         default: None,
         validators: vec![Validator::OneOf(values)],
-        // No variant says that an update can turn it into another.
+        // Nothing shows that an update can switch the variant.
         replaces: true,
-        ..forms[0].clone()
+        ..occurrences[0].clone()
     })
 }

@@ -1,4 +1,5 @@
-//! Merges a locked resource with the one that inference gives for the same operations.
+//! Merges a resource of the previous model (the lock) with the newly inferred one for the same operations: its key,
+//! requests, attributes, soft delete and timeouts.
 
 use super::{Attempt, steps, steps_mut, then};
 use crate::infer;
@@ -74,7 +75,7 @@ fn has_other_match(old: &Resource, new: &Resource) -> bool {
     old != new
 }
 
-/// The attributes that a changed line is about, before and after the change.
+/// The attributes that a changed mapping key decides, before and after the change.
 fn opened(
     old: &Resource,
     new: &Resource,
@@ -102,7 +103,7 @@ fn opened(
     opened
 }
 
-/// Tells `merge` which attributes the `restored` operations need, and which only the `inferred` ones do.
+/// Records in `merge` which attributes the `restored` operations need, and which only the `inferred` ones do.
 fn note_inputs(inferred: &Resource, restored: &Resource, merge: &mut Merge<'_>) {
     let [before, after] = [inferred, restored].map(inputs);
     merge.fixed = names(after.difference(&before));
@@ -120,7 +121,7 @@ fn note_inputs(inferred: &Resource, restored: &Resource, merge: &mut Merge<'_>) 
         .collect();
 }
 
-/// A renamed path parameter or a removed property may mean that the API has another key.
+/// Whether the locked id can stay. A renamed path parameter or a removed property may mean that the API has another.
 fn keeps_key(old: &Resource, new: &Resource, place: &Place<'_>) -> bool {
     let pairs = steps(&old.operations)
         .into_iter()
@@ -264,7 +265,8 @@ fn keep_soft_delete(old: &Resource, resource: &mut Resource, place: &Place<'_>) 
     }
 }
 
-/// Takes the attributes that the merge has left out from the lists of the operations, and replaces what no request updates.
+/// Removes references to attributes that the merge left out. Without an update, makes the remaining arguments force
+/// replacement.
 fn settle(resource: &mut Resource) {
     let attributes = resource.attributes.clone();
     let exists = |name: &String| attributes.find(name).is_some();

@@ -1,9 +1,10 @@
-//! Lowers a resource that the lock may have.
+//! Lowers a resource and, if it differs from its form in the previous model (the lock), merges the two. If no merge is
+//! valid, the inferred resource is used.
 
 mod merge;
 mod then;
 
-use super::entry::{self, Changed, Lines};
+use super::entry::{self, Changed, Digests};
 use super::index::is_same_call;
 use super::request::Request;
 use super::{Locked, operations};
@@ -18,7 +19,7 @@ use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{Fact, Operation, Operations, Resource};
 use crate::source::Position;
 
-/// A resource with the messages about it.
+/// A resource with its diagnostics.
 struct Lowered {
     resource: Resource,
     sink: Sink,
@@ -78,7 +79,7 @@ fn with_defaults(
     Ok(resource)
 }
 
-/// The list is added later, and the history of the state last.
+/// Ignores the list operation and the state history, which are added later.
 fn is_same(old: &Resource, new: &Resource) -> bool {
     steps(&old.operations) == steps(&new.operations)
         && (&old.operations.then, &old.import, &old.find)
@@ -87,7 +88,7 @@ fn is_same(old: &Resource, new: &Resource) -> bool {
         && equivalence::attributes(&old.attributes, &new.attributes)
 }
 
-/// Its number among the [`steps`].
+/// The index of the update in [`steps`].
 const UPDATE: usize = 2;
 
 /// Create, read, update and delete.
@@ -119,13 +120,13 @@ struct Attempt<'a> {
 }
 
 impl<'a> Attempt<'a> {
-    /// `None` if the result would be invalid.
+    /// The merged resource; `None` if it would be invalid.
     fn kept(self) -> Option<Lowered> {
         let context = self.subject.context;
         let stated = entry::of_resource(context, &self.subject.proposal.name, self.old)
             .or(self.subject.stated());
         let changed =
-            Lines::of_resource(context, stated, self.old).changed_since(&self.old.reasons);
+            Digests::of_resource(context, stated, self.old).changed_since(&self.old.reasons);
         let mut own = (self.subject.own.cloned())
             .unwrap_or_else(|| ResourceMapping::at(&Position::default()));
         let mut lowered = self.lowered(self.subject.own)?;
@@ -142,7 +143,7 @@ impl<'a> Attempt<'a> {
         let Lowered { resource, mut sink } = lowered;
         let mut resource = merge::merged(self, resource, &changed, &deferred)?;
         let name = &self.subject.proposal.name;
-        apply(&deferred, name, &mut resource, &mut sink);
+        apply_deferred(&deferred, name, &mut resource, &mut sink);
         check::is_sound(&resource).then_some(Lowered { resource, sink })
     }
 
@@ -171,7 +172,7 @@ impl<'a> Attempt<'a> {
         })
     }
 
-    /// States the locked envelopes below the user's lines. Whether inference has chosen others.
+    /// Adds the locked envelopes to the entry `own` where inference has chosen others. Returns whether it added any.
     fn add_envelopes(
         self,
         inferred: &Resource,
@@ -207,7 +208,7 @@ impl<'a> Attempt<'a> {
         is_added
     }
 
-    /// Takes the entries of the attributes that only the lock has under that name out of `own`.
+    /// Removes from `own`, and returns, the entries of attributes that only the lock has under that name.
     fn defer(self, own: &mut ResourceMapping) -> Option<overrides::rules::Entries> {
         let plain = ResourceMapping {
             attributes: Default::default(),
@@ -235,7 +236,12 @@ impl<'a> Attempt<'a> {
 }
 
 /// Applies entries to the merged attributes, which may have their reasons from an earlier run.
-fn apply(deferred: &ResourceMapping, name: &str, resource: &mut Resource, sink: &mut Sink) {
+fn apply_deferred(
+    deferred: &ResourceMapping,
+    name: &str,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
     let mut entries = deferred.attributes.clone();
     for (address, entry) in &mut entries {
         let known = resource

@@ -1,4 +1,5 @@
-//! Further requests of a locked resource. One is taken if it only sends what a configuration changes or adds.
+//! Merges the follow-up requests (`then`) of a resource with those of the previous model (the lock). A newly inferred
+//! one is adopted only if it cannot affect an unchanged configuration.
 
 use super::Attempt;
 use crate::lower::locked::attribute::{Hidden, Merge};
@@ -7,41 +8,41 @@ use crate::model::{Resource, Then, When};
 use std::collections::BTreeSet;
 
 pub struct Decided {
-    /// Whether each inferred request is taken.
-    taken: Vec<bool>,
+    /// Whether each inferred request is adopted.
+    adopted: Vec<bool>,
     /// The locked ones that inference lacks.
     kept: Vec<Then>,
 }
 
 impl Decided {
     pub fn apply(self, resource: &mut Resource) {
-        let (all, mut taken) = (&mut resource.operations.then, self.taken.into_iter());
+        let (all, mut adopted) = (&mut resource.operations.then, self.adopted.into_iter());
         let has_attributes =
             |one: &Then| attributes(one).all(|name| resource.attributes.find(name).is_some());
-        all.retain(|one| taken.next().unwrap_or(true) && has_attributes(one));
+        all.retain(|one| adopted.next().unwrap_or(true) && has_attributes(one));
         all.extend(self.kept.into_iter().filter(has_attributes));
     }
 }
 
-/// Also tells `merge` which attributes then stay as they are, or stay out.
+/// Chooses the requests, and records in `merge` which attributes must stay unchanged or be left out.
 pub fn decide(attempt: Attempt<'_>, inferred: &Resource, merge: &mut Merge<'_>) -> Decided {
     let old = attempt.old;
     let is_in = |one: &Then, all: &[Then]| {
         let mut all = all.iter();
         all.any(|other| other.when == one.when && is_same_call(&other.call, &one.call))
     };
-    let mut taken = Vec::new();
+    let mut adopted = Vec::new();
     for one in &inferred.operations.then {
         let (known, new): (Vec<_>, Vec<_>) =
             attributes(one).partition(|name| old.attributes.find(name).is_some());
-        let is_taken = is_in(one, &old.operations.then)
+        let is_adopted = is_in(one, &old.operations.then)
             || one.when == When::Update
             || known.is_empty() && !new.is_empty();
-        if !is_taken {
+        if !is_adopted {
             merge.fixed.extend(known.into_iter().map(str::to_owned));
             merge.withheld.extend(new.into_iter().map(str::to_owned));
         }
-        taken.push(is_taken);
+        adopted.push(is_adopted);
     }
     let kept = old.operations.then.iter().filter(|one| {
         let is_needed = |name| {
@@ -59,7 +60,7 @@ pub fn decide(attempt: Attempt<'_>, inferred: &Resource, merge: &mut Merge<'_>) 
     merge
         .fixed
         .extend(kept.iter().flat_map(attributes).map(str::to_owned));
-    Decided { taken, kept }
+    Decided { adopted, kept }
 }
 
 /// The attributes that it sends or returns, apart from those that only address the object.

@@ -1,4 +1,4 @@
-//! `where` of a rule: the schemas behind an attribute, and their keywords.
+//! Evaluates a rule's `where`: finds the schemas behind an attribute, and compares their keywords.
 
 use crate::infer::{json_pointer, keywords};
 use crate::lower::attribute::corrections::reference;
@@ -36,7 +36,7 @@ pub fn objects(api: &Api, schemas: &[Rc<Schema>]) -> Vec<Rc<Schema>> {
     all
 }
 
-/// Where `objects` describe the attribute's property, which for a reference is the object that it replaces.
+/// The schema positions of the attribute's property in `objects`. For a reference, that is the object that it replaces.
 pub fn places(api: &Api, objects: &[Rc<Schema>], attribute: &Attribute) -> Vec<Position> {
     let wire = reference::origin(attribute).map_or(attribute.wire.as_str(), |(_, wire)| wire);
     let place = |object: &Rc<Schema>| match object.property(wire) {

@@ -1,4 +1,5 @@
-//! Which entries and rules correct a schema. That shows in the attributes as they are without any correction.
+//! Collects the entries and rules that correct a schema (`type`, `undocumented`). It lowers the attributes once without
+//! corrections, to see what the entries match.
 
 use super::{Owner, Settings, condition};
 use crate::diagnostic::Sink;
@@ -40,7 +41,7 @@ impl Settings<'_> {
         }
         let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
         let (plain, known) = (&plain.attributes, address::all(&plain.attributes));
-        let corrections = &mut Rc::make_mut(&mut scope.wishes).corrections;
+        let corrections = &mut Rc::make_mut(&mut scope.overrides).corrections;
         for rule in rules {
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
             let matched = matched
@@ -104,7 +105,8 @@ impl Settings<'_> {
     }
 }
 
-/// The object that `address` means, by its own name or by that of its key. An attribute that `is_named` keeps that name.
+/// The object that `address` refers to, by its own name or by that of its key. An attribute that `is_named` keeps that
+/// name.
 fn referred(
     plain: &AttributeMap,
     address: &str,

@@ -1,5 +1,5 @@
-//! Which settings of a rule fit an attribute. A pattern matches attributes of many kinds, so what would
-//! be an error in an attribute's own entry is skipped here.
+//! Decides which keys of a rule fit an attribute. A pattern matches attributes of many types, so a key that would be an
+//! error in an attribute's own entry is skipped here.
 
 use super::Owner;
 use crate::lower::attribute::relocated;
@@ -9,7 +9,7 @@ use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
 
-/// What has the attribute.
+/// The context of the attribute.
 #[derive(Clone, Copy)]
 pub struct Target {
     pub owner: Owner,
@@ -39,7 +39,7 @@ pub fn keys<'r>(
         "sensitive" | "description" | "deprecated" => true,
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
         "to" if has_form && !is_input => false,
-        "from" | "rename_from" | "to" => relocated::unmet(rule, Some(attribute)).is_none(),
+        "from" | "rename_from" | "to" => relocated::unresolved_key(rule, Some(attribute)).is_none(),
         "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
         "extra" => false,
         "rename" => target.is_followed || owner == Owner::DataSource,

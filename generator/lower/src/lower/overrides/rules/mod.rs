@@ -1,7 +1,8 @@
-//! The mapping's `rules`, turned into entries for the attributes that they match.
+//! Applies the mapping's `rules`, which set keys on all attributes that match a pattern such as `*:created_at`. The
+//! rules are turned into entries for single attributes, and those without effect are reported.
 //!
-//! They are applied to finished attributes, which are copied on write, so an object that several
-//! resources share changes only where a rule matches.
+//! They are applied to finished attributes, which are copied on write, so an object that several resources share
+//! changes only where a rule matches.
 
 mod condition;
 mod corrections;
@@ -26,7 +27,7 @@ use std::rc::Rc;
 /// Entries by the address of their attribute.
 pub type Entries = BTreeMap<String, AttributeMapping>;
 
-/// What kind of thing has the attributes.
+/// The kind of type that has the attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Owner {
     Resource,
@@ -35,7 +36,7 @@ pub enum Owner {
     Call,
 }
 
-/// The closest that a rule has come to taking effect.
+/// How far a rule has matched so far. Chooses the error for a rule without effect.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reach {
     Nothing,
@@ -45,6 +46,7 @@ enum Reach {
     Effect,
 }
 
+/// A rule with the record of its matches.
 struct Tracked<'a> {
     rule: &'a Rule,
     reach: Cell<Reach>,
@@ -216,7 +218,7 @@ impl<'a> Rules<'a> {
     }
 }
 
-/// All that the mapping sets for the attributes of one resource, data source or call.
+/// The rules and the mapping entry that apply to the attributes of one type.
 pub struct Settings<'a> {
     api: &'a Api,
     owner: Owner,
@@ -237,14 +239,14 @@ impl Settings<'_> {
     pub fn apply(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Vec<Reason> {
         let entries = self.entries(attributes);
         if self.owner == Owner::DataSource {
-            // A resource reports the mistakes of its entry itself.
-            let alone = self.own.is_some_and(|own| own.is_data_source);
+            // Errors in a resource's entry are reported for the resource.
+            let has_own_entry = self.own.is_some_and(|own| own.is_data_source);
             let mut unread = Sink::default();
-            entry::answered(
+            entry::apply_to_data_source(
                 attributes,
                 &self.name,
                 &entries,
-                if alone { sink } else { &mut unread },
+                if has_own_entry { sink } else { &mut unread },
             );
         } else {
             entry::apply(attributes, &self.name, &entries, sink);
@@ -267,9 +269,9 @@ impl Settings<'_> {
             .collect()
     }
 
-    /// Forgets the likely secrets that the mapping decides, also by hiding what is around them.
+    /// Drops the likely-secret notes for attributes that the mapping decides, or whose parent it hides.
     pub fn settle_secrets(&self, attributes: &AttributeMap, scope: &Scope) {
-        let mut likely = scope.likely.borrow_mut();
+        let mut likely = scope.likely_secrets.borrow_mut();
         if likely.is_empty() {
             return;
         }
@@ -337,7 +339,7 @@ impl Settings<'_> {
                     _ => Around::Collection,
                 };
                 self.walk(nested, (&format!("{address}."), around), &inner, entries);
-                // An object that loses all its members goes with them.
+                // An object whose members are all ignored is ignored too.
                 let ignored = |name| {
                     entries
                         .get(&format!("{address}.{name}"))

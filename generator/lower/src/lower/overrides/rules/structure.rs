@@ -1,5 +1,5 @@
-//! Keys of rules that act before attributes exist (`from`, `to`, `variants`, `max_depth`), add one (`extra`), or
-//! concern the whole resource (`rename`, `own`, `version`).
+//! Applies the keys of rules that act before attributes exist (`from`, `to`, `variants`, `max_depth`), add an attribute
+//! (`extra`), or concern the whole resource (`rename`, `own`, `version`).
 
 use super::{Entries, Owner, Reach, Settings, condition};
 use crate::diagnostic::Sink;
@@ -29,7 +29,7 @@ impl Settings<'_> {
         }
         let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
         let known = address::all(&plain.attributes);
-        let mut wishes = TreeOverrides::clone(&scope.wishes);
+        let mut overrides = TreeOverrides::clone(&scope.overrides);
         for rule in rules {
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
             let matched = matched.filter(|one| {
@@ -37,13 +37,13 @@ impl Settings<'_> {
             });
             let new = rule.literal_addresses().filter(|one| !known.contains(one));
             for address in matched.chain(new) {
-                wishes.add(address, &rule.settings);
+                overrides.add(address, &rule.settings);
             }
         }
         for (address, entry) in self.own.iter().flat_map(|own| &own.attributes) {
-            wishes.add(address, entry);
+            overrides.add(address, entry);
         }
-        scope.wishes = wishes.into();
+        scope.overrides = overrides.into();
         scope
     }
 

@@ -1,13 +1,14 @@
-//! The credentials that the mapping sends with every request: entries with `to` and without `scheme`.
+//! Adds to each security requirement the credentials that the mapping sends with every request: `auth` entries with
+//! `to` and without `scheme`.
 
 use super::Way;
 use crate::model::{Authentication, KeyLocation};
 
-/// More of them are not combined.
-const MOST: usize = 5;
+/// The most credentials in one combination.
+const MAX_COMBINED: usize = 5;
 
-/// Each of `alternatives`, and none of them, with each choice of those credentials. The provider takes the first that is
-/// set whole, so the longest come first.
+/// Combines each of `alternatives`, and the empty one, with each subset of those credentials. The provider uses the
+/// first combination that is fully configured, so the longest come first.
 pub fn added(ways: &[Way], alternatives: Vec<Vec<String>>) -> Vec<Vec<String>> {
     let everywhere = Vec::from_iter(ways.iter().filter(|way| way.is_everywhere));
     if everywhere.is_empty() {
@@ -21,10 +22,11 @@ pub fn added(ways: &[Way], alternatives: Vec<Vec<String>>) -> Vec<Vec<String>> {
     all.push(Vec::new());
     for way in everywhere {
         let is_free = |names: &&Vec<String>| {
-            names.len() < MOST && !names.iter().any(|name| place_of(name) == Some(place(way)))
+            names.len() < MAX_COMBINED
+                && !names.iter().any(|name| place_of(name) == Some(place(way)))
         };
         let name = way.authentication.name().to_owned();
-        let longer = all.iter().filter(is_free).take(1 << MOST);
+        let longer = all.iter().filter(is_free).take(1 << MAX_COMBINED);
         let longer =
             Vec::from_iter(longer.map(|names| [&names[..], std::slice::from_ref(&name)].concat()));
         all.extend(longer);
@@ -34,7 +36,7 @@ pub fn added(ways: &[Way], alternatives: Vec<Vec<String>>) -> Vec<Vec<String>> {
     all
 }
 
-/// Two credentials for one header are alternatives.
+/// Where the credential is sent. Two credentials for one header are alternatives.
 fn place(way: &Way) -> (KeyLocation, String) {
     match &way.authentication {
         Authentication::ApiKey { location, name, .. } => (*location, name.to_ascii_lowercase()),

@@ -1,5 +1,5 @@
-//! What the attributes of keys are called: one alone is `api_key`; of several, each is called after its
-//! scheme, and no two keys share an attribute.
+//! Names the provider attributes of API keys: a single key is `api_key`, and several are named after their schemes. No
+//! two keys share an attribute.
 
 use super::mechanism;
 use crate::lower::provider::block::RESERVED;
@@ -9,13 +9,13 @@ use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A key alone, and one whose scheme has no name that Terraform could write.
+/// The name of a single key, and of one whose scheme has no valid Terraform name.
 pub const PLAIN: &str = "api_key";
 
-/// The attributes, by the names of the schemes. What others have is not taken: `version` becomes
-/// `version_key`; of what is spelled alike the second gets a number, unless it is the same key.
+/// The attribute names by scheme. A reserved name gets a suffix (`version_key`), and a duplicate gets a number unless
+/// it is the same key.
 pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<String, String> {
-    let taken = taken(api, mapping, provider);
+    let reserved_names = reserved_names(api, mapping, provider);
     let all = api.security_schemes.iter();
     let all = all.filter(|(name, _)| !mechanism::is_left_to_hook(api, mapping, name));
     let keys = all.filter_map(|(name, scheme)| match scheme {
@@ -42,13 +42,14 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
             1 => PLAIN.to_owned(),
             _ => naming::attribute(scheme).unwrap_or_else(|_| PLAIN.to_owned()),
         };
-        let start = match taken.contains(&plain) || naming::is_reserved(&plain) {
+        let start = match reserved_names.contains(&plain) || naming::is_reserved(&plain) {
             true => format!("{plain}_key"),
             false => plain,
         };
         let mut name = start.clone();
         let mut number = 1;
-        while owners.get(&name).is_some_and(|owner| owner != key) || taken.contains(&name) {
+        while owners.get(&name).is_some_and(|owner| owner != key) || reserved_names.contains(&name)
+        {
             number += 1;
             name = format!("{start}_{number}");
         }
@@ -58,13 +59,13 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
     named
 }
 
-/// What the provider block has beside keys.
-fn taken(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
-    let mut taken: BTreeSet<String> = RESERVED.map(str::to_owned).into();
+/// The other attribute names of the provider block.
+fn reserved_names(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
+    let mut reserved_names: BTreeSet<String> = RESERVED.map(str::to_owned).into();
     let connection = connection::lower(api, mapping, provider);
     let sources = connection.iter().flat_map(|known| known.sources());
-    taken.extend(sources.map(|(name, _)| name.to_owned()));
-    taken.extend(mapping.provider.hooks.arguments.keys().cloned());
+    reserved_names.extend(sources.map(|(name, _)| name.to_owned()));
+    reserved_names.extend(mapping.provider.hooks.arguments.keys().cloned());
     for (name, scheme) in &api.security_schemes {
         let names: &[&str] = match scheme {
             _ if mechanism::infers_digest(api, mapping, name) => &DIGEST,
@@ -75,9 +76,9 @@ fn taken(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
             SecurityScheme::OAuth(_) => &OAUTH,
             _ => &[],
         };
-        taken.extend(names.iter().map(|name| (*name).to_owned()));
+        reserved_names.extend(names.iter().map(|name| (*name).to_owned()));
     }
-    taken
+    reserved_names
 }
 
 const DIGEST: [&str; 4] = ["username", "password", "digest_username", "digest_password"];

@@ -1,4 +1,5 @@
-//! What an entry of the mapping's `auth` becomes.
+//! Turns an entry of the mapping's `provider.auth` into authentication methods ([`Way`]): a token, an API key, basic
+//! authentication, an OAuth flow or a login request.
 
 mod extension;
 
@@ -13,7 +14,7 @@ use crate::model::{self, Authentication, Client, Grant, Placement, SchemeExtensi
 use crate::openapi::{self, Api, Mechanism, Operation, SecurityScheme};
 use std::collections::BTreeSet;
 
-/// One entry while it is read.
+/// One `auth` entry while it is lowered.
 struct Entry<'a> {
     api: &'a Api,
     mapping: &'a Mapping,
@@ -24,7 +25,7 @@ struct Entry<'a> {
     taken: &'a BTreeSet<String>,
 }
 
-/// What the entry `key` becomes.
+/// The methods of the entry `key`.
 pub fn ways(
     api: &Api,
     mapping: &Mapping,
@@ -68,7 +69,7 @@ pub fn ways(
     // A token from a flow of the document needs that flow, wherever it is sent.
     let scheme = carried.as_ref().filter(|_| !entry.names_flow()).or(scheme);
     let schemes = entry.schemes();
-    let Some((rank, authentication)) = entry.first(scheme, sink) else {
+    let Some((rank, authentication)) = entry.main_method(scheme, sink) else {
         return Vec::new();
     };
     let mut ways = vec![(rank, authentication)];
@@ -85,7 +86,7 @@ pub fn ways(
         grant.placement = entry.placement(scheme);
         ways.push((rank, Authentication::Granted(Box::new(grant))));
     }
-    entry.unused(&ways, sink);
+    entry.report_unused_variables(&ways, sink);
     let ways = ways.into_iter().enumerate();
     ways.map(|(index, (rank, authentication))| Way {
         rank,
@@ -115,7 +116,7 @@ impl Entry<'_> {
             || has_several && self.carrier() != Some(&Carrier::Basic)
     }
 
-    /// The schemes that it stands for: of a token without one and without `to`, all that want a bearer token.
+    /// The schemes that the entry satisfies. A token without `scheme` and `to` satisfies all that take a bearer token.
     fn schemes(&self) -> Vec<String> {
         if let Some(scheme) = &self.stated.scheme {
             return vec![scheme.value.clone()];
@@ -134,7 +135,8 @@ impl Entry<'_> {
         .collect()
     }
 
-    fn first(
+    /// The entry's main method, with its rank.
+    fn main_method(
         &self,
         scheme: Option<&SecurityScheme>,
         sink: &mut Sink,
@@ -150,7 +152,7 @@ impl Entry<'_> {
         }
         if let Some(flow) = self.flow(scheme).or_else(|| self.implied_flow()) {
             let grant = self.oauth(flow, scheme, sink)?;
-            // A client beside a user or a refresh token must not stand for itself.
+            // These flows also have client credentials, so they must rank before that flow.
             let rank = match flow {
                 model::Flow::ClientCredentials => 3,
                 _ => 2,
@@ -164,28 +166,28 @@ impl Entry<'_> {
                 (4, scheme::basic(username, password))
             }
             Some(SecurityScheme::ApiKey { location, name }) => {
-                let mut made = scheme::key(self.source(key), location, name);
+                let mut method = scheme::key(self.source(key), location, name);
                 if let (Some(stated), Authentication::ApiKey { prefix, .. }) =
-                    (&self.stated.prefix, &mut made)
+                    (&self.stated.prefix, &mut method)
                 {
                     prefix.clone_from(stated);
                 }
-                (1, made)
+                (1, method)
             }
             _ => match &self.stated.prefix {
                 None => (0, scheme::bearer(self.source(key))),
                 Some(prefix) => {
-                    let mut made = scheme::key(self.source(key), "header", "Authorization");
-                    if let Authentication::ApiKey { prefix: own, .. } = &mut made {
+                    let mut method = scheme::key(self.source(key), "header", "Authorization");
+                    if let Authentication::ApiKey { prefix: own, .. } = &mut method {
                         own.clone_from(prefix);
                     }
-                    (0, made)
+                    (0, method)
                 }
             },
         })
     }
 
-    /// The flow that is meant: the one that is named, or whose variables are; else the document's.
+    /// The OAuth flow: the one that the entry names, or that its variables imply, or else the document's.
     fn flow(&self, scheme: Option<&SecurityScheme>) -> Option<model::Flow> {
         if self.stated.flow.is_some() {
             return self.stated.flow;
@@ -357,9 +359,9 @@ impl Entry<'_> {
         let token = token.filter(|place| !place.starts_with("header:"));
         if let (Some(token), Some(operation)) = (token, operation) {
             let pointer = json_pointer::normalize(token);
-            let told = (pointer.as_str(), &self.stated.position.child("token"));
-            let answer = (operation, operation.success());
-            response_property::report(self.api, answer, told, Wanted::Text, sink);
+            let location = (pointer.as_str(), &self.stated.position.child("token"));
+            let response = (operation, operation.success());
+            response_property::report(self.api, response, location, Wanted::Text, sink);
         }
         if grant.names.is_none() {
             grant.names = operation.and_then(|call| login::names(self.api, call));
@@ -373,7 +375,7 @@ impl Entry<'_> {
         Some(grant)
     }
 
-    /// Where a token travels that is no bearer token.
+    /// Where the token is sent, unless it is a plain bearer token.
     fn placement(&self, scheme: Option<&SecurityScheme>) -> Option<Placement> {
         let prefix = self.stated.prefix.clone();
         if let Some(Carrier::Named(location, name)) = self.carrier() {
@@ -397,7 +399,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Attributes for what the way needs, called after the entry where another way has the first.
+    /// The attributes for `roles`. They get the entry's name as a prefix if another method has the first.
     fn roles<const N: usize>(&self, roles: [&str; N]) -> [Source; N] {
         let first = roles.first().copied().unwrap_or_default();
         let taken = self.taken.contains(&self.names.attribute(first));
@@ -427,8 +429,8 @@ impl Entry<'_> {
         }
     }
 
-    /// Variables that stand for nothing.
-    fn unused(&self, ways: &[(u8, Authentication)], sink: &mut Sink) {
+    /// Reports environment variables for credentials that the entry does not have.
+    fn report_unused_variables(&self, ways: &[(u8, Authentication)], sink: &mut Sink) {
         let Variables::Several(several) = &self.stated.environment else {
             return;
         };
@@ -461,7 +463,7 @@ fn granted(grant: Grant) -> Authentication {
     Authentication::Granted(Box::new(grant))
 }
 
-/// The place that the mapping names: `header:NAME`, a property, or a pointer.
+/// Normalises the mapping's token location: `header:NAME`, a property, or a pointer.
 pub fn token_location(stated: &str) -> String {
     match stated.starts_with("header:") {
         true => stated.to_owned(),

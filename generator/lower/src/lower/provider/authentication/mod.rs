@@ -1,4 +1,6 @@
-//! Security schemes as attributes of the provider block, and which of them a call needs.
+//! Turns the document's security schemes and the mapping's `auth` into attributes of the provider block, and decides
+//! which credentials each request sends. A [`Way`] is one authentication method, such as a bearer token or an OAuth
+//! flow.
 
 mod everywhere;
 mod keys;
@@ -21,12 +23,12 @@ use std::collections::BTreeMap;
 
 pub use requirements::Access;
 
-/// A way to authenticate, and the schemes of the document that it stands for.
+/// An authentication method, and the security schemes that it satisfies.
 #[derive(Clone, Debug)]
 pub struct Way {
-    /// Of several, the lower comes first.
+    /// The order of preference; lower comes first.
     rank: u8,
-    /// Among those of the same rank.
+    /// Orders ways of the same rank.
     label: String,
     schemes: Vec<String>,
     authentication: Authentication,
@@ -35,11 +37,11 @@ pub struct Way {
     entry: Option<Position>,
     /// Whether every request gets it, whatever the document requires.
     is_everywhere: bool,
-    /// Whether the mapping says which scopes are asked for.
+    /// Whether the mapping specifies the OAuth scopes.
     scoped: bool,
 }
 
-/// All ways: what the mapping says of a scheme stands for what is derived of it.
+/// Builds all authentication methods. A mapping entry for a scheme replaces the method inferred from it.
 pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> Access {
     let names = Names::new(api, mapping, provider);
     let stated = &mapping.provider.auth;
@@ -76,7 +78,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         ways.extend(mapped::ways(api, mapping, &names, key, &taken, sink));
     }
     ways.sort_by(|a, b| (a.rank, &a.label).cmp(&(b.rank, &b.label)));
-    // Of equal names the first counts: two schemes with a bearer token are one attribute.
+    // Ways with one name are merged: two bearer schemes share one attribute.
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     let mut united: Vec<Way> = Vec::new();
     for way in ways {
@@ -88,7 +90,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
                     && (first.authentication != way.authentication
                         || first.extension != way.extension)
                 {
-                    unmet::swallowed(api, first, &way, sink);
+                    unmet::warn_shared_attribute(api, first, &way, sink);
                 }
                 united[*index].schemes.extend(way.schemes);
             }
@@ -104,7 +106,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
     access
 }
 
-/// Tells `decided` which operations sign in and are therefore no part of a resource.
+/// Marks the login operations in `decided`, so that no resource uses them.
 pub fn decide(api: &Api, mapping: &Mapping, decided: &mut [Option<&'static str>]) {
     let calls = mapping.provider.auth.values();
     for call in calls.filter_map(|entry| entry.call.as_ref()) {

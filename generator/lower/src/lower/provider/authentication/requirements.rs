@@ -1,4 +1,4 @@
-//! Which ways to authenticate a call needs, and which of them together.
+//! Translates OpenAPI security requirements into the combinations of provider credentials that each request accepts.
 
 use super::{Way, everywhere, mechanism, token_format};
 use crate::mapping::Mapping;
@@ -7,10 +7,10 @@ use crate::model::{Authentication, SchemeExtension};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Alternatives, each of what goes together: first attributes of ways.
+/// Alternative combinations of credentials. Each method is named by its first attribute.
 type Signing = Vec<Vec<String>>;
 
-/// Who may do what.
+/// The provider's authentication methods, and the requirements of its operations.
 #[derive(Debug)]
 pub struct Access {
     pub(super) ways: Vec<Way>,
@@ -41,7 +41,7 @@ impl Access {
             ways,
             implicit: implicit.map(|(name, _)| name.clone()).collect(),
             elsewhere: api.scheme_origins.keys().cloned().collect(),
-            usual: api.security.clone().or_else(|| most(api)),
+            usual: api.security.clone().or_else(|| most_common(api)),
         }
     }
 
@@ -58,7 +58,7 @@ impl Access {
             .collect()
     }
 
-    /// What goes together for most calls; empty when each way is enough.
+    /// The combinations that most requests accept; empty if any single method is enough.
     pub fn usual(&self) -> Signing {
         let signing = self.usual_in_full();
         let each: BTreeSet<Vec<String>> = self
@@ -72,14 +72,14 @@ impl Access {
         }
     }
 
-    /// What `operation` needs when that is not the usual.
+    /// The combinations that `operation` accepts; empty if they are the usual ones.
     pub fn of(&self, operation: &Operation) -> Signing {
         let Some(own) = operation.security.as_ref().filter(|_| !operation.anonymous) else {
             return Vec::new();
         };
         let own = match self.is_elsewhere(operation) {
-            true => self.spelled(own),
-            false => everywhere::added(&self.ways, self.spelled(own)),
+            true => self.combinations(own),
+            false => everywhere::added(&self.ways, self.combinations(own)),
         };
         match own == self.usual_in_full() {
             true => Vec::new(),
@@ -87,13 +87,13 @@ impl Access {
         }
     }
 
-    /// Whether `operation` wants no credentials, or only such of another host as nothing can give.
+    /// Whether `operation` needs no credentials, or only those of another host that no method supplies.
     pub fn is_anonymous(&self, operation: &Operation) -> bool {
         let own = operation.security.as_deref().unwrap_or_default();
         let is_overruled =
             operation.servers.is_empty() && self.ways.iter().any(|way| way.is_everywhere);
         operation.anonymous && !is_overruled
-            || self.is_elsewhere(operation) && self.spelled(own).is_empty()
+            || self.is_elsewhere(operation) && self.combinations(own).is_empty()
     }
 
     fn is_elsewhere(&self, operation: &Operation) -> bool {
@@ -118,7 +118,7 @@ impl Access {
     fn usual_in_full(&self) -> Signing {
         let others = self.ways.iter().filter(|way| !way.is_everywhere);
         let usual = match &self.usual {
-            Some(usual) => self.spelled(usual),
+            Some(usual) => self.combinations(usual),
             None if others.clone().count() == self.ways.len() => Vec::new(),
             None => others
                 .map(|way| vec![way.authentication.name().to_owned()])
@@ -127,8 +127,8 @@ impl Access {
         everywhere::added(&self.ways, usual)
     }
 
-    /// Requirements in attributes, in the order of preference; those that cannot be met are left out.
-    fn spelled(&self, requirements: &[Vec<String>]) -> Signing {
+    /// Translates scheme names into attribute names, in order of preference. Unsatisfiable requirements are dropped.
+    fn combinations(&self, requirements: &[Vec<String>]) -> Signing {
         let mut found: BTreeMap<Vec<usize>, Vec<String>> = BTreeMap::new();
         for requirement in requirements {
             // A scheme with several ways makes as many alternatives.
@@ -147,7 +147,7 @@ impl Access {
                         longer
                     })
                 });
-                several = longer.take(MOST).collect();
+                several = longer.take(MAX_COMBINATIONS).collect();
             }
             for mut indexes in several.into_iter().filter(|indexes| !indexes.is_empty()) {
                 indexes.sort_unstable();
@@ -161,11 +161,11 @@ impl Access {
     }
 }
 
-/// More alternatives than anybody writes down.
-const MOST: usize = 32;
+/// The most combinations for one requirement.
+const MAX_COMBINATIONS: usize = 32;
 
-/// What most calls need, where the document says so at each of them.
-fn most(api: &Api) -> Option<Vec<Vec<String>>> {
+/// The most common requirement among the operations.
+fn most_common(api: &Api) -> Option<Vec<Vec<String>>> {
     let mut counts: BTreeMap<&Vec<Vec<String>>, usize> = BTreeMap::new();
     for operation in &api.operations {
         if let Some(own) = operation.security.as_ref().filter(|_| !operation.anonymous) {
@@ -177,6 +177,6 @@ fn most(api: &Api) -> Option<Vec<Vec<String>>> {
             .flatten()
             .any(|scheme| api.scheme_origins.contains_key(scheme))
     });
-    let most = counts.into_iter().rev().max_by_key(|(_, count)| *count);
-    most.map(|(security, _)| security.clone())
+    let most_common = counts.into_iter().rev().max_by_key(|(_, count)| *count);
+    most_common.map(|(security, _)| security.clone())
 }

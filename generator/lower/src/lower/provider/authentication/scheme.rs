@@ -1,4 +1,5 @@
-//! What a scheme of the document becomes without a word of the mapping.
+//! Turns a security scheme of the document into authentication methods ([`Way`]) and their provider attributes, where
+//! the mapping has no entry for it.
 
 use super::{Way, keys, mechanism};
 use crate::lower::provider::server;
@@ -14,11 +15,11 @@ pub struct Names {
     prefix: String,
     /// The attributes of keys, by their schemes.
     keys: BTreeMap<String, String>,
-    /// Whether a user's name and password sign in by themselves.
+    /// Whether basic or digest authentication already uses `username` and `password`.
     basic: bool,
     /// The origin that the credentials are for, where that is not the one of `endpoint`.
     origin: Option<String>,
-    /// What stands before the attributes of that origin: `parks_`.
+    /// The prefix of that origin's attributes: `parks_`.
     host: String,
 }
 
@@ -62,11 +63,11 @@ impl Names {
         self.source(&self.attribute(role))
     }
 
-    /// Where tokens are asked for: a path is one of the scheme's own host.
+    /// The token URL. A path is resolved against the scheme's own host.
     pub fn address(&self, text: &str) -> String {
         let address = address(text);
         match self.origin.as_ref().filter(|_| address.starts_with('/')) {
-            // Its variables may have no attributes, so the address has to be configured.
+            // The origin's variables may have no attributes, so the user must configure the URL.
             Some(origin) if origin.contains('{') => String::new(),
             Some(origin) => format!("{origin}{address}"),
             None => address,
@@ -85,7 +86,7 @@ impl Names {
     }
 }
 
-/// What the scheme `name` becomes.
+/// The methods of the scheme `name`.
 pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
     let way = |rank, label: &str, authentication| way(name, rank, label, authentication);
     match scheme {
@@ -209,7 +210,7 @@ fn grant(names: &Names, flow: &openapi::Flow) -> Grant {
             grant
         }
         openapi::Way::Password => {
-            // Where name and password sign in by themselves, those of OAuth are others.
+            // Basic authentication has the plain names.
             let user = match names.basic {
                 true => ["oauth_username", "oauth_password"],
                 false => ["username", "password"],
@@ -225,7 +226,7 @@ fn grant(names: &Names, flow: &openapi::Flow) -> Grant {
     grant
 }
 
-/// An address, or a path on the host of the API, which is what a relative one is taken for.
+/// Normalises a URL. A relative one becomes a path on the API's host.
 fn address(text: &str) -> String {
     let text = text.trim();
     match text.is_empty() || text.starts_with('/') || text.contains("://") {

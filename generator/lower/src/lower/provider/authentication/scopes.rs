@@ -1,4 +1,4 @@
-//! The OAuth 2 scopes that are asked for: those of the operations that the provider calls.
+//! Chooses the OAuth 2 scopes to request: those of the operations that the provider calls.
 
 use super::Access;
 use crate::lower::reference::operation_index;
@@ -17,7 +17,7 @@ const OF_USERS: [&str; 6] = [
 ];
 
 impl Access {
-    /// Fills in the scopes of which the mapping says nothing, once all calls are decided.
+    /// Fills in the scopes that the mapping does not specify. Must run after all types are lowered.
     pub fn add_scopes(&self, api: &Api, provider: &mut Provider) {
         let called = operation_index::called(provider);
         let needed: BTreeSet<&(String, String)> = api

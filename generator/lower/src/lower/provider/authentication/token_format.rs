@@ -1,4 +1,4 @@
-//! What the document says of how a token or key is written, for the authentication page.
+//! Extracts the format of a token or key from its scheme's description, for the provider's authentication page.
 
 use super::Way;
 use crate::lower::schema::description;
@@ -20,7 +20,7 @@ const SIGNS: [&str; 9] = [
 /// A longer description is a manual.
 const LONGEST: usize = 400;
 
-/// Nothing where the provider builds the value itself.
+/// The format note; `None` if there is none, or the provider builds the value itself.
 pub fn of(api: &Api, way: &Way) -> Option<String> {
     match &way.authentication {
         Authentication::ApiKey { prefix, .. } if prefix.is_empty() => {}
@@ -42,8 +42,8 @@ pub fn of(api: &Api, way: &Way) -> Option<String> {
 
 fn note(format: &str, described: &str) -> Option<String> {
     let format = format.trim();
-    let is_telling = !["", "bearer", "token", "string"].contains(&format.to_lowercase().as_str());
-    let stated = is_telling.then(|| format!("Format: {format}."));
+    let is_specific = !["", "bearer", "token", "string"].contains(&format.to_lowercase().as_str());
+    let stated = is_specific.then(|| format!("Format: {format}."));
     let described = description::clean(described).replace("```", "`");
     let described = Vec::from_iter(described.split_whitespace()).join(" ");
     let sentences = described
@@ -75,7 +75,7 @@ fn offers_credential(sentence: &str) -> bool {
     words.any(|word| ["demo", "sample", "test", "testing", "password"].contains(&word))
 }
 
-/// An example may be a real key.
+/// Masks words that look random, because an example may be a real key.
 fn without_credentials(sentence: &str) -> String {
     let is_part = |one: char| one.is_ascii_alphanumeric() || "-_+".contains(one);
     let pieces = sentence.split_inclusive(|one| !is_part(one)).map(|piece| {

@@ -1,5 +1,5 @@
-//! What a document wants of those who call it and nothing here can give: told, so that nobody takes the
-//! provider for one that signs in.
+//! Warns where the generated provider could not authenticate as the document requires: unsupported or undefined
+//! schemes, and credentials that are never sent.
 
 use super::{Access, Way, mechanism};
 use crate::diagnostic::{Code, Diagnostic, Sink, surely};
@@ -10,17 +10,16 @@ use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Tells of schemes that are not supported, and of names that no scheme has, unless the mapping says how
-/// to sign in.
+/// Warns of unsupported and undefined schemes, unless the mapping configures the authentication.
 pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
-    // Without a scheme, an entry stands for whatever the document wants.
+    // An entry without `scheme` replaces whatever the document requires.
     let mut entries = mapping.provider.auth.values();
     let is_replaced = entries.any(|entry| entry.scheme.is_none());
     for (name, scheme) in &api.security_schemes {
         let is_covered = mapping.provider.hooks.before_request
             || mechanism::has_entry(mapping, name)
             || mechanism::infers_digest(api, mapping, name)
-            // No token stands for a signature.
+            // A token cannot replace a signature.
             || is_replaced && api.mechanism(name) != Some(Mechanism::SigV4);
         if let Some(warning) = unsupported(api, mapping, name, scheme).filter(|_| !is_covered) {
             sink.push(warning);
@@ -29,9 +28,9 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     if is_replaced {
         return;
     }
-    let mut told = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     for (name, place) in requirements(api) {
-        if !api.security_schemes.contains_key(&name) && told.insert(name.clone()) {
+        if !api.security_schemes.contains_key(&name) && reported.insert(name.clone()) {
             sink.push(undefined(api, &name, &place));
         }
     }
@@ -104,7 +103,7 @@ fn unsupported(
     Some(warning.help(help))
 }
 
-/// The names of schemes that documents and calls want, and where they want them.
+/// The scheme names in all `security` requirements, with their locations.
 fn requirements(api: &Api) -> Vec<(String, Position)> {
     let documents = api.documents.iter().map(|file| Position {
         file: *file,
@@ -159,8 +158,8 @@ pub fn never_sent(api: &Api, access: &Access, sink: &mut Sink) {
     }
 }
 
-/// Tells that one way to get tokens stands for another that differs.
-pub fn swallowed(api: &Api, first: &Way, other: &Way, sink: &mut Sink) {
+/// Warns that two schemes obtain tokens differently but share an attribute, so only the first is used.
+pub fn warn_shared_attribute(api: &Api, first: &Way, other: &Way, sink: &mut Sink) {
     let (Some(kept), Some(lost)) = (first.schemes.first(), other.schemes.first()) else {
         return;
     };
@@ -169,11 +168,11 @@ pub fn swallowed(api: &Api, first: &Way, other: &Way, sink: &mut Sink) {
          attribute `{}`",
         first.authentication.name()
     );
-    let mut told = Diagnostic::warning(Code::Conflict, message);
+    let mut warning = Diagnostic::warning(Code::Conflict, message);
     if let Some(place) = api.scheme_places.get(lost) {
-        told = told.at(place, format!("authenticates like `{kept}`"));
+        warning = warning.at(place, format!("authenticates like `{kept}`"));
     }
     let name = naming::attribute(lost).unwrap_or_else(|_| "other".to_owned());
     let entry = Suggestion::at(["provider", "auth", &name]).set("scheme", lost.as_str());
-    sink.push(told.help(format!("to separate them, add {entry} to the mapping")));
+    sink.push(warning.help(format!("to separate them, add {entry} to the mapping")));
 }

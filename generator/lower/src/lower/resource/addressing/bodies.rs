@@ -1,4 +1,4 @@
-//! Keys as properties of request bodies.
+//! Builds the request bodies of a read, update or delete that takes the object's id or parent keys in its body.
 
 use super::Addressing;
 use crate::infer::evidence::fields::{self, Names};
@@ -9,7 +9,7 @@ use crate::model::{self, AttributeMap, Body, Fact, Resource, Sent};
 use crate::openapi::Operation;
 use serde_json::{Map, Value};
 
-/// A property of a request body, and the attribute that it gets.
+/// A property of a request body, and the attribute that fills it.
 type Slot = (String, String);
 
 impl Addressing<'_> {
@@ -53,7 +53,8 @@ impl Addressing<'_> {
         slots.collect()
     }
 
-    /// The keys and what else the body requires; for a binding, all that it takes of the create.
+    /// Sends the keys and the other required properties. A resource without a read sends all properties that match an
+    /// attribute.
     fn in_delete(
         &self,
         delete: &Operation,
@@ -149,7 +150,8 @@ impl Addressing<'_> {
         call.wraps = pointer;
     }
 
-    /// The keys beside the envelope: those that it requires, and those that nothing else sends.
+    /// The keys to send beside the envelope: those that the request requires, and those that it does not send
+    /// elsewhere.
     fn beside_envelope(&self, update: &Operation, inside: &[Slot]) -> Vec<Slot> {
         let (in_path, keys) = (infer::parameters(&update.path), &self.identity.parameters);
         let slots = keys.iter().filter_map(|key| {

@@ -1,4 +1,5 @@
-//! Sends the keys of an object in the query or the body of the operations whose paths lack them.
+//! Sends an object's id and parent keys in the query or the body, for operations whose paths lack them, such as `POST
+//! /deletePet` with `{"id": 1}`.
 
 mod bodies;
 mod queries;
@@ -12,6 +13,7 @@ use crate::lower::operation::keys;
 use crate::lower::overrides::renaming;
 use crate::model::{self, Fact, Presence, Resource, Told};
 
+/// The results of the earlier passes.
 #[derive(Clone, Copy)]
 pub struct Addressing<'a> {
     pub subject: Subject<'a>,
@@ -49,8 +51,8 @@ impl Addressing<'_> {
             .map_or_else(|| name.to_owned(), |own| renaming::followed(name, own))
     }
 
-    /// Tells the create where its response has a key that reads return under another name. Only for a path
-    /// parameter does the provider search the response itself.
+    /// Records where the create response has a key that reads return under another name. The provider searches the
+    /// response itself only for path parameters.
     fn locate_id(&self, resource: &mut Resource) -> Option<()> {
         let (context, proposal) = (self.subject.context, self.subject.proposal);
         let item = context.operation(proposal.read.or(proposal.delete))?;

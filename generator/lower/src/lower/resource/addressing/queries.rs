@@ -1,4 +1,4 @@
-//! Keys and values as query parameters.
+//! Binds the query parameters of operations that take the object's keys, or its values, in the query.
 
 use super::Addressing;
 use crate::infer::evidence::fields;
@@ -59,7 +59,7 @@ impl Addressing<'_> {
         }
     }
 
-    /// A delete that takes the version of the object as the update does gets it too (AIP-154).
+    /// Sends the object's version with the delete too, if that has a query parameter for it (AIP-154).
     pub(super) fn version_in_delete(&self, resource: &mut Resource) -> Option<()> {
         let Resource {
             operations,

@@ -1,4 +1,5 @@
-//! The list or map of a parent that has the elements, and the key that tells them apart.
+//! Finds the list or map in a parent object that holds an `element` resource, and the key attribute that identifies an
+//! element.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
@@ -97,12 +98,12 @@ pub fn add_key(
     Ok(())
 }
 
-/// The attribute that tells an element from the others. It must be configured: no call makes an element
-/// alone, so no answer tells what the API has chosen.
+/// The attribute that identifies an element. It must be configured: the whole parent is written, so no response shows
+/// which key the API chose.
 pub fn key(
     attributes: &mut AttributeMap,
     element: &ElementMapping,
-    answered: &Schema,
+    returned: &Schema,
     sink: &mut Sink,
 ) -> Result<String, String> {
     let wanted = &element.key.value;
@@ -116,7 +117,7 @@ pub fn key(
         .iter_mut()
         .find(|(_, attribute)| attribute.wire == *wanted && single(attribute));
     let Some((name, attribute)) = found else {
-        let known = answered.properties().iter();
+        let known = returned.properties().iter();
         let known = known.map(|property| property.name.clone()).collect();
         let message = format!("the elements have no scalar property `{wanted}`");
         unmatched(sink, &element.key.position, message, wanted, known);

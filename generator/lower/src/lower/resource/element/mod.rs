@@ -1,4 +1,5 @@
-//! Elements of a parent document, where the mapping says so: the parent is read, changed and written back.
+//! Lowers a resource that manages one element of a list or map in a parent object (the mapping's `element`). The
+//! provider reads the parent, changes the element and writes the parent back.
 //!
 //! An element is declared with its parent's operations, so drift, import and identity need no special case.
 
@@ -87,24 +88,24 @@ impl<'a> Parent<'a> {
         let noun = infer::fixed_segments(&read.path);
         let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
         let noun = naming::singular(&noun);
-        let answer = read.success().ok_or("its GET has no response body")?;
+        let response = read.success().ok_or("its GET has no response body")?;
         let own_read = shared_envelope::of_call(own);
         envelope::report(api, read, own_read.as_ref(), sink);
-        let (parent, answer) =
-            envelope::answer(api, answer, &noun.as_str().into(), own_read.as_ref());
+        let (parent, response) =
+            envelope::response(api, response, &noun.as_str().into(), own_read.as_ref());
         let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
         let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
         let pointer = json_pointer::normalize(&element.at.value);
-        let answered = collection::find(api, (read, &answer), element, sink);
+        let returned = collection::find(api, (read, &response), element, sink);
         let taken = collection::find(api, (write, &sent), element, sink);
-        let (Some((answered, entries)), Some((taken, _))) = (answered, taken) else {
+        let (Some((returned, entries)), Some((taken, _))) = (returned, taken) else {
             return Err("its parent object has no such list or map".to_owned());
         };
         let shapes = Shapes {
             create: Some(taken.clone()),
             update: Some(taken),
             created: None,
-            read: Some(answered.clone()),
+            read: Some(returned.clone()),
         };
         Ok(Self {
             read,
@@ -114,7 +115,7 @@ impl<'a> Parent<'a> {
                 parent,
                 at: pointer,
             },
-            element: answered,
+            element: returned,
             entries,
             shapes,
         })

@@ -1,34 +1,35 @@
-//! Patterns of documents: whether one can be matched, and whether matching it always ends soon.
+//! Decides whether a schema's `pattern` can become a validator: it must be valid ECMA-262, and safe from catastrophic
+//! backtracking.
 //!
-//! A matcher that goes back and tries again takes time that doubles with each character when a loop can
-//! read the same text in two ways, as `(a+)+` can. Such a pattern would hang a provider, so it is told
-//! and not checked. A loop can do so when two different walks through its positions read one text and
-//! come back to where both began.
+//! A backtracking matcher takes exponential time when a loop can match the same text in two ways, as in `(a+)+`. Such a
+//! pattern would hang a provider, so it is reported and not enforced. `parse` builds the pattern's automaton; a loop is
+//! ambiguous if two different paths match one text and return to their common start. `slow` finds polynomial
+//! backtracking.
 //!
 //! The parser is our own: `regex-syntax` rejects look-around and backreferences, and `regress` exposes no tree.
 
 mod parse;
 mod slow;
 
-use parse::Walk;
+use parse::Automaton;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// More pairs of steps are not looked at; a pattern with so many is taken when no loop is in another.
-const MOST: usize = 60_000;
+/// The most pairs of states to examine. A larger pattern is accepted if it has no nested loops.
+const MAX_PAIRS: usize = 60_000;
 
 /// Why a pattern is not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unfit {
-    /// It is no regular expression of ECMA-262.
+    /// It is not an ECMA-262 regular expression.
     Malformed,
-    /// Matching it may take for ever.
-    Endless,
-    /// Matching it takes the third power of the text's length, or more, and texts may be long.
+    /// Matching may take exponential time.
+    Exponential,
+    /// Matching may take cubic time or more, and strings may be long.
     Slow,
 }
 
-/// Why `pattern` is not to be matched with texts of up to `longest` characters, if so.
+/// Why `pattern` must not be matched against strings of up to `longest` characters, if so.
 pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
     thread_local! {
         /// A document has the same few patterns in hundreds of operations.
@@ -45,15 +46,15 @@ fn examine(pattern: &str, is_long: bool) -> Option<Unfit> {
     if regress::Regex::new(pattern).is_err() || is_of_another_dialect(pattern) {
         return Some(Unfit::Malformed);
     }
-    let walks = parse::read(pattern)?;
-    if walks.iter().any(is_ambiguous) {
-        return Some(Unfit::Endless);
+    let automata = parse::read(pattern)?;
+    if automata.iter().any(is_ambiguous) {
+        return Some(Unfit::Exponential);
     }
-    let is_slow = |walk: &Walk| slow::power(walk, pattern) >= slow::TOO_MUCH;
-    (is_long && walks.iter().any(is_slow)).then_some(Unfit::Slow)
+    let is_slow = |automaton: &Automaton| slow::power(automaton, pattern) >= slow::SLOW_DEGREE;
+    (is_long && automata.iter().any(is_slow)).then_some(Unfit::Slow)
 }
 
-/// Whether `pattern` is well formed, and matching a short text with it ends soon.
+/// Whether `pattern` is valid, and fast to match against a short string.
 pub fn is_safe_pattern(pattern: &str) -> bool {
     unfit(pattern, Some(0)).is_none()
 }
@@ -93,24 +94,24 @@ fn is_of_another_dialect(pattern: &str) -> bool {
     has_property && regress::Regex::with_flags(pattern, "u").is_err()
 }
 
-/// Whether two walks that differ read one text and meet again where they began.
-fn is_ambiguous(walk: &Walk) -> bool {
-    let count = walk.sets.len();
-    let mut doubled = walk.doubled.iter();
-    if doubled.any(|(from, to)| from == to || reached(&walk.follow, *to)[*from]) {
+/// Whether two different paths match one text and return to their common start.
+fn is_ambiguous(automaton: &Automaton) -> bool {
+    let count = automaton.sets.len();
+    let mut doubled = automaton.doubled.iter();
+    if doubled.any(|(from, to)| from == to || reached(&automaton.follow, *to)[*from]) {
         return true;
     }
-    let steps: usize = walk.follow.iter().map(Vec::len).sum();
-    if count * count > MOST || steps * steps > MOST {
-        return walk.nested;
+    let steps: usize = automaton.follow.iter().map(Vec::len).sum();
+    if count * count > MAX_PAIRS || steps * steps > MAX_PAIRS {
+        return automaton.nested;
     }
-    // A pair of positions is a node; both go on by one character that both may read.
+    // A node is a pair of states; both advance on a character that both accept.
     let next = |pair: usize| {
         let (one, other) = (pair / count, pair % count);
         let mut pairs = Vec::new();
-        for first in &walk.follow[one] {
-            for second in &walk.follow[other] {
-                if walk.sets[*first].meets(&walk.sets[*second]) {
+        for first in &automaton.follow[one] {
+            for second in &automaton.follow[other] {
+                if automaton.sets[*first].intersects(&automaton.sets[*second]) {
                     pairs.push(first * count + second);
                 }
             }
@@ -168,7 +169,7 @@ mod tests {
             "^([a-z]?){5,20}[a-z]$",
             "^(a*){4}$",
         ] {
-            assert_eq!(unfit(pattern, None), Some(Unfit::Endless), "{pattern}");
+            assert_eq!(unfit(pattern, None), Some(Unfit::Exponential), "{pattern}");
         }
     }
 

@@ -1,12 +1,13 @@
-//! A pattern as positions that read one character each, and which may follow which.
+//! Parses a regular expression into a position (Glushkov) automaton for the backtracking analysis: each position
+//! matches one character, and has a list of the positions that may follow it.
 
 use std::iter::Peekable;
 use std::str::Chars;
 
-/// Deeper groups are not looked at.
+/// The deepest group nesting that is analysed.
 const DEEPEST: usize = 60;
 
-/// The characters that a position may read: those of ASCII, and any other one.
+/// A character set: a bit for each ASCII character, and one flag for all others.
 #[derive(Clone, Copy, Debug)]
 pub struct Set {
     ascii: u128,
@@ -43,7 +44,7 @@ impl Set {
         }
     }
 
-    /// All others; those beyond ASCII are not told apart.
+    /// The complement. Non-ASCII characters are not distinguished.
     fn not(self) -> Self {
         Self {
             ascii: !self.ascii,
@@ -51,70 +52,69 @@ impl Set {
         }
     }
 
-    /// Those of ASCII, a bit each.
     pub fn ascii(&self) -> u128 {
         self.ascii
     }
 
-    /// Whether any character is in it.
+    /// Whether it contains every character.
     pub fn is_all(&self) -> bool {
         self.ascii == u128::MAX && self.others
     }
 
-    pub fn meets(&self, other: &Self) -> bool {
+    pub fn intersects(&self, other: &Self) -> bool {
         self.ascii & other.ascii != 0 || self.others && other.others
     }
 }
 
-/// The positions of a pattern, or of what it looks ahead or back for.
+/// The automaton of a pattern, or of one look-around in it.
 #[derive(Debug, Default)]
-pub struct Walk {
+pub struct Automaton {
     pub sets: Vec<Set>,
     pub follow: Vec<Vec<usize>>,
-    /// The positions that may read the first character, and the last one.
+    /// The positions that may match the first character, and the last one.
     pub first: Vec<usize>,
     pub last: Vec<usize>,
-    /// Steps that there are two ways for, as two loops that go on at one place.
+    /// Transitions that arise in two ways, as in two loops that repeat at one position.
     pub doubled: Vec<(usize, usize)>,
     /// Whether a loop is in a loop.
     pub nested: bool,
 }
 
-/// Where a part begins and ends.
+/// A subexpression: its first and last positions.
 #[derive(Clone, Debug, Default)]
 struct Part {
     first: Vec<usize>,
     last: Vec<usize>,
-    /// Whether it may read nothing.
+    /// Whether it may match the empty string.
     empty: bool,
     loops: bool,
 }
 
-/// The pattern, and what stands in its assertions. Nothing when it nests too deep.
-pub fn read(pattern: &str) -> Option<Vec<Walk>> {
+/// The automata of the pattern and its look-arounds. `None` if it nests too deeply.
+pub fn read(pattern: &str) -> Option<Vec<Automaton>> {
     let mut reader = Reader {
         rest: pattern.chars().peekable(),
-        walk: Walk::default(),
+        automaton: Automaton::default(),
         others: Vec::new(),
     };
     let whole = reader.choice(0)?;
-    let mut walks = reader.others;
-    walks.push(Walk {
+    let mut automata = reader.others;
+    automata.push(Automaton {
         first: whole.first,
         last: whole.last,
-        ..reader.walk
+        ..reader.automaton
     });
-    Some(walks)
+    Some(automata)
 }
 
 struct Reader<'a> {
     rest: Peekable<Chars<'a>>,
-    walk: Walk,
-    others: Vec<Walk>,
+    automaton: Automaton,
+    others: Vec<Automaton>,
 }
 
 impl Reader<'_> {
-    fn takes(&mut self, wanted: char) -> bool {
+    fn consume(&mut self, wanted: char) -> bool {
         self.rest.next_if_eq(&wanted).is_some()
     }
 
@@ -124,7 +124,7 @@ impl Reader<'_> {
             return None;
         }
         let mut whole = self.sequence(depth)?;
-        while self.takes('|') {
+        while self.consume('|') {
             let other = self.sequence(depth)?;
             whole.first.extend(other.first);
             whole.last.extend(other.last);
@@ -159,18 +159,18 @@ impl Reader<'_> {
     fn link(&mut self, from: &[usize], to: &[usize]) {
         for one in from {
             for other in to {
-                match self.walk.follow[*one].contains(other) {
-                    true => self.walk.doubled.push((*one, *other)),
-                    false => self.walk.follow[*one].push(*other),
+                match self.automaton.follow[*one].contains(other) {
+                    true => self.automaton.doubled.push((*one, *other)),
+                    false => self.automaton.follow[*one].push(*other),
                 }
             }
         }
     }
 
     fn position(&mut self, set: Set) -> Part {
-        self.walk.sets.push(set);
-        self.walk.follow.push(Vec::new());
-        let own = vec![self.walk.sets.len() - 1];
+        self.automaton.sets.push(set);
+        self.automaton.follow.push(Vec::new());
+        let own = vec![self.automaton.sets.len() - 1];
         Part {
             first: own.clone(),
             last: own,
@@ -191,13 +191,13 @@ impl Reader<'_> {
                 self.position(set)
             }
             '(' => {
-                let looks = self.group();
-                let outside = looks.then(|| std::mem::take(&mut self.walk));
+                let is_lookaround = self.group();
+                let outside = is_lookaround.then(|| std::mem::take(&mut self.automaton));
                 let part = self.choice(depth + 1)?;
-                self.takes(')');
+                self.consume(')');
                 match outside {
                     Some(outside) => {
-                        let inside = std::mem::replace(&mut self.walk, outside);
+                        let inside = std::mem::replace(&mut self.automaton, outside);
                         self.others.push(inside);
                         nothing
                     }
@@ -206,7 +206,7 @@ impl Reader<'_> {
             }
             '\\' => match self.rest.next()? {
                 'b' | 'B' => nothing,
-                // A reference back may read anything, or nothing.
+                // A backreference is treated as empty.
                 'k' => {
                     self.skip('<', '>');
                     nothing
@@ -221,9 +221,9 @@ impl Reader<'_> {
         })
     }
 
-    /// The beginning of a group. Whether it only looks.
+    /// Consumes a group's prefix. Returns whether the group is a look-around.
     fn group(&mut self) -> bool {
-        if !self.takes('?') {
+        if !self.consume('?') {
             return false;
         }
         match self.rest.next() {
@@ -247,16 +247,16 @@ impl Reader<'_> {
     }
 
     fn skip(&mut self, begin: char, end: char) -> bool {
-        let found = self.takes(begin);
+        let found = self.consume(begin);
         if found {
             self.until(end);
         }
         found
     }
 
-    /// What stands in square brackets.
+    /// Parses a character class.
     fn class(&mut self) -> Set {
-        let inverted = self.takes('^');
+        let inverted = self.consume('^');
         let mut set = Set::NONE;
         let mut before: Option<char> = None;
         while let Some(next) = self.rest.next() {
@@ -342,7 +342,7 @@ impl Reader<'_> {
         code.and_then(char::from_u32).map_or(Set::ALL, Set::one)
     }
 
-    /// The part with what says how often it comes.
+    /// Applies the quantifier that follows `part`, if any.
     fn repeated(&mut self, mut part: Part) -> Part {
         let (least, most) = match self.rest.peek() {
             Some('{') => match self.count() {
@@ -356,9 +356,8 @@ impl Reader<'_> {
             }
             _ => return part,
         };
-        self.takes('?');
-        // A few rounds more double nothing; a fixed number of them is one way, unless any of them may
-        // read nothing: then it is not told which ones do.
+        self.consume('?');
+        // A few optional repetitions are harmless. A fixed count is unambiguous, unless the part may be empty.
         let few = match (part.loops, part.empty) {
             (true, true) => 1,
             (true, false) => 3,
@@ -367,14 +366,14 @@ impl Reader<'_> {
         };
         let skipped = part.empty && most.is_some_and(|most| most > few);
         if skipped {
-            self.walk
+            self.automaton
                 .doubled
                 .extend(part.first.first().map(|one| (*one, *one)));
         }
         let again = most.is_none_or(|most| most > few && most != least);
         part.empty |= least == 0;
         if again {
-            self.walk.nested |= part.loops;
+            self.automaton.nested |= part.loops;
             part.loops = true;
             let (last, first) = (part.last.clone(), part.first.clone());
             self.link(&last, &first);
@@ -382,7 +381,7 @@ impl Reader<'_> {
         part
     }
 
-    /// `{2}`, `{2,}`, `{2,5}`; nothing for a brace that is text.
+    /// Parses `{2}`, `{2,}` or `{2,5}`; `None` for a literal brace.
     fn count(&mut self) -> Option<(u32, Option<u32>)> {
         let mut ahead = self.rest.clone();
         ahead.next();

@@ -1,51 +1,51 @@
-//! How the time of matching grows with the text: one more power for each loop that can hand over to the
-//! next one at any place of a text that both of them read.
+//! Estimates the polynomial degree of a regular expression's backtracking time. The degree grows by one for each loop
+//! that can hand over to a later loop anywhere in a text that both match, as in `a*a*`.
 
-use super::parse::{Set, Walk};
+use super::parse::{Automaton, Set};
 use std::collections::HashSet;
 
-/// Longer texts are not matched with patterns of such a power: a thousand million steps are a few seconds.
+/// The longest string that a cubic pattern is matched against: 10^9 steps take a few seconds.
 pub const LONGEST: u64 = 1_000;
-/// The third power of a text's length.
-pub const TOO_MUCH: usize = 3;
-/// More pairs and triples of positions are not looked at.
-const MOST: usize = 60_000;
+/// The lowest degree that counts as slow.
+pub const SLOW_DEGREE: usize = 3;
+/// The most pairs and triples of positions to examine.
+const MAX_STEPS: usize = 60_000;
 
-/// The power of the text's length that matching may take.
-pub fn power(walk: &Walk, pattern: &str) -> usize {
-    // As with endless loops, a list of hundreds of characters is taken.
-    if walk.sets.len().pow(2) > MOST {
+/// The degree: matching may take the text's length to this power.
+pub fn power(automaton: &Automaton, pattern: &str) -> usize {
+    // As in the exponential check, a very large pattern is accepted.
+    if automaton.sets.len().pow(2) > MAX_STEPS {
         return 1;
     }
-    let mut walk = Loops::of(walk, pattern);
-    let count = walk.sets.len();
-    let loops: Vec<usize> = (0..count).filter(|one| walk.is_loop(*one)).collect();
+    let mut automaton = Loops::of(automaton, pattern);
+    let count = automaton.sets.len();
+    let loops: Vec<usize> = (0..count).filter(|one| automaton.is_loop(*one)).collect();
     let mut powers = vec![None; count];
     loops
         .iter()
-        .map(|one| walk.power_from(*one, &loops, &mut powers))
+        .map(|one| automaton.power_from(*one, &loops, &mut powers))
         .max()
         .unwrap_or(1)
 }
 
-/// The positions, what each of them may read and which may come later.
+/// The automaton, with the positions that are reachable from each.
 struct Loops {
     sets: Vec<Set>,
     follow: Vec<Vec<usize>>,
     later: Vec<Vec<bool>>,
-    /// Positions that end the match, whatever comes.
+    /// Positions at which the match succeeds, whatever follows.
     ends: Vec<usize>,
     left: usize,
 }
 
 impl Loops {
-    fn of(walk: &Walk, pattern: &str) -> Self {
-        let (mut sets, mut follow) = (walk.sets.clone(), walk.follow.clone());
-        // What is not bound to the beginning is tried at each place.
+    fn of(automaton: &Automaton, pattern: &str) -> Self {
+        let (mut sets, mut follow) = (automaton.sets.clone(), automaton.follow.clone());
+        // An unanchored pattern is tried at each offset.
         if !pattern.starts_with('^') {
             let start = sets.len();
             sets.push(Set::ALL);
-            follow.push(walk.first.iter().copied().chain([start]).collect());
+            follow.push(automaton.first.iter().copied().chain([start]).collect());
         }
         let later = (0..follow.len()).map(|one| {
             let mut seen = vec![false; follow.len()];
@@ -60,14 +60,14 @@ impl Loops {
             seen
         });
         let looks_on = pattern.contains('$') || pattern.contains("(?");
-        let ends = walk.last.iter().copied();
+        let ends = automaton.last.iter().copied();
         let ends = ends.filter(|one| !looks_on || sets[*one].is_all());
         Self {
             later: later.collect(),
             ends: ends.collect(),
             sets,
             follow,
-            left: MOST,
+            left: MAX_STEPS,
         }
     }
 
@@ -81,8 +81,8 @@ impl Loops {
         }
         let mut most = 1;
         for other in loops {
-            let apart = self.later[one][*other] && !self.later[*other][one];
-            if apart && self.hands_over(one, *other) {
+            let is_later_loop = self.later[one][*other] && !self.later[*other][one];
+            if is_later_loop && self.hands_over(one, *other) {
                 most = most.max(1 + self.power_from(*other, loops, powers));
             }
         }
@@ -90,8 +90,8 @@ impl Loops {
         most
     }
 
-    /// Whether some text leads from `one` round to itself, from `one` to `other`, and from `other` round
-    /// to itself: then each repetition of it may be where the second loop begins.
+    /// Whether some text leads from `one` back to itself, from `one` to `other`, and from `other` back to itself. The
+    /// second loop may then begin at each repetition of that text.
     fn hands_over(&mut self, one: usize, other: usize) -> bool {
         let (start, end) = ((one, one, other), (one, other, other));
         let mut seen = HashSet::from([start]);
@@ -102,7 +102,7 @@ impl Loops {
                     .iter()
                     .filter(|next| self.later[**next][other])
                 {
-                    // What is beyond ASCII is not told apart: `\s` and `\S` would meet there.
+                    // Only ASCII counts: `\s` and `\S` would seem to overlap beyond it.
                     let both = self.sets[*first].ascii() & self.sets[*third].ascii();
                     for second in &self.follow[b] {
                         let next = (*first, *second, *third);
@@ -114,7 +114,7 @@ impl Loops {
                         if next == end {
                             return true;
                         }
-                        // Of what is too long to be looked through, the worst is taken.
+                        // When the budget is spent, assume the worst.
                         let Some(left) = self.left.checked_sub(1) else {
                             return true;
                         };

@@ -1,4 +1,4 @@
-//! Digest authentication, OpenID Connect discovery and `private_key_jwt` in an entry of `auth`.
+//! Lowers digest authentication, OpenID Connect discovery and `private_key_jwt` in an entry of the mapping's `auth`.
 
 use super::super::mechanism;
 use super::Entry;

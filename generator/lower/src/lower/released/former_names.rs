@@ -1,5 +1,5 @@
-//! The proposals by the mapping's version. A mapping that was written for an earlier version refers to the
-//! names of that version, so proposals keep the names that it mentions.
+//! Infers the proposals by the rules of the mapping's version. A mapping written for an earlier version refers to that
+//! version's type names, so proposals keep the names that it mentions.
 
 use crate::infer::{self, Conventions, Proposal};
 use crate::mapping::Mapping;
@@ -79,7 +79,7 @@ fn keep_mentioned(
             (mention.matches)(&former.name) && !(mention.matches)(&proposals[index].name)
         };
         let holder = proposals.iter().position(|one| one.name == former.name);
-        // What could only be read does not take the name of a resource.
+        // A former data source does not take the name of a resource.
         let yields =
             former.create.is_none() && holder.is_some_and(|one| proposals[one].create.is_some());
         if yields || gives_name(mapping, &former.name) || !mentions.iter().any(is_lost) {
@@ -99,7 +99,7 @@ fn keep_mentioned(
     }
 }
 
-/// Whether the mapping has an entry of this name that says itself which object it is.
+/// Whether the mapping has an entry of this name that selects its object itself, by `at` or `element`.
 fn gives_name(mapping: &Mapping, name: &str) -> bool {
     let own = mapping.resources.get(name);
     own.is_some_and(|own| own.at.is_some() || own.element.is_some())

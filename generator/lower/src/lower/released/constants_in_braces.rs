@@ -1,5 +1,5 @@
-//! Strings in braces that are no placeholders. Before version 4, a parameter's value such as `"{edges}"` is a constant
-//! unless an attribute has that name.
+//! Handles request values in braces that are not placeholders. Before mapping version 4, a parameter value such as
+//! `"{edges}"` is a constant unless an attribute has that name. In all versions, misspelled placeholders are reported.
 
 use crate::check::placeholder_path::{respelled, selected};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -10,7 +10,7 @@ use crate::model::{Argument, AttributeMap, Operation, Provider};
 use crate::naming;
 use tfsdk_conventions::placeholder;
 
-/// Reports the constants that are meant as placeholders, and would be sent as they are.
+/// Reports constants that look like placeholders but would be sent literally.
 pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
     let is_attribute = |name: &str| {
         let mut resources = provider.resources.values();
@@ -40,7 +40,7 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
     }
 }
 
-/// The strings of a request that are no placeholders, each with the key that has it.
+/// The strings of a request that are not placeholders, each with its mapping key.
 fn constants(own: &OperationMapping) -> Vec<(&'static str, String)> {
     let parameters = [
         ("query", &own.query),
@@ -60,7 +60,8 @@ fn constants(own: &OperationMapping) -> Vec<(&'static str, String)> {
     all.map(|(key, text)| (key, text.to_owned())).collect()
 }
 
-/// Whether it has only a path in braces. A GUID has hyphens in its first step, and JSON or GraphQL has other signs.
+/// Whether `text` is just a path in braces. A GUID has hyphens in its first step, and JSON or GraphQL has other
+/// punctuation.
 fn is_misspelled(text: &str) -> bool {
     let Some(path) = text
         .strip_prefix('{')
@@ -96,7 +97,7 @@ fn embedded(text: &str) -> impl Iterator<Item = &str> {
     inner.filter(|path| placeholder::address(&format!("{{{path}}}")).is_some())
 }
 
-/// Gives each placeholder Terraform's names, and makes a constant again of one that names no attribute.
+/// Respells each placeholder with Terraform names, and turns one that names no attribute back into a constant.
 pub fn restore(provider: &mut Provider, mapping: &Mapping) {
     let mut paths = mapping
         .calls()

@@ -3,20 +3,22 @@
 use crate::diagnostic::Sink;
 use crate::infer::Proposal;
 use crate::lower::context::Subject;
-use crate::lower::resource;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Resource, Topic};
 
-/// What becomes of an update that the evidence has added.
+/// The fate of an update operation that `infer::evidence` has added.
 pub enum Update {
-    /// It stays, and [`conform`] restores these attributes.
+    /// The update stays, and [`conform`] restores these released attributes.
     Fits(Attributes),
-    /// This is the proposal without it.
+    /// The update would change the schema. Holds the proposal without it.
     Dropped(Proposal),
 }
 
-/// `None` if no update was added to a released resource.
-pub fn check(subject: Subject<'_>) -> Option<Update> {
+/// `None` if no update was added to a released resource. `lower` lowers a resource on trial.
+pub fn check(
+    subject: Subject<'_>,
+    lower: fn(Subject<'_>, &mut Sink) -> Option<Resource>,
+) -> Option<Update> {
     let proposal = subject.proposal;
     let is_added = proposal.is(Fact::UpdateByEvidence)
         && !proposal.is(Fact::Assembled)
@@ -31,9 +33,20 @@ pub fn check(subject: Subject<'_>) -> Option<Update> {
     }
     released.update = None;
     let is_split = subject.own.is_some_and(|own| own.variants.is_some());
-    let both = lowered(subject, proposal)
+    let try_lower = |proposal| {
+        let mut sink = Sink::default();
+        lower(
+            Subject {
+                proposal,
+                ..subject
+            },
+            &mut sink,
+        )
+        .filter(|_| !sink.has_errors())
+    };
+    let both = try_lower(proposal)
         .filter(|_| !is_split)
-        .zip(lowered(subject, &released));
+        .zip(try_lower(&released));
     let fitting = both.and_then(|(mut new, old)| {
         let is_same = (&new.import, &new.waiting) == (&old.import, &old.waiting);
         (is_same && conform(&mut new.attributes, &old.attributes)).then_some(old.attributes)
@@ -41,21 +54,8 @@ pub fn check(subject: Subject<'_>) -> Option<Update> {
     Some(fitting.map_or(Update::Dropped(released), Update::Fits))
 }
 
-fn lowered<'a>(subject: Subject<'a>, proposal: &'a Proposal) -> Option<Resource> {
-    let mut sink = Sink::default();
-    let resource = resource::lower(
-        Subject {
-            proposal,
-            ..subject
-        },
-        None,
-        &mut sink,
-    )
-    .ok();
-    resource.filter(|_| !sink.has_errors())
-}
-
-/// Keeps removing an optional argument as it was. Whether the schemas are the same then.
+/// Restores the released presence and removal behaviour of optional arguments. Returns whether the schemas are then
+/// equal.
 pub fn conform(new: &mut AttributeMap, old: &AttributeMap) -> bool {
     new.keys().eq(old.keys())
         && new

@@ -1,5 +1,5 @@
-//! What the evidence adds to a provider of mapping version 2: resources beside its types, and missing updates.
-//! No type that it has is renamed or loses an operation.
+//! Adds the results of `infer::evidence` to a provider of mapping version 2: new resources, and missing updates. No
+//! existing type is renamed or loses an operation.
 
 use crate::infer::{self, Proposal};
 use crate::lower::reference::lookup;
@@ -55,7 +55,7 @@ fn add_updates(completed: &[Proposal], used: &Used<'_>, proposals: &mut [Proposa
     }
 }
 
-/// An entry that names a create under a name of its own is that resource.
+/// In later versions, drops a proposal whose create an entry uses under another name.
 fn yield_to_entries(api: &Api, mapping: &Mapping, proposals: &mut Vec<Proposal>) {
     proposals.retain(|proposal| {
         let Some(create) = proposal.create.filter(|_| proposal.is(Fact::Assembled)) else {

@@ -1,4 +1,5 @@
-//! Finds the lines of the mapping that have no effect: each entry is lowered again without each of its lines.
+//! Warns of mapping keys without effect. Each entry is lowered again without each of its keys, and the results are
+//! compared. Runs after all types are lowered.
 
 use super::proposals;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -17,8 +18,8 @@ use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
 
-/// Keys that take effect elsewhere than in the lowering of their type, or that name an operation or a type, which
-/// keeps it when the document changes.
+/// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation or a type
+/// to pin it against changes in the document.
 const UNCHECKED: [&str; 14] = [
     "at",
     "call",
@@ -36,19 +37,19 @@ const UNCHECKED: [&str; 14] = [
     "takes_over",
 ];
 
-/// Keys under which lines are operations, attributes or sets with keys of their own.
+/// Keys whose children are operations, attributes or sets with keys of their own.
 const GROUPS: [&str; 4] = ["then", "read", "attributes", "members"];
 
-/// The operations of an entry.
-const STEPS: [&str; 11] = [
+/// The keys of an entry that describe an operation.
+const OPERATIONS: [&str; 11] = [
     "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
 ];
 
-/// The most attributes that are lowered again for the attribute lines of one entry. An entry that is drafted from
-/// another provider can have a line for each of a thousand attributes, which would take minutes.
+/// The most attributes that are lowered again to check the `attributes` of one entry. An entry that is drafted from
+/// another provider can have keys for a thousand attributes, which would take minutes.
 const BUDGET: usize = 20_000;
 
-/// Warns of each line without effect. `proposals` are the selected ones.
+/// `proposals` are the selected ones, and `empty` is the provider before any type was added.
 pub fn report(
     context: Context<'_>,
     locked: &Locked<'_>,
@@ -61,7 +62,7 @@ pub fn report(
     let sources = mapping.data_sources.values().map(|own| &own.position);
     let actions = mapping.actions.values().map(|own| &own.operation.position);
     let ephemeral = mapping.ephemeral.values().map(|own| &own.position);
-    // Objects of their own, so that the model shares none that only a trial has.
+    // Trials get their own object cache, so that their objects do not leak into the model.
     let shared = LazyCell::new(|| {
         (
             without_types(mapping),
@@ -73,17 +74,17 @@ pub fn report(
         let Some(entry) = file.at(&position.pointer) else {
             continue;
         };
-        let mut lines = lines(entry, &Pointer::root());
-        // A line that repeats the pairing keeps its effect when the document changes.
+        let mut keys = keys(entry, &Pointer::root());
+        // A key that repeats the result of `pairing` pins it against changes in the document.
         let name = position.pointer.last();
         if proposals
             .iter()
             .any(|one| one.name == name && one.is(model::Fact::Paired))
         {
-            lines.retain(|line| line.as_str().starts_with("/attributes"));
+            keys.retain(|pointer| pointer.as_str().starts_with("/attributes"));
         }
-        // A line that repeats inference still overrules the lock.
-        if lines.is_empty() || locked.is_contested(&name) {
+        // A key that repeats inference still overrules the previous model.
+        if keys.is_empty() || locked.is_contested(&name) {
             continue;
         }
         let trial = Trial {
@@ -96,13 +97,13 @@ pub fn report(
             empty,
             position,
         };
-        let Some(whole) = trial.outcome(entry) else {
+        let Some(with_all_keys) = trial.outcome(entry) else {
             continue;
         };
-        let resources = whole.0.resources.values();
+        let resources = with_all_keys.0.resources.values();
         let size: usize = resources.map(|one| count(&one.attributes)).sum();
-        if size * lines.len() > BUDGET {
-            lines.retain(|line| !line.as_str().starts_with("/attributes"));
+        if size * keys.len() > BUDGET {
+            keys.retain(|pointer| !pointer.as_str().starts_with("/attributes"));
             let name = position.pointer.last();
             let message = format!(
                 "`{name}` is too large to check each line of its `attributes` for an effect"
@@ -110,15 +111,15 @@ pub fn report(
             let note = Diagnostic::note(Code::MappingKey, message).at(position, "");
             sink.push(note.help(format!("`gen explain {name}` shows the result")));
         }
-        for line in lines {
+        for pointer in keys {
             let mut without = entry.clone();
-            without.remove(&line);
-            if trial.outcome(&without).as_ref() == Some(&whole) {
+            without.remove(&pointer);
+            if trial.outcome(&without).as_ref() == Some(&with_all_keys) {
                 let at = Position {
                     file: position.file,
-                    pointer: position.pointer.join(line.as_str()),
+                    pointer: position.pointer.join(pointer.as_str()),
                 };
-                let (key, name) = (line.last(), position.pointer.last());
+                let (key, name) = (pointer.last(), position.pointer.last());
                 let warning = Diagnostic::warning(
                     Code::MappingKey,
                     format!("`{key}` has no effect: `{name}` is the same without it"),
@@ -128,25 +129,25 @@ pub fn report(
                 )));
             }
         }
-        // The schemas that the entry derives are kept by position, and later reports read them.
+        // Schemas derived from the entry are cached by position, and later reports read them: restore them.
         trial.outcome(entry);
     }
 }
 
-/// At any depth.
+/// Counts attributes at any depth.
 fn count(attributes: &AttributeMap) -> usize {
     let nested = attributes.values().filter_map(|one| one.kind.object());
     attributes.len() + nested.map(|members| count(members)).sum::<usize>()
 }
 
-/// The lines of an entry, or of an operation, attribute or set in it.
-fn lines(object: &Tree, at: &Pointer) -> Vec<Pointer> {
+/// The pointers of the checkable keys of an entry, or of an operation, attribute or set in it.
+fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
     let mut all = Vec::new();
     for (key, value) in object.members() {
         let (key, place) = (&**key, at.child(key));
-        let is_step = STEPS.contains(&key) && !at.as_str().starts_with("/attributes");
+        let is_step = OPERATIONS.contains(&key) && !at.as_str().starts_with("/attributes");
         if is_step && !matches!(value, Tree::Array(_)) {
-            all.extend(lines(value, &place));
+            all.extend(keys(value, &place));
         } else if GROUPS.contains(&key) && *at == Pointer::root() {
             let elements = value
                 .elements()
@@ -160,7 +161,7 @@ fn lines(object: &Tree, at: &Pointer) -> Vec<Pointer> {
             all.extend(
                 elements
                     .chain(members)
-                    .flat_map(|(step, one)| lines(one, &place.child(&step))),
+                    .flat_map(|(step, one)| keys(one, &place.child(&step))),
             );
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
@@ -182,7 +183,7 @@ fn without_types(mapping: &Mapping) -> Mapping {
     base
 }
 
-/// Lowers variants of one entry.
+/// Lowers modified copies of one mapping entry.
 struct Trial<'a> {
     context: Context<'a>,
     base: &'a Mapping,
@@ -192,7 +193,7 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// What the entry gives: types and messages. `None` if it is invalid.
+    /// The types and diagnostic messages that `entry` produces. `None` if it is invalid.
     fn outcome(&self, entry: &Tree) -> Option<(Provider, Vec<String>)> {
         let (api, pointer) = (self.context.api, &self.position.pointer);
         let (section, name) = (pointer.parent().last(), pointer.last());
@@ -201,7 +202,7 @@ impl Trial<'_> {
         mapping
             .read_entry(&section, &name, entry, self.position.file)
             .then_some(())?;
-        // Such an operation was added before anything was lowered.
+        // Without `undocumented` the entry is invalid, although its operation was already added to the API.
         let is_added = |own: &crate::mapping::OperationMapping| {
             let index = own.named().and_then(|call| lookup::index(api, call));
             index.is_some_and(|index| {
@@ -213,17 +214,12 @@ impl Trial<'_> {
             .all(|own| own.undocumented || !is_added(own))
             .then_some(())?;
         restated::other_types(api, &mut mapping, &mut sink);
-        let (undeleted, uncalled, rules) = (
-            Default::default(),
-            Default::default(),
-            Rules::new(api, &mapping),
-        );
-
+        let undeleted = Default::default();
         let context = Context {
             mapping: &mapping,
             undeleted: &undeleted,
-            uncalled: &uncalled,
-            rules: &rules,
+            uncalled: &Default::default(),
+            rules: &Rules::new(api, &mapping),
             ..self.context
         };
         let used = &mut vec![false; api.operations.len()];
@@ -248,17 +244,17 @@ impl Trial<'_> {
             .iter()
             .map(|one| one.message.clone())
             .collect();
-        reduce(&mut provider);
+        normalize(&mut provider);
         (!sink.has_errors()).then_some((provider, messages))
     }
 }
 
-/// Removes what neither Terraform nor the API would notice.
-fn reduce(provider: &mut Provider) {
+/// Removes the details that neither Terraform nor the API would notice.
+fn normalize(provider: &mut Provider) {
     provider.skipped.retain(|one| !one.deliberate);
     for resource in provider.resources.values_mut() {
         keep_facts(&mut resource.reasons);
-        reduce_attributes(&mut resource.attributes);
+        normalize_attributes(&mut resource.attributes);
         let operations = &mut resource.operations;
         let unread = operations
             .then
@@ -269,7 +265,7 @@ fn reduce(provider: &mut Provider) {
             .chain(&mut operations.delete)
         {
             call.unwraps.clear();
-            reduce_request(call);
+            normalize_request(call);
         }
         let others = [
             &mut operations.read,
@@ -281,22 +277,24 @@ fn reduce(provider: &mut Provider) {
             .into_iter()
             .flatten()
             .chain([&mut operations.create])
-            .for_each(reduce_request);
+            .for_each(normalize_request);
     }
     for source in provider.data_sources.values_mut() {
         keep_facts(&mut source.reasons);
-        reduce_attributes(&mut source.attributes);
-        reduce_attributes(&mut source.arguments);
-        reduce_request(&mut source.read);
+        normalize_attributes(&mut source.attributes);
+        normalize_attributes(&mut source.arguments);
+        normalize_request(&mut source.read);
     }
     for action in provider.actions.values_mut() {
-        reduce_attributes(&mut action.arguments);
-        reduce_request(&mut action.call);
+        normalize_attributes(&mut action.arguments);
+        normalize_request(&mut action.call);
     }
     for ephemeral in provider.ephemeral.values_mut() {
-        reduce_attributes(&mut ephemeral.attributes);
+        normalize_attributes(&mut ephemeral.attributes);
         let later = ephemeral.renew.iter_mut().chain(&mut ephemeral.close);
-        later.chain([&mut ephemeral.open]).for_each(reduce_request);
+        later
+            .chain([&mut ephemeral.open])
+            .for_each(normalize_request);
         ephemeral
             .close
             .iter_mut()
@@ -304,7 +302,7 @@ fn reduce(provider: &mut Provider) {
     }
 }
 
-fn reduce_request(call: &mut model::Operation) {
+fn normalize_request(call: &mut model::Operation) {
     if call.body == Body::ByMethod {
         call.body = match call.method {
             Method::Post | Method::Put => Body::Full,
@@ -317,7 +315,7 @@ fn reduce_request(call: &mut model::Operation) {
     }
 }
 
-fn reduce_attributes(attributes: &mut AttributeMap) {
+fn normalize_attributes(attributes: &mut AttributeMap) {
     for attribute in attributes.values_mut() {
         keep_facts(&mut attribute.reasons);
         if !matches!(
@@ -331,7 +329,7 @@ fn reduce_attributes(attributes: &mut AttributeMap) {
         }
 
         if let Some(members) = attribute.kind.object_mut() {
-            reduce_attributes(members);
+            normalize_attributes(members);
         }
     }
 }

@@ -1,11 +1,12 @@
-//! Compares two resources of one create.
+//! Scores a resource, so that the result of the pairing search can be compared with the one from path conventions.
 
 use crate::infer::Proposal;
 use crate::model::{Attribute, Presence, Resource, Returned, Sent};
 use gen_search::{Origin, PATH, Step, Structure};
 
-/// What a resource can do with the arguments at its top level.
-pub struct Merit {
+/// How many top-level arguments a resource sends, reads back and updates in place, and whether it has a delete and an
+/// id.
+pub struct Score {
     arguments: usize,
     read: usize,
     updated: usize,
@@ -13,7 +14,7 @@ pub struct Merit {
     has_id: bool,
 }
 
-impl Merit {
+impl Score {
     pub fn of(resource: &Resource, structure: &Structure) -> Self {
         let count = |test: &dyn Fn(&Attribute) -> bool| {
             let is_argument = |one: &&Attribute| {
@@ -40,13 +41,13 @@ impl Merit {
             read: count(&|one| one.sent != Sent::Never && one.returned != Returned::Never),
             updated: count(&|one| !one.replaces),
             has_delete: resource.operations.delete.is_some(),
-            has_id: is_shown && !needs_source(structure)
+            has_id: is_shown && !needs_id_source(structure)
                 || create.told.is_some()
                 || resource.find.is_some(),
         }
     }
 
-    /// Whether it is better in one way, and worse in none.
+    /// Whether `self` is better in at least one respect, and worse in none.
     pub fn surpasses(&self, other: &Self) -> bool {
         let all = |one: &Self| {
             [
@@ -63,7 +64,7 @@ impl Merit {
 }
 
 /// Whether the provider would not find the new object's id by its name.
-fn needs_source(structure: &Structure) -> bool {
+fn needs_id_source(structure: &Structure) -> bool {
     match &structure.key.origin {
         Origin::Told(steps) => {
             structure
@@ -78,8 +79,9 @@ fn needs_source(structure: &Structure) -> bool {
     }
 }
 
-/// Whether the search has found the known operations, and nothing that conventions might miss. It spares two trials.
-pub fn is_plain(structure: &Structure, known: &Proposal, paired: &Proposal) -> bool {
+/// Whether the search found only the known operations, and nothing that conventions might miss. This saves two trial
+/// lowerings.
+pub fn adds_nothing(structure: &Structure, known: &Proposal, paired: &Proposal) -> bool {
     let steps = |one: &Proposal| [one.read, one.update, one.delete];
     let is_bare = |step: &Step| {
         let is_in_path = step
@@ -94,6 +96,6 @@ pub fn is_plain(structure: &Structure, known: &Proposal, paired: &Proposal) -> b
         .chain(&structure.update);
     steps(known) == steps(paired)
         && structure.setters.is_empty()
-        && !needs_source(structure)
+        && !needs_id_source(structure)
         && all.all(is_bare)
 }
