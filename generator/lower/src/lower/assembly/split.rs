@@ -11,7 +11,7 @@ use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
-use crate::lower::union::{naming::Naming, variant};
+use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::{Fact, Presence, Provider, Resource};
 use crate::openapi::Api;
@@ -207,7 +207,7 @@ fn variant_names(
         update: flat(proposal.update, own.update.as_ref()),
         ..Shapes::default()
     };
-    variant::names(api, &shapes, naming)
+    naming::names(api, &shapes, naming)
 }
 
 /// Reports the attribute entries and relations that fit no variant.

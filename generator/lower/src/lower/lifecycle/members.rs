@@ -1,7 +1,7 @@
 //! Lowers the mapping's `members`: a set attribute whose elements are added and removed by one request each, such as
 //! `PUT` and `DELETE /teams/{id}/users/{user}`.
 
-use super::then::FollowUps;
+use super::then::{FollowUps, by_name};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lower::body::list_response;
@@ -251,12 +251,6 @@ impl<'a> FollowUps<'a> {
             call,
         })
     }
-}
-
-/// The attribute that is named like a path parameter.
-pub(super) fn by_name(parameter: &str, attributes: &AttributeMap) -> Option<String> {
-    let name = naming::attribute(parameter).ok()?;
-    attributes.contains_key(&name).then_some(name)
 }
 
 /// JSON Pointer to the value that identifies an element, and its type.

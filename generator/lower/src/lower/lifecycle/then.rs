@@ -1,7 +1,6 @@
 //! Lowers follow-up requests (the mapping's `then`), which the provider sends beside a create, update or delete, and
 //! makes the attributes that they send configurable.
 
-use super::members;
 use super::stated_update;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -24,6 +23,7 @@ use crate::model::{
     Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Sent, Then, When,
     mentioned,
 };
+use crate::naming;
 use crate::openapi::Schema;
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
@@ -142,7 +142,7 @@ impl<'a> FollowUps<'a> {
     ) -> Then {
         let mut bound = self.shared_parameters(part.call);
         for parameter in infer::parameters(&part.call.path) {
-            if let Some(name) = members::by_name(&parameter, attributes) {
+            if let Some(name) = by_name(&parameter, attributes) {
                 bound.entry(parameter).or_insert(name);
             }
         }
@@ -363,4 +363,10 @@ fn leave_out(attribute: &mut Attribute, when: When, is_updated: bool) {
         When::Update if in_create => Sent::OnCreate,
         _ => Sent::Never,
     };
+}
+
+/// The attribute that is named like a path parameter.
+pub(super) fn by_name(parameter: &str, attributes: &AttributeMap) -> Option<String> {
+    let name = naming::attribute(parameter).ok()?;
+    attributes.contains_key(&name).then_some(name)
 }

@@ -271,8 +271,3 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
         attribute.replaces = is_read || in_query.any(|given| given == name) && !is_changed;
     }
 }
-
-/// The attributes that a call's query, headers and cookies are filled from.
-pub fn attributes(call: &Operation) -> impl Iterator<Item = &String> {
-    call.arguments().filter_map(Argument::attribute)
-}

@@ -1,7 +1,6 @@
 //! Completes a resource's import ID: beside the path parameters, it must have every other value that the read needs.
 
-use super::arguments;
-use crate::model::{AttributeMap, Operations, Presence};
+use crate::model::{Argument, AttributeMap, Operations, Presence};
 
 /// Adds to `import` the required parameters of the read, and the attributes that select the object from a list.
 pub fn complete(import: &mut Vec<String>, operations: &Operations, attributes: &AttributeMap) {
@@ -10,7 +9,10 @@ pub fn complete(import: &mut Vec<String>, operations: &Operations, attributes: &
         let attribute = attributes.get(name.as_str());
         attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
     };
-    let parameters = arguments::attributes(read).filter(is_required);
+    let parameters = read
+        .arguments()
+        .filter_map(Argument::attribute)
+        .filter(is_required);
     for name in parameters.chain(read.among.values()) {
         if !import.contains(name) {
             import.push(name.clone());

@@ -1,9 +1,9 @@
 //! Applies the entries under a type's `attributes` in the mapping. Each is keyed by the attribute's address before any
 //! `rename`, such as `recipe.steps`.
 
+use super::Entries;
 use super::constraints;
 use super::retype::{self, Around, retype};
-use super::rules::Entries;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::scope::TreeOverrides;

@@ -15,3 +15,9 @@ pub mod secrets;
 pub mod settings;
 mod wire_form;
 pub mod write_only_version;
+
+use crate::mapping::AttributeMapping;
+use std::collections::BTreeMap;
+
+/// Entries by the address of their attribute.
+pub type Entries = BTreeMap<String, AttributeMapping>;

@@ -1,6 +1,6 @@
 //! Handles the mapping's `rename`: orders the entries, and updates the references to renamed attributes.
 
-use super::rules::Entries;
+use super::Entries;
 use crate::lower::attribute::address::is_within;
 use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operation, Resource};

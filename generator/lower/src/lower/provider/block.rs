@@ -1,6 +1,7 @@
 //! Builds the provider block, and checks it: attribute names and environment variables must be unique, and the
 //! mapping's server variables must exist.
 
+use super::RESERVED;
 use super::authentication::Access;
 use super::extensions;
 use super::server::Servers;
@@ -11,9 +12,6 @@ use crate::mapping::{Mapping, ProviderMapping};
 use crate::model::Provider;
 use crate::openapi::{Api, Server, ServerVariable};
 use std::collections::BTreeMap;
-
-/// The names that every provider block has, or that Terraform reserves.
-pub const RESERVED: [&str; 3] = ["alias", "endpoint", "version"];
 
 /// A provider without types.
 pub fn empty(

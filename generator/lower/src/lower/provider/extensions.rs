@@ -1,8 +1,8 @@
 //! Lowers the optional parts of the provider block: scheme extensions (such as digest), the `before_request` hook and
 //! its arguments.
 
+use super::RESERVED;
 use super::authentication::Access;
-use super::block::RESERVED;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ProviderMapping;
 use crate::model::{BEFORE_REQUEST, Extensions, HookArgument, Provider};

@@ -8,3 +8,6 @@ pub mod extensions;
 pub mod name;
 pub mod path_defaults;
 pub mod server;
+
+/// The names that every provider block has, or that Terraform reserves.
+const RESERVED: [&str; 3] = ["alias", "endpoint", "version"];

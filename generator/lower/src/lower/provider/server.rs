@@ -1,8 +1,8 @@
 //! Decides the provider's base URLs: `endpoint`, the attributes for its server variables, and an attribute for each
 //! server that only some operations use.
 
+use super::RESERVED;
 use super::authentication::Access;
-use super::block::RESERVED;
 use crate::mapping::ProviderMapping;
 use crate::model::{Endpoint, Server, Variable};
 use crate::naming;

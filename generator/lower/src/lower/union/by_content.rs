@@ -1,22 +1,12 @@
 //! Names the union variants that have no discriminator value, title or unique property, after their rarest properties.
 
-use super::variant::Variant;
+use super::variant::{Variant, is_numbered};
 use crate::naming;
 use crate::openapi::{Api, Property, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A name has at most so many properties.
 const MAX_PROPERTIES: usize = 3;
-
-/// The name that versions 1 and 2 give such a variant.
-pub fn numbered(index: usize) -> String {
-    format!("form_{}", index + 1)
-}
-
-pub fn is_numbered(name: &str) -> bool {
-    name.strip_prefix("form_")
-        .is_some_and(|number| number.parse::<usize>().is_ok())
-}
 
 /// The new names of the numbered ones among `variants`.
 pub fn names(api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {

@@ -2,7 +2,9 @@
 //! mentions stay.
 
 use super::by_content;
-use super::variant::Variant;
+use super::variant::{self, Variant};
+use crate::infer::keywords;
+use crate::lower::field::per_body::Shapes;
 use crate::lower::word_list::is_in;
 use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
@@ -25,10 +27,7 @@ impl Naming<'_> {
         let follows = |rule| self.version.is_some_and(|version| version.follows(rule));
         let mut renamed = BTreeMap::new();
         if follows(Rule::PublishableNames)
-            && !self
-                .mentioned
-                .iter()
-                .any(|name| by_content::is_numbered(name))
+            && !self.mentioned.iter().any(|name| variant::is_numbered(name))
         {
             renamed = by_content::names(api, variants);
         }
@@ -103,4 +102,20 @@ fn without_shared(mut names: Vec<Vec<&str>>) -> Vec<Vec<&str>> {
         names.iter_mut().for_each(|one| one.reverse());
     }
     names
+}
+
+/// The names of the variants that the object itself may have.
+pub fn names(api: &Api, shapes: &Shapes, naming: &Naming<'_>) -> Vec<String> {
+    let present = [&shapes.create, &shapes.update, &shapes.read];
+    let found = present.into_iter().flatten().find_map(|side| {
+        let variants = variant::variants(api, side, keywords::choice(side)?);
+        let mut renamed = naming.renamed(api, &variants);
+        let names = variants.into_iter().map(|one| one.name);
+        Some(
+            names
+                .map(|name| renamed.remove(&name).unwrap_or(name))
+                .collect(),
+        )
+    });
+    found.unwrap_or_default()
 }

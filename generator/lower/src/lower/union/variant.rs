@@ -1,10 +1,6 @@
 //! Lists the variants of a `oneOf` or `anyOf` in one body (*side*), with their names and discriminator values, and
 //! matches variants across bodies.
 
-use super::by_content;
-use super::naming::Naming;
-use crate::infer::keywords;
-use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::values;
 use crate::model::Literal;
 use crate::naming;
@@ -125,7 +121,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             .flatten()
             .filter_map(|name| naming::attribute(&name).ok())
             .find(|name| !taken.contains(name))
-            .unwrap_or_else(|| by_content::numbered(index));
+            .unwrap_or_else(|| numbered(index));
         taken.insert(name.clone());
         let mut schema = without(schema, |name| {
             name == property.as_str() || own.contains(name)
@@ -157,22 +153,6 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         });
     }
     variants
-}
-
-/// The names of the variants that the object itself may have.
-pub fn names(api: &Api, shapes: &Shapes, naming: &Naming<'_>) -> Vec<String> {
-    let present = [&shapes.create, &shapes.update, &shapes.read];
-    let found = present.into_iter().flatten().find_map(|side| {
-        let variants = variants(api, side, keywords::choice(side)?);
-        let mut renamed = naming.renamed(api, &variants);
-        let names = variants.into_iter().map(|one| one.name);
-        Some(
-            names
-                .map(|name| renamed.remove(&name).unwrap_or(name))
-                .collect(),
-        )
-    });
-    found.unwrap_or_default()
 }
 
 /// Gives the variants of another body the names of the same variants in `first`, where their schema names differ
@@ -250,4 +230,14 @@ fn typed(name: &str, schema: Option<&Schema>) -> Literal {
         true => Literal::Number(name.to_owned()),
         false => Literal::String(name.to_owned()),
     }
+}
+
+/// The name that versions 1 and 2 give a variant that has no other.
+fn numbered(index: usize) -> String {
+    format!("form_{}", index + 1)
+}
+
+pub fn is_numbered(name: &str) -> bool {
+    name.strip_prefix("form_")
+        .is_some_and(|number| number.parse::<usize>().is_ok())
 }

@@ -209,7 +209,7 @@ impl<'a> Attempt<'a> {
     }
 
     /// Removes from `own`, and returns, the entries of attributes that only the lock has under that name.
-    fn defer(self, own: &mut ResourceMapping) -> Option<overrides::rules::Entries> {
+    fn defer(self, own: &mut ResourceMapping) -> Option<overrides::Entries> {
         let plain = ResourceMapping {
             attributes: Default::default(),
             ..own.clone()

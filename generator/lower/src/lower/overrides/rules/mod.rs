@@ -10,7 +10,7 @@ mod fit;
 mod structure;
 
 use super::retype::Around;
-use super::{constraints, entry};
+use super::{Entries, constraints, entry};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
 use crate::lower::attribute::corrections::reference;
@@ -21,11 +21,8 @@ use crate::model::{Attribute, AttributeMap, Kind, Provider, Reason};
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
-
-/// Entries by the address of their attribute.
-pub type Entries = BTreeMap<String, AttributeMapping>;
 
 /// The kind of type that has the attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]

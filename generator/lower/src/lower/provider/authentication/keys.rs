@@ -2,7 +2,7 @@
 //! two keys share an attribute.
 
 use super::mechanism;
-use crate::lower::provider::block::RESERVED;
+use crate::lower::provider::RESERVED;
 use crate::lower::provider::connection;
 use crate::mapping::Mapping;
 use crate::naming;
