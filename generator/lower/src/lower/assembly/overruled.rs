@@ -11,8 +11,7 @@ use crate::lower::reference::operation_index;
 use crate::model::Provider;
 use std::rc::Rc;
 
-/// `all` are the proposals before the lock changed them. Data sources that read otherwise unused operations are added
-/// to `provider`.
+/// `all` are the proposals as inferred. Data sources of otherwise unused operations are added to `provider`.
 pub fn lower(
     context: Context<'_>,
     locked: &Locked<'_>,

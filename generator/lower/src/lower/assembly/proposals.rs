@@ -1,5 +1,4 @@
-//! Turns each proposal (an inferred group of operations) into a resource with its data sources, or into data sources
-//! alone.
+//! Turns each proposal (an inferred group of operations) into a resource and its data sources, or only the latter.
 
 use super::{pairing, split};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -17,8 +16,7 @@ use crate::lower::selection::{self, extent};
 use crate::mapping::Extent;
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped};
 
-/// Gives the proposals their names from the previous model, then renames, ignores and completes them as the mapping
-/// specifies.
+/// Restores the proposals' previous names, then renames, ignores and completes them as the mapping specifies.
 pub fn select(
     context: Context<'_>,
     proposals: Vec<Proposal>,

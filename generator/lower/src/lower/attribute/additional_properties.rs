@@ -80,8 +80,7 @@ pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut Attribute
     attributes.insert(name, attribute);
 }
 
-/// If a map is the whole body, puts the wire names of parameter attributes in braces, so that they collide with no key
-/// of the map.
+/// If a map is the whole body, puts parameters' wire names in braces, so that they collide with none of its keys.
 pub fn free_map_keys(attributes: &mut AttributeMap) {
     let all = |one: &Attribute| one.inline && one.presence == Presence::Required;
     if !attributes.values().any(all) {
@@ -94,8 +93,7 @@ pub fn free_map_keys(attributes: &mut AttributeMap) {
     }
 }
 
-/// Whether an object allows additional properties. A nested object without named properties does not count: it becomes
-/// a map attribute itself.
+/// Whether an object allows additional properties. A nested free-form object does not count: it is an attribute.
 fn allows_additional(schema: &Schema, root: bool) -> bool {
     match &schema.shape {
         Shape::Object(object) if !object.properties.is_empty() => {

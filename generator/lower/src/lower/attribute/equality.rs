@@ -1,8 +1,6 @@
-//! Decides when a configured value and a returned one are equal: by the order of arrays, the keys of their elements,
-//! and string formats.
+//! Decides when a configured value equals a returned one: by array order, element keys and string formats.
 //!
-//! Elements with a key are matched by it, but their order still counts: servers sort lists, yet the user may intend a
-//! new order.
+//! Elements with a key are matched by it, but order still counts: servers sort lists, yet users may reorder them.
 
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
@@ -161,7 +159,7 @@ pub fn of_json_text(shapes: &Shapes, kind: &Kind) -> Option<(Equality, Option<Re
     let text = shapes
         .read
         .as_ref()
-        .is_some_and(|answer| matches!(answer.shape, Shape::String));
+        .is_some_and(|read| matches!(read.shape, Shape::String));
     (*kind == Kind::Json && anything && text).then(|| {
         let reason = infer::reason(
             "equality.json_text",

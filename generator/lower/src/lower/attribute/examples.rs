@@ -64,8 +64,7 @@ pub fn before_switching(own: &Shapes) -> Option<Literal> {
     }
 }
 
-/// A body's schema with the example of its media type, unless the schema has its own. `pointer` locates the object in
-/// the body.
+/// A body's schema with its media type's example, unless it has its own. `pointer` locates the object in the body.
 pub fn of_body(
     api: &Api,
     side: Option<Rc<Schema>>,

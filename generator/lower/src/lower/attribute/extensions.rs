@@ -110,8 +110,7 @@ pub fn parameter(api: &Api, position: &Position) -> Option<String> {
     naming::attribute(stated.as_str()?).ok()
 }
 
-/// The attribute that fills the path parameter at index `place` of the `operations`, and the extension that specifies
-/// it.
+/// The attribute that fills the path parameter at index `place`, and the extension that specifies it.
 pub fn binding(
     api: &Api,
     operations: &[&Operation],

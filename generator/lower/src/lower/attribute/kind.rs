@@ -36,8 +36,7 @@ impl WhyJson {
     }
 }
 
-/// The type of a value, and the cause if it is a JSON string. `name` is the attribute's name; it is empty for an
-/// element of a list or map.
+/// The type of a value, and the cause if it is a JSON string. `name` is empty for an element of a list or map.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Option<WhyJson>) {
     let Some(schema) = shapes.first() else {
         return (Kind::Json, Some(WhyJson::Untyped("no schema describes it")));

@@ -29,8 +29,7 @@ pub fn leave_out(
     reasons.collect()
 }
 
-/// Marks the computed attributes of one object that are only navigation links. Without an id, the object's own URL may
-/// identify it, and stays.
+/// Marks the computed attributes that are only navigation links. An object without an id keeps its own URL.
 pub fn mark_links(
     api: &Api,
     response: Option<&Schema>,

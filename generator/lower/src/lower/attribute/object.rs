@@ -1,5 +1,4 @@
-//! Builds the attributes of an object: one for each field and each `oneOf` variant, and a map for additional
-//! properties.
+//! Builds an object's attributes: one for each field and `oneOf` variant, and a map for additional properties.
 
 use super::collision::{Claim, Collision};
 use super::corrections::{reference, undocumented};

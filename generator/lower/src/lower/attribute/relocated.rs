@@ -76,8 +76,7 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
         let read =
             documented.or_else(|| from.get(1).filter(|_| is_observed || is_trusted).cloned());
         let sent = find(requests, &to);
-        // A `from` that is a single name only picks that property, unless requests have the attribute under its own
-        // name.
+        // A one-name `from` only picks that property, unless requests have the attribute under its own name.
         let keeps_argument =
             (is_stated || is_assumed || is_observed && find(responses, &from).is_none())
                 && find(requests, &from).is_none()
@@ -230,8 +229,7 @@ pub fn lower(
     Some(attribute)
 }
 
-/// The possible meanings of a `from` or `to`: one property name, a path from this object, or a path from the resource's
-/// root.
+/// The possible meanings of a `from` or `to`: one property name, or a path from this object or from the root.
 pub fn interpretations(text: Option<&str>, scope: &Scope) -> Vec<Path> {
     let Some(text) = text else { return Vec::new() };
     let path = json_pointer::steps(text);

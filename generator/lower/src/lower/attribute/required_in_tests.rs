@@ -1,5 +1,4 @@
-//! Marks optional attributes that some request requires (`Fact::Needed`), so that generated lifecycle tests configure
-//! them.
+//! Marks optional attributes that some request requires, so that generated lifecycle tests configure them.
 
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;

@@ -1,5 +1,4 @@
-//! Adjusts the attributes of a singleton resource (settings that always exist), where sending null restores a default
-//! that responses then return.
+//! Adjusts a singleton resource (settings that always exist), where null restores a default that responses return.
 
 use crate::infer::{self, server_fields};
 use crate::model::{AttributeMap, PlanRule, Presence, Reset, Returned, Topic};

@@ -36,8 +36,7 @@ impl AttributeTree {
         contradiction::leave_out(&mut self.attributes, &impossible)
     }
 
-    /// Like [`Self::prune`], for a resource, whose mapping entry can resolve the problems. Returns why attributes were
-    /// removed.
+    /// Like [`Self::prune`], for a resource with a mapping entry. Returns why attributes were removed.
     pub fn prune_resource(
         &mut self,
         name: &str,

@@ -63,8 +63,7 @@ pub fn undescribed(schema: &Schema) -> Vec<String> {
     }
 }
 
-/// Adds a JSON attribute for each [`undescribed`] property of the create. It is optional, because the name may be a
-/// leftover.
+/// Adds a JSON attribute for each [`undescribed`] property. It is optional, because the name may be a leftover.
 pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
     let wires = create.map(undescribed).unwrap_or_default();
     if wires.is_empty() {

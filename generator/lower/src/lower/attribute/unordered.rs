@@ -1,5 +1,4 @@
-//! Guesses from names and descriptions which arrays are unordered although they lack `uniqueItems`, such as `tags`.
-//! They are lowered as sets.
+//! Guesses from names and descriptions which arrays are sets although they lack `uniqueItems`, such as `tags`.
 
 use crate::infer::prose;
 use crate::lower::field::Field;

@@ -1,5 +1,4 @@
-//! Exposes discriminators and other one-value properties as optional arguments, for compatibility with Speakeasy's
-//! providers.
+//! Exposes discriminators and other one-value properties as optional arguments, as Speakeasy's providers do.
 //!
 //! The hidden constant stays beside each argument, because the runtime sends it and selects a variant by it.
 

@@ -91,8 +91,7 @@ impl Object {
         })
     }
 
-    /// The elements of the response that the mapping calls a list. `None` if the document agrees, or clearly describes
-    /// something else.
+    /// The elements of what the mapping calls a list. `None` if the document agrees, or describes something else.
     fn list_elements(&self, api: &Api, list: &Operation, own: &OperationMapping) -> Option<Listed> {
         let Some(response) = list.success() else {
             return Some(Listed::Undescribed);
@@ -223,8 +222,7 @@ fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
         .unwrap_or(Shape::String)
 }
 
-/// Marks each `unwrap` that the document lacks as undocumented, and gives reads and lists without a usable schema the
-/// assumed one.
+/// Marks each `unwrap` that the document lacks as undocumented, and gives undescribed reads and lists a schema.
 pub fn complete(
     api: &Api,
     mapping: &Mapping,
@@ -317,8 +315,7 @@ pub fn response(api: &Api, own: Option<&OperationMapping>) -> Option<(String, Po
     ))
 }
 
-/// Sets `undocumented`. A `wrap` that is a plain name becomes a pointer, or it would no longer match the document's
-/// property.
+/// Sets `undocumented`. A plain name in `wrap` becomes a pointer, so that it still matches the documented property.
 pub fn mark_undocumented(own: &mut OperationMapping) {
     let name = own
         .wrap

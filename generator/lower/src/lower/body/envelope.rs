@@ -107,8 +107,8 @@ fn split_undocumented<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'
 
 /// The pointer of an envelope that the document omits; empty if there is none.
 pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapping>) -> String {
-    let said = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
-    match (said, operation.success(), &api.envelope) {
+    let stated = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
+    match (stated, operation.success(), &api.envelope) {
         (Some((name, true)), Some(schema), _) => {
             split_undocumented(api, schema, &json_pointer::normalize(name))
                 .0
@@ -186,8 +186,7 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
     }
 }
 
-/// Warns of a possible unrecognised envelope: a property of the response has the create's fields, and the top level has
-/// none of them.
+/// Warns if a property of the response has the create's fields, and the top level has none of them.
 pub fn warn_possible_envelope(
     api: &Api,
     (read, response): (&Operation, &Position),

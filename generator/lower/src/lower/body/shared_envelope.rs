@@ -1,5 +1,4 @@
-//! Applies an `unwrap` that the mapping sets once: for all operations of a resource, or under `defaults` for the whole
-//! API.
+//! Applies an `unwrap` that the mapping sets once for a whole resource, or under `defaults` for the whole API.
 
 use super::assumed::Object;
 use super::restated::Paths;

@@ -11,8 +11,7 @@ use serde_json::Value;
 use std::rc::Rc;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 
-/// The strings in `template`, each with its path. A string under the spread key `...` has the path of the enclosing
-/// object.
+/// The strings in `template` with their paths. One under the spread key `...` has the path of its object.
 pub fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
     fn below(step: String, inner: &Value) -> impl Iterator<Item = (Vec<String>, &str)> {
         strings(inner).into_iter().map(move |(mut steps, text)| {

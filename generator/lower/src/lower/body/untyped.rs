@@ -37,8 +37,7 @@ pub fn assumed(api: &Api, shapes: &Shapes, id: Option<&Property>) -> Option<Rc<S
     }))
 }
 
-/// A sent property as a response is assumed to return it. A request that accepts null does not imply that the server
-/// leaves the value unset.
+/// A sent property as responses are assumed to return it. A nullable request does not imply a nullable response.
 pub(super) fn as_returned(api: &Api, sent: &Property) -> Property {
     let mut schema = Schema::clone(&api.schema(&sent.schema));
     let required = std::mem::take(&mut schema.nullable);

@@ -1,5 +1,4 @@
-//! Lets a resource's singular data source find the object by another attribute than its id, usually `name`, by
-//! searching the list.
+//! Lets a resource's singular data source find the object in the list by another attribute than its id (`name`).
 
 use crate::diagnostic::Sink;
 use crate::infer::catalogues;

@@ -11,8 +11,7 @@ use std::cell::RefCell;
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::rc::Rc;
 
-/// The most nested schemas to search, outermost first. Where schemas refer to each other, the whole document is
-/// reachable from each.
+/// The most schemas to search, outermost first. Mutual references can make the whole document reachable.
 const MAX_SCHEMAS: usize = 32;
 
 /// The results of the searches so far, by their schemas and whether a request has them.

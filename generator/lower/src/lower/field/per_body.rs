@@ -68,8 +68,7 @@ impl<T> PerBody<T> {
         }
     }
 
-    /// Maps each body to a nested part. `created` is dropped: only top-level attributes can keep a value from the
-    /// create response.
+    /// Maps each body to a nested part. `created` is dropped: only top-level attributes can keep its values.
     pub fn map(&self, part: impl Fn(&T) -> Option<T>) -> Self {
         Self {
             create: self.create.as_ref().and_then(&part),

@@ -16,8 +16,7 @@ pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
     schema.values.is_empty() && is_suggested(name, &schema.description, kind)
 }
 
-/// Whether a finished attribute looks like a secret, by its Terraform or API name, but is neither hidden nor decided by
-/// the mapping.
+/// Whether an attribute's Terraform or API name suggests a secret that is neither hidden nor decided by the mapping.
 pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
     let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
     let wire = attribute.wire.rsplit('/').next().unwrap_or_default();

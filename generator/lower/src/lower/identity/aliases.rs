@@ -45,8 +45,7 @@ pub fn of_call(
     own
 }
 
-/// The key in [`Identity::bound`](super::Identity::bound) of a parameter that means something else in `call` than in the
-/// item's path.
+/// The key in `Identity::bound` of a parameter that means something else in `call` than in the item's path.
 pub fn scoped(call: &Operation, parameter: &str) -> String {
     format!("{parameter} of {}", call.path)
 }

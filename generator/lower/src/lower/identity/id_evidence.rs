@@ -1,5 +1,4 @@
-//! Tests a candidate for the id against the document: whether it fits the path parameter, who assigns it, and whether
-//! an update can change it.
+//! Tests a candidate for the id: whether it fits the path parameter, who assigns it, and whether it can be updated.
 
 use super::missing_id;
 use super::path_parameters::Paths;

@@ -12,8 +12,7 @@ use crate::openapi::{Operation, Schema};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// The element properties to compare, each with its attribute: the mapping's `where`, or else the property for the last
-/// path parameter.
+/// The element properties to compare, with their attributes: the mapping's `where`, or else the id's property.
 pub fn among(
     reading: &Reading,
     element: &Schema,

@@ -1,5 +1,4 @@
-//! Rebinds the last path parameters after inference: to the attributes under the mapping's `id`, or to an id inside
-//! `metadata`.
+//! Rebinds the last path parameters after inference: to the mapping's `id`, or to an id inside `metadata`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names};
@@ -9,8 +8,7 @@ use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence};
 use std::collections::BTreeMap;
 
-/// Binds the last path parameters to the attributes that the mapping's `id` names. `before` are the attributes as they
-/// were before any binding.
+/// Binds the last path parameters to the mapping's `id`. `before` are the attributes before any binding.
 pub fn rebind(
     own: Option<&ResourceMapping>,
     parameters: &[String],

@@ -1,5 +1,4 @@
-//! Handles a create whose new id has no known source. The provider would create an object that no later request could
-//! address.
+//! Handles a create whose new id has no known source, so that no later request could address the object.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;

@@ -1,5 +1,4 @@
-//! The identity pass: decides which attributes address an object, going by the properties as the document declares
-//! them.
+//! The identity pass: decides which attributes address an object, by the properties as the document declares them.
 //!
 //! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source` decides where
 //! its value comes from after a create. A key in the query or the body counts as a further path parameter (see

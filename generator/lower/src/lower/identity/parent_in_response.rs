@@ -1,5 +1,4 @@
-//! Reads back a parent that only the create's path has from the expanded parent object in responses, so that an import
-//! finds it.
+//! Reads a parent that only the create's path has from the parent object in responses, so that an import finds it.
 
 use super::path_parameters::Paths;
 use crate::infer::{self, json_pointer};

@@ -1,5 +1,4 @@
-//! Shortens the attribute name of a parent that either of two keys identifies: `{organization_id_or_slug}` becomes
-//! `organization`.
+//! Shortens the name of a parent parameter that takes either key: `{organization_id_or_slug}` is `organization`.
 
 use crate::lower::context::Subject;
 use crate::mapping::version::Rule;

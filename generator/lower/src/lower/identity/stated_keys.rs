@@ -14,8 +14,7 @@ use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, 
 use crate::source::property_path;
 use tfsdk_conventions::placeholder;
 
-/// The mapping entry with each property path under `id` resolved: to an attribute, or else to a location in the create
-/// response.
+/// The entry with each path under `id` resolved: to an attribute, or else to a location in the create response.
 pub fn with_resolved_id(
     subject: Subject<'_>,
     crud: &Crud<'_>,

@@ -85,8 +85,7 @@ pub fn protect(
     PROTECTION.to_owned()
 }
 
-/// Sets the body of the delete, and the mapping's `gone` (how the API reports a missing object) on read, update and
-/// delete.
+/// Sets the delete's body, and the mapping's `gone` (how the API reports a missing object) on the later requests.
 pub fn settle(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
     let Context { api, mapping, .. } = subject.context;
     let Resource {

@@ -67,8 +67,7 @@ pub fn add_safeguards(own: Option<&ResourceMapping>, resource: &mut Resource, si
         ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
 }
 
-/// Waits, timeouts and the lock key, then the block layout, which includes the timeouts. `object` is what a read
-/// returns.
+/// Waits, timeouts and the lock key, then the blocks, which include the timeouts. `object` is what a read returns.
 pub fn add_waits(
     subject: Subject<'_>,
     (create, update, delete): (&Operation, Option<&Operation>, Option<&Operation>),

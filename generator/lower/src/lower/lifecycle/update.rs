@@ -1,5 +1,4 @@
-//! Decides how an update request is sent: as a JSON Patch or merge patch, with a field mask, and with which unchanged
-//! attributes.
+//! Decides how an update is sent: as a JSON Patch or merge patch, with a field mask, with which unchanged values.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};

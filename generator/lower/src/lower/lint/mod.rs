@@ -105,8 +105,7 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
     }
 }
 
-/// Parses an alternative of a doubt, which the model stores as YAML, into a suggestion for the resource's mapping
-/// entry.
+/// Parses a doubt's alternative, which the model stores as YAML, into a suggestion for the resource's entry.
 fn parse_suggestion(entry: &str, alternative: &str) -> Option<Suggestion> {
     fn value(json: Json) -> Value {
         match json {

@@ -1,5 +1,4 @@
-//! Completes the reasons of a resource (the explanations that `gen explain` prints), so that each resource-level
-//! decision has one.
+//! Completes a resource's reasons (the explanations that `gen explain` prints), so that each decision has one.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, reason};

@@ -110,8 +110,7 @@ struct Former<'a> {
 }
 
 impl Former<'_> {
-    /// Merges `attributes`, which belong to the first of `calls`. Returns the renames; `None` if the operation or its
-    /// envelopes have changed.
+    /// Merges the `attributes` of the first call. Returns the renames; `None` if its operation or envelopes changed.
     fn merge(
         &self,
         context: Context<'_>,

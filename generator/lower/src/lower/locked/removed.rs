@@ -131,8 +131,7 @@ impl Removed<'_> {
         })
     }
 
-    /// The message and help for the entry of a resource or attribute, or for an operation that an entry names by its
-    /// id.
+    /// The message and help for the entry of a resource or attribute, or for an operation named by its id.
     fn of_entry(&self, position: &Position) -> Option<(String, String)> {
         let keys = Vec::from_iter(position.pointer.segments());
         let keys = Vec::from_iter(keys.iter().map(String::as_str));

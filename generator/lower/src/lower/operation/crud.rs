@@ -1,5 +1,4 @@
-//! The operations pass: collects the create, read, update and delete of a resource, and fails if their bodies are
-//! unsupported.
+//! The operations pass: collects a resource's create, read, update and delete, if their bodies are supported.
 
 use crate::infer::{self, Form, Proposal, bulk, responses};
 use crate::lower::body::assumed;

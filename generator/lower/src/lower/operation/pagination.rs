@@ -247,8 +247,7 @@ fn check_page_size(
     );
 }
 
-/// Sets the pagination of a list that is searched for one object. Errors in the mapping are reported for the plural
-/// data source instead.
+/// Paginates a list that is searched for one object. The plural data source reports errors in the mapping.
 pub fn of_lookup(
     api: &Api,
     list: &Operation,

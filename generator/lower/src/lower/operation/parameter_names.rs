@@ -150,8 +150,7 @@ impl Names {
     }
 }
 
-/// Whether the attribute can be sent as the parameter: it is a scalar or has the same type, and their enums do not
-/// differ.
+/// Whether the attribute can be sent as the parameter: it is a scalar or has the same type, and their enums agree.
 fn can_fill(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
     let single = address::is_scalar(&attribute.kind);
     let own = parameter::attribute(api, parameter, "", attribute.presence, None);

@@ -1,5 +1,4 @@
-//! Converts one OpenAPI operation into a request of the model: method, path bindings, constants, media type and
-//! envelopes.
+//! Converts an OpenAPI operation into a request of the model: path bindings, constants, media type and envelopes.
 
 use super::conditional_headers;
 use crate::infer::{self, json_pointer};

@@ -1,5 +1,4 @@
-//! Resolves the attributes that the mapping's `wait` and `etag` name, which may be given by Terraform address or by API
-//! property path.
+//! Resolves the attributes that the mapping's `wait` and `etag` name, by Terraform address or API property path.
 
 use crate::lower::attribute::address;
 use crate::mapping::{Etag, ResourceMapping};

@@ -1,5 +1,4 @@
-//! Applies the keys of an attribute's mapping entry that decide its presence, default, plan, replacement and
-//! sensitivity.
+//! Applies the mapping keys that decide an attribute's presence, default, plan, replacement and sensitivity.
 
 use crate::lower::attribute::presence;
 use crate::mapping::AttributeMapping;

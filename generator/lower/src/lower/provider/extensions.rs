@@ -1,5 +1,4 @@
-//! Lowers the optional parts of the provider block: scheme extensions (such as digest), the `before_request` hook and
-//! its arguments.
+//! Lowers optional parts of the provider block: scheme extensions such as digest, and the `before_request` hook.
 
 use super::RESERVED;
 use super::authentication::Access;

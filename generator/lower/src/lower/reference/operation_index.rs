@@ -1,5 +1,4 @@
-//! Identifies operations by method and path, so that those of the document can be matched with the requests of the
-//! model.
+//! Identifies operations by method and path, to match those of the document with the requests of the model.
 
 use crate::infer;
 use crate::model::{self, Operation, Provider};

@@ -1,5 +1,4 @@
-//! Validates the response properties and headers that the mapping names: whether the document has them, and with which
-//! type.
+//! Validates the response properties and headers that the mapping names against the document.
 
 use super::lookup::unmatched;
 use crate::diagnostic::{Code, Diagnostic, Sink};

@@ -60,8 +60,7 @@ fn constants(own: &OperationMapping) -> Vec<(&'static str, String)> {
     all.map(|(key, text)| (key, text.to_owned())).collect()
 }
 
-/// Whether `text` is just a path in braces. A GUID has hyphens in its first step, and JSON or GraphQL has other
-/// punctuation.
+/// Whether `text` is just a path in braces, and not a GUID (hyphens in the first step), JSON or GraphQL.
 fn is_misspelled(text: &str) -> bool {
     let Some(path) = text
         .strip_prefix('{')

@@ -54,8 +54,7 @@ pub fn check(
     Some(fitting.map_or(Update::Dropped(released), Update::Fits))
 }
 
-/// Restores the released presence and removal behaviour of optional arguments. Returns whether the schemas are then
-/// equal.
+/// Restores the released presence and removal of optional arguments. Returns whether the schemas are then equal.
 pub fn conform(new: &mut AttributeMap, old: &AttributeMap) -> bool {
     new.keys().eq(old.keys())
         && new

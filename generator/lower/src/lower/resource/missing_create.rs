@@ -1,5 +1,4 @@
-//! Explains why a proposal (an inferred group of operations) has no usable create operation, for diagnostics and the
-//! list of skipped operations.
+//! Explains, for messages, why a proposal (an inferred group of operations) has no usable create operation.
 
 use crate::infer::{self, Proposal};
 use crate::lower::body::unsupported;

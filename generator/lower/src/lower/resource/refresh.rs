@@ -1,5 +1,4 @@
-//! Applies the mapping's `refresh: list`: the provider refreshes objects from one list request, instead of reading
-//! each.
+//! Applies the mapping's `refresh: list`: the provider refreshes objects from one list, instead of reading each.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::json_pointer::{names, normalize, schema_at};

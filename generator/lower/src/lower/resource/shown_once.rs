@@ -176,8 +176,7 @@ fn describes_call(property: &str) -> bool {
         || id::is_self_link(&name) && name != "url"
 }
 
-/// Collects the strings and numbers of `object` that `read` lacks. Lists and nested values count only if they are
-/// secrets.
+/// Collects the strings and numbers of `object` that `read` lacks. Lists and nested values count only as secrets.
 fn search(
     api: &Api,
     (object, read): (&Schema, Option<&Schema>),

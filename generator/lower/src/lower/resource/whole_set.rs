@@ -10,8 +10,7 @@ use crate::model::{
     Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, Topic, When,
 };
 
-/// Makes the ids a required set. The main read only shows that the set exists, and a further read at the same path
-/// returns all pages.
+/// Makes the ids a required set. The main read only shows that the set exists; a further read returns all pages.
 pub fn settle(
     subject: Subject<'_>,
     crud: &Crud<'_>,

@@ -1,5 +1,4 @@
-//! Prepares the document's descriptions for Terraform's documentation: converts HTML to Markdown, and picks a
-//! resource's description.
+//! Prepares descriptions for Terraform's documentation: converts HTML to Markdown, and picks that of a resource.
 
 use crate::model::Page;
 use crate::naming;

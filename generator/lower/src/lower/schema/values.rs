@@ -1,5 +1,4 @@
-//! Validates the document's own defaults, examples and enum values against their schemas, and converts them to literals
-//! of the model.
+//! Validates the document's defaults, examples and enum values against their schemas, and converts them to literals.
 
 use super::pattern;
 use crate::model::{Kind, Literal};

@@ -1,5 +1,4 @@
-//! Makes a singleton resource of a list that the mapping selects, if a PUT or PATCH at the same path writes the whole
-//! list.
+//! Makes a singleton resource of a list that the mapping selects, if a PUT or PATCH writes the whole list.
 
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::ResourceMapping;

@@ -10,8 +10,7 @@ use crate::model::Topic;
 use crate::openapi::Api;
 use crate::source::glob;
 
-/// Decides which proposal each entry with constants refers to, and adds copies of its other operations with the same
-/// constants.
+/// Finds the proposal of each entry with constants, and adds copies of its other operations with those constants.
 pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     if api.withheld == 0 {
         return;

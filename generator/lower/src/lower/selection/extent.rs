@@ -1,5 +1,4 @@
-//! Applies the mapping's `generate` setting, which selects for each kind of type all that are inferred, only the listed
-//! ones, or none.
+//! Applies the mapping's `generate`, which selects all inferred types of a kind, only the listed ones, or none.
 
 use crate::mapping::{Extent, Mapping};
 use crate::model::{Fact, Provider, Skipped};

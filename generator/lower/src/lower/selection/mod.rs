@@ -19,8 +19,7 @@ use crate::openapi::{self, Api};
 use crate::source::glob;
 use std::collections::BTreeMap;
 
-/// The proposals as the mapping renames, ignores and completes them. Records in `decided` why an operation is no longer
-/// used.
+/// The proposals as the mapping renames, ignores and completes them. `decided` gets the reasons for unused operations.
 pub fn select(
     api: &Api,
     mut proposals: Vec<Proposal>,
@@ -351,8 +350,7 @@ fn paths(api: &Api, proposals: &[Proposal]) -> Vec<String> {
         .collect()
 }
 
-/// Removes the write operations of proposals whose create the mapping lists as an action or ephemeral resource. Their
-/// reads stay.
+/// Removes the writes of proposals whose create the mapping lists as an action or ephemeral resource. Reads stay.
 pub fn without_claimed(
     api: &openapi::Api,
     proposals: Vec<Proposal>,

@@ -1,5 +1,4 @@
-//! Decides the final attribute names of union variants, by the rules of the mapping's version. Names that the mapping
-//! mentions stay.
+//! Decides the attribute names of union variants, by the mapping's version. Names that the mapping mentions stay.
 
 use super::by_content;
 use super::variant::{self, Variant};

@@ -31,8 +31,7 @@ pub fn searchable_operations(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
     open
 }
 
-/// Whether the proposal has all four operations, its read and update have most fields of the create, and the create
-/// returns the object.
+/// Whether it has all four operations, read and update have most of the create's fields, and the create returns them.
 fn is_complete(api: &Api, proposal: &Proposal) -> Option<bool> {
     let [create, read, update, _] = [
         proposal.create?,

@@ -2,8 +2,7 @@
 //! search of `gen-search` against a server simulated from the document's schemas, to pair a create with its read,
 //! update and delete.
 //!
-//! The result is a mapping entry that ranks below the user's. It is lowered on trial, and kept only if the resource is
-//! better.
+//! The result is a mapping entry below the user's. It is lowered on trial, and kept only if the resource is better.
 
 pub mod entry;
 mod gaps;
@@ -103,8 +102,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     infer::admit(api, proposals, &added, provider);
 }
 
-/// The proposal that the search finds for `family`, if it is better than the `known` one and uses no write operation of
-/// the `others`.
+/// The search's proposal for `family`, if it beats the `known` one and uses no write operation of the `others`.
 fn improved_proposal(
     context: Context<'_>,
     mut family: Family,

@@ -4,8 +4,7 @@ use crate::infer::Proposal;
 use crate::model::{Attribute, Presence, Resource, Returned, Sent};
 use gen_search::{Origin, PATH, Step, Structure};
 
-/// How many top-level arguments a resource sends, reads back and updates in place, and whether it has a delete and an
-/// id.
+/// How many top-level arguments a resource sends, reads back and updates, and whether it has a delete and an id.
 pub struct Score {
     arguments: usize,
     read: usize,
@@ -79,8 +78,7 @@ fn needs_id_source(structure: &Structure) -> bool {
     }
 }
 
-/// Whether the search found only the known operations, and nothing that conventions might miss. This saves two trial
-/// lowerings.
+/// Whether the search found nothing that conventions might miss. This saves two trial lowerings.
 pub fn adds_nothing(structure: &Structure, known: &Proposal, paired: &Proposal) -> bool {
     let steps = |one: &Proposal| [one.read, one.update, one.delete];
     let is_bare = |step: &Step| {

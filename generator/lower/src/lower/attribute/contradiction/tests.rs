@@ -50,6 +50,6 @@ fn a_required_leaf_takes_what_is_around_it() {
 #[test]
 fn an_object_that_must_have_it_is_lost() {
     let fault = leave_out(&mut attributes(DOOR), &["gate.code".to_owned()]);
-    let told = "`gate.code` is required, but its schema allows no value";
-    assert_eq!(fault, Err(told.to_owned()));
+    let expected = "`gate.code` is required, but its schema allows no value";
+    assert_eq!(fault, Err(expected.to_owned()));
 }

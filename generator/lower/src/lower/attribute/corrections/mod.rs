@@ -27,8 +27,7 @@ impl Corrections {
         self.types.is_empty() && self.undocumented.is_empty() && self.references.is_empty()
     }
 
-    /// Whether the mapping sets a `type` for the attribute `name` of the object at `prefix`, or for an object that
-    /// contains it.
+    /// Whether the mapping sets a `type` for the attribute `name` at `prefix`, or for an object that contains it.
     pub fn has_type(&self, prefix: &str, name: &str) -> bool {
         self.types
             .keys()

@@ -40,8 +40,7 @@ pub fn origin(attribute: &Attribute) -> Option<(&str, &str)> {
     names.next().zip(names.next())
 }
 
-/// The fields of an object, with each referenced object replaced by its key. A response-only field with the key's name
-/// is dropped.
+/// The fields, with each referenced object replaced by its key. A response-only field of that name is dropped.
 pub fn apply<'f>(
     api: &Api,
     fields: impl Iterator<Item = &'f Field>,

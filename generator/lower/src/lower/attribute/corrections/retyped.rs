@@ -1,5 +1,4 @@
-//! Applies an attribute's `type` from the mapping where the documented schema cannot be converted to it: the schema is
-//! replaced in every body.
+//! Replaces an attribute's schema in every body with the mapping's `type`, where it cannot be converted.
 
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::{Field, Occurrence};

@@ -1,5 +1,4 @@
-//! Applies `undocumented` on an attribute in the mapping: adds the field to the request and response schemas that omit
-//! it.
+//! Applies the mapping's `undocumented` on an attribute: adds the field to the body schemas that omit it.
 
 use crate::infer::json_pointer;
 use crate::lower::attribute::relocated::{self, Path};
@@ -115,8 +114,7 @@ pub fn with_names<'s>(shapes: &'s Shapes, scope: &Scope) -> Cow<'s, Shapes> {
 }
 
 impl Undocumented {
-    /// The property paths in responses and in requests. Without `from` or `to`, that is the attribute's name, in the
-    /// API's spelling if known.
+    /// The paths in responses and requests. The default is the attribute's name, in the API's spelling if known.
     fn paths(&self, shapes: &Shapes, scope: &Scope, name: &str) -> (Path, Path) {
         let [from, to] = [&self.from, &self.to].map(|text| {
             let mut readings = relocated::interpretations(text.as_deref(), scope);

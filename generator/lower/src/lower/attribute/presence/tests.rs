@@ -7,7 +7,7 @@ use crate::{Inputs, understand};
 use std::fmt::Write as _;
 use std::path::Path;
 
-/// Where a property stands: in the create, the update, the answer.
+/// How a property appears in the create, the update and the response.
 const PLACES: [&str; 7] = ["cur", "cu", "cr", "c", "ur", "u", "r"];
 
 /// What the document says of it, and the name of that.
@@ -83,9 +83,9 @@ fn model() -> (Provider, Vec<String>) {
     };
     let mut sink = Sink::default();
     let (_, model) = understand(sources, &inputs, &mut sink);
-    let told = sink.diagnostics().iter().map(|told| told.message.clone());
-    let told = told.collect();
-    (model.map_err(|_| ()).expect("a model"), told)
+    let messages = sink.diagnostics().iter().map(|one| one.message.clone());
+    let messages = messages.collect();
+    (model.map_err(|_| ()).expect("a model"), messages)
 }
 
 /// One attribute on one line, in the words of the declaration.
@@ -128,7 +128,7 @@ fn every_combination_has_the_attribute_that_an_author_would_write() {
 
 #[test]
 fn what_no_operation_may_have_is_told() {
-    let (model, told) = model();
+    let (model, messages) = model();
     let reasons = &model.resources["desk_lamp"].reasons;
     let dropped: Vec<&str> = reasons
         .iter()
@@ -137,13 +137,13 @@ fn what_no_operation_may_have_is_told() {
         .collect();
     // Read-only in requests alone, and write-only in answers alone.
     assert_eq!(dropped.len(), 8, "{dropped:?}");
-    let both = told
+    let both = messages
         .iter()
-        .filter(|told| told.contains("read-only and write-only"));
+        .filter(|one| one.contains("read-only and write-only"));
     assert_eq!(both.count(), PLACES.len());
-    let misfits = told
+    let misfits = messages
         .iter()
-        .filter(|told| told.contains("more than 1 characters"));
+        .filter(|one| one.contains("more than 1 characters"));
     assert_eq!(
         misfits.count(),
         PLACES.len() - 1,

@@ -1,5 +1,4 @@
-//! Flattens JSON:API resource objects: the members of `attributes` and `relationships` become the resource's own
-//! fields.
+//! Flattens JSON:API objects: the members of `attributes` and `relationships` become the resource's own fields.
 
 use super::row::Row;
 use super::{Table, references};

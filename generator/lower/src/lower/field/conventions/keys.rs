@@ -28,8 +28,7 @@ pub fn correct_references(table: &mut Table<'_>) {
     }
 }
 
-/// Makes the required `id` and `type` of a reference writable. They come from the target's schema, which marks them
-/// read-only.
+/// Makes a reference's required `id` and `type` writable. The target's schema marks them read-only.
 fn require_type(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     let required = |name| sent.property(name).filter(|one| one.required);
     let (Some(_), Some(kind)) = (required("id"), required("type")) else {

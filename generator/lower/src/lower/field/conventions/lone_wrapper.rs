@@ -1,5 +1,4 @@
-//! Flattens an object whose arguments are all inside one property, such as `profile`: that property's members become
-//! the attributes.
+//! Flattens an object whose arguments are all inside one property, such as `profile`, into that property's members.
 
 use super::sections::SECTIONS;
 use super::{Table, is_same_noun, references};

@@ -61,8 +61,7 @@ pub fn bind(table: &mut Table<'_>) {
     }
 }
 
-/// Adds a field that reads the parent `name` from responses. A wrong guess would replace the object after an import, so
-/// the key must be certain.
+/// Reads the parent `name` from responses, if its key is certain: a wrong one would replace an imported object.
 fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
     let api = table.api;
     let is_expanded = table.rows.iter().any(|row| is_object(table, row, name));

@@ -112,8 +112,7 @@ fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
     }
 }
 
-/// Whether requests have it only by sharing the response's schema. A request that declares it separately does accept
-/// it.
+/// Whether requests have it only by sharing the response's schema, instead of declaring it themselves.
 fn is_inherited(row: &Row) -> bool {
     let bodies = &row.field.bodies;
     let mut requests = bodies.create.iter().chain(&bodies.update);

@@ -1,5 +1,4 @@
-//! Pairs properties that requests and responses spell differently: `DisplayName` and `display_name`, `admin` and
-//! `is_admin`.
+//! Pairs properties that requests and responses spell differently, such as `admin` and `is_admin`.
 
 use super::Table;
 use super::row::Row;

@@ -1,5 +1,4 @@
-//! Adds a newly inferred attribute to a type from the previous model (the lock), such that existing configurations stay
-//! valid.
+//! Adds a newly inferred attribute to a type of the previous model, so that existing configurations stay valid.
 
 use super::{Merge, Scope, Usage, decisions, limits};
 use crate::lower::locked::body::{is_sent, request_pointer};

@@ -31,8 +31,7 @@ fn family(check: &Validator) -> (Discriminant<Validator>, bool) {
     }
 }
 
-/// Drops new relations, such as `ConflictsWith`, between existing attributes. `old` has the resulting names of the
-/// locked ones.
+/// Drops new relations between existing attributes. `old` has the resulting names of the locked ones.
 pub fn keep_relations(locked: &AttributeMap, old: &BTreeSet<String>, merged: &mut AttributeMap) {
     let all = locked.iter();
     let groups = all.flat_map(|(name, one)| {

@@ -1,5 +1,4 @@
-//! Matches each attribute of the previous model (the lock) to the newly inferred attribute for the same property or
-//! variant.
+//! Matches each attribute of the previous model (the lock) to the inferred one for the same property or variant.
 
 use super::Usage;
 use crate::lower::locked::body::{is_sent, request_pointer};

@@ -265,8 +265,7 @@ fn keep_soft_delete(old: &Resource, resource: &mut Resource, place: &Place<'_>) 
     }
 }
 
-/// Removes references to attributes that the merge left out. Without an update, makes the remaining arguments force
-/// replacement.
+/// Removes references to dropped attributes. Without an update, makes the remaining arguments force replacement.
 fn settle(resource: &mut Resource) {
     let attributes = resource.attributes.clone();
     let exists = |name: &String| attributes.find(name).is_some();

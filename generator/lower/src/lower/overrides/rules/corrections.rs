@@ -105,8 +105,7 @@ impl Settings<'_> {
     }
 }
 
-/// The object that `address` refers to, by its own name or by that of its key. An attribute that `is_named` keeps that
-/// name.
+/// The object that `address` refers to, by its own name or its key's. An attribute that `is_named` keeps that name.
 fn referred(
     plain: &AttributeMap,
     address: &str,

@@ -12,8 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The name of a single key, and of one whose scheme has no valid Terraform name.
 pub const PLAIN: &str = "api_key";
 
-/// The attribute names by scheme. A reserved name gets a suffix (`version_key`), and a duplicate gets a number unless
-/// it is the same key.
+/// The attribute names by scheme. A reserved name gets a suffix (`version_key`), and a duplicate gets a number.
 pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<String, String> {
     let reserved_names = reserved_names(api, mapping, provider);
     let all = api.security_schemes.iter();

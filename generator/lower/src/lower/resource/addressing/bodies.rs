@@ -53,8 +53,7 @@ impl Addressing<'_> {
         slots.collect()
     }
 
-    /// Sends the keys and the other required properties. A resource without a read sends all properties that match an
-    /// attribute.
+    /// Sends the keys and the other required properties; without a read, all properties that match an attribute.
     fn in_delete(
         &self,
         delete: &Operation,
@@ -150,8 +149,7 @@ impl Addressing<'_> {
         call.wraps = pointer;
     }
 
-    /// The keys to send beside the envelope: those that the request requires, and those that it does not send
-    /// elsewhere.
+    /// The keys to send beside the envelope: the required ones, and those that the request does not send elsewhere.
     fn beside_envelope(&self, update: &Operation, inside: &[Slot]) -> Vec<Slot> {
         let (in_path, keys) = (infer::parameters(&update.path), &self.identity.parameters);
         let slots = keys.iter().filter_map(|key| {

@@ -1,5 +1,4 @@
-//! Finds the list or map in a parent object that holds an `element` resource, and the key attribute that identifies an
-//! element.
+//! Finds the parent object's list or map that holds an `element` resource, and the key that identifies an element.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};

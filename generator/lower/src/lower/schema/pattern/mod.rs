@@ -1,5 +1,4 @@
-//! Decides whether a schema's `pattern` can become a validator: it must be valid ECMA-262, and safe from catastrophic
-//! backtracking.
+//! Decides whether a `pattern` can become a validator: it must be valid ECMA-262, without catastrophic backtracking.
 //!
 //! A backtracking matcher takes exponential time when a loop can match the same text in two ways, as in `(a+)+`. Such a
 //! pattern would hang a provider, so it is reported and not enforced. `parse` builds the pattern's automaton; a loop is
