@@ -1,4 +1,4 @@
-//! What goes with an attribute that is left out.
+//! Checks which enclosing objects are removed with an unsatisfiable attribute.
 
 use super::*;
 use crate::model::Kind;

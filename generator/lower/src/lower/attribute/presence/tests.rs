@@ -1,4 +1,4 @@
-//! All combinations of what a document says of a property and of where it stands.
+//! Checks the presence tables on every combination of a property's keywords and the bodies that have it.
 
 use crate::diagnostic::Sink;
 use crate::model::{Attribute, Provider};
@@ -10,7 +10,7 @@ use std::path::Path;
 /// How a property appears in the create, the update and the response.
 const PLACES: [&str; 7] = ["cur", "cu", "cr", "c", "ur", "u", "r"];
 
-/// What the document says of it, and the name of that.
+/// The property's keywords, each with a name.
 const SAYINGS: [(&str, &str, bool); 14] = [
     ("plain", "type: string", false),
     ("required", "type: string", true),
