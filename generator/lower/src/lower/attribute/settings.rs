@@ -1,4 +1,4 @@
-//! Settings that always exist, where null restores a default that responses then show.
+//! Adjusts a singleton resource (settings that always exist), where null restores a default that responses return.
 
 use crate::infer::{self, server_fields};
 use crate::model::{AttributeMap, PlanRule, Presence, Reset, Returned, Topic};

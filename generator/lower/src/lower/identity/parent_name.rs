@@ -1,4 +1,4 @@
-//! The attribute for a parent that either of two keys identifies: `{organization_id_or_slug}` is `organization`.
+//! Shortens the name of a parent parameter that takes either key: `{organization_id_or_slug}` is `organization`.
 
 use crate::lower::context::Subject;
 use crate::mapping::version::Rule;

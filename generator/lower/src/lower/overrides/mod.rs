@@ -1,4 +1,5 @@
-//! The mapping's `attributes`, `rules` and `relations`, applied to finished attributes.
+//! The overrides pass: applies the mapping's `attributes`, `rules` and `relations` to finished attributes. `rules`
+//! turns patterns into entries for single attributes, and `entry` applies those.
 
 pub mod attribute_paths;
 mod constraints;
@@ -14,3 +15,9 @@ pub mod secrets;
 pub mod settings;
 mod wire_form;
 pub mod write_only_version;
+
+use crate::mapping::AttributeMapping;
+use std::collections::BTreeMap;
+
+/// Entries by the address of their attribute.
+pub type Entries = BTreeMap<String, AttributeMapping>;

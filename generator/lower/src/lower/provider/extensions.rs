@@ -1,7 +1,7 @@
-//! The provider's extensions: those of its schemes, its hook, and the hook's arguments.
+//! Lowers optional parts of the provider block: scheme extensions such as digest, and the `before_request` hook.
 
+use super::RESERVED;
 use super::authentication::Access;
-use super::block::RESERVED;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ProviderMapping;
 use crate::model::{BEFORE_REQUEST, Extensions, HookArgument, Provider};

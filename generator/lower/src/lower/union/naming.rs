@@ -1,13 +1,16 @@
-//! The final names of variants, by the mapping's version. Names that the mapping mentions stay.
+//! Decides the attribute names of union variants, by the mapping's version. Names that the mapping mentions stay.
 
 use super::by_content;
-use super::variant::Variant;
+use super::variant::{self, Variant};
+use crate::infer::keywords;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::word_list::is_in;
 use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Words that say which message a schema is for.
+/// Words in a schema name that only say which request or response it is for.
 const MESSAGES: &str =
     "body dto input param params patched payload post req request response schema writable";
 
@@ -23,10 +26,7 @@ impl Naming<'_> {
         let follows = |rule| self.version.is_some_and(|version| version.follows(rule));
         let mut renamed = BTreeMap::new();
         if follows(Rule::PublishableNames)
-            && !self
-                .mentioned
-                .iter()
-                .any(|name| by_content::is_numbered(name))
+            && !self.mentioned.iter().any(|name| variant::is_numbered(name))
         {
             renamed = by_content::names(api, variants);
         }
@@ -40,7 +40,7 @@ impl Naming<'_> {
     }
 }
 
-/// The names that come from schemas, without words for the message and without what all of them share.
+/// Shortens the names that come from schemas: removes the `MESSAGES` words, and the words that all of them share.
 fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let (titled, others): (Vec<_>, Vec<_>) = variants.iter().partition(|one| one.is_titled);
     let words = Vec::from_iter(titled.iter().map(|one| without_message(&one.name)));
@@ -66,7 +66,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
 /// A leading verb is the request's only beside a word for the message, as in `create_disk_request`.
 fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
-    let is_message = |word: &str| MESSAGES.split(' ').any(|one| one == word);
+    let is_message = |word: &str| is_in(MESSAGES, word);
     let is_write = |word: &str| {
         Verb::certain(word).is_some_and(|verb| verb.may_create() || verb == Verb::Update)
     };
@@ -101,4 +101,20 @@ fn without_shared(mut names: Vec<Vec<&str>>) -> Vec<Vec<&str>> {
         names.iter_mut().for_each(|one| one.reverse());
     }
     names
+}
+
+/// The names of the variants that the object itself may have.
+pub fn names(api: &Api, shapes: &Shapes, naming: &Naming<'_>) -> Vec<String> {
+    let present = [&shapes.create, &shapes.update, &shapes.read];
+    let found = present.into_iter().flatten().find_map(|side| {
+        let variants = variant::variants(api, side, keywords::choice(side)?);
+        let mut renamed = naming.renamed(api, &variants);
+        let names = variants.into_iter().map(|one| one.name);
+        Some(
+            names
+                .map(|name| renamed.remove(&name).unwrap_or(name))
+                .collect(),
+        )
+    });
+    found.unwrap_or_default()
 }
