@@ -1,4 +1,4 @@
-//! Runs the lifecycle tests of a model without compiling it.
+//! Runs a model's lifecycle tests against the mock API for `gen test`, without compiling it.
 
 use crate::model::{Provider, Resource};
 use crate::{declared, view};

@@ -1,4 +1,5 @@
-//! `x-mock-moves`: tells the mock which request values its responses must have elsewhere.
+//! Adds `x-mock-moves` to the document for the mock API: which request values its responses must return under another
+//! name.
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 
@@ -8,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 const KEY: &str = "x-mock-moves";
 
-/// Adds the moves and the steps of `model` to a bundled document.
+/// Adds `x-mock-moves` and `x-mock-steps` for `model` to a bundled document.
 pub fn add(mut document: Value, model: &Provider) -> Value {
     for (key, by_operation) in extensions(model) {
         document[key] = by_operation.into();

@@ -1,4 +1,5 @@
-//! `x-mock-steps`: tells the mock what an operation does, and where it takes its keys, if its path does not show that.
+//! Builds `x-mock-steps`, which tells the mock API whether an operation creates, reads, updates or deletes, and where
+//! it takes the id, if its path does not show that (`POST /user/get`).
 //!
 //! The mock still checks each request against the document, but cannot tell whether the operation is the right one.
 
@@ -67,7 +68,7 @@ fn values(resource: &Resource, call: &Operation) -> String {
     around.unwrap_or_else(|| pointer(&call.wraps))
 }
 
-/// The keys that the request has. Those of a create are all keys, also one that the server assigns.
+/// Where the request has each attribute of the id. For a create, that includes one that the server assigns.
 fn keys(resource: &Resource, call: &Operation, is_create: bool) -> Vec<Value> {
     let slots = slots(call);
     let keys = resource.import.iter().filter_map(|name| {

@@ -1,4 +1,4 @@
-//! Documents on other machines: fetched only when the user allows it, over `https`, within limits.
+//! Fetches documents and `$ref`s by URL under `--allow-remote`: over `https`, within limits of size and time.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::remote::{
@@ -110,7 +110,7 @@ impl Remote {
                 let message = format!("`{}` redirects without a valid URL", shown(&url));
                 return Err((Code::UnreadableFile, message, DOWNLOAD));
             };
-            // Whoever answers must not choose the login; ours goes to its own host only.
+            // A redirect must not choose the credentials, and ours go only to their own origin.
             let (user, password) = match next.origin() == url.origin() {
                 true => (url.username(), url.password()),
                 false => ("", None),
@@ -188,7 +188,7 @@ impl Remote {
         Ok(bytes)
     }
 
-    /// A proxy never stands between this machine and itself.
+    /// The HTTP client for `url`. Loopback requests bypass any proxy.
     fn client(&self, url: &Url) -> Result<&Client, Problem> {
         let direct = is_loopback(url);
         let cell = if direct { &self.direct } else { &self.proxied };
@@ -244,7 +244,7 @@ impl Fetch for Remote {
     }
 }
 
-/// Looking a host up cannot be interrupted; nobody waits for it.
+/// A DNS lookup cannot be interrupted, so the runtime is shut down without waiting.
 impl Drop for Remote {
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.take() {

@@ -1,12 +1,12 @@
-//! Attributes, their types and their validators.
+//! Converts the model's attributes, with their types and validators, to the runtime's declarations.
 
 use super::{leak, slice, text, texts};
 use gen_model::model::{self, Kind, Literal};
 use std::collections::BTreeMap;
 use tfsdk_rest::declaration as declared;
 
-/// The objects converted so far. What the model shares is shared here too, or a large API would
-/// be unfolded into a tree many times its size.
+/// Caches converted objects. An object that the model shares stays shared, or a large API would be unfolded into a tree
+/// many times its size.
 #[derive(Default)]
 pub(crate) struct Objects(BTreeMap<usize, &'static [declared::Attribute]>);
 
@@ -36,7 +36,7 @@ fn attribute(
     attribute: &model::Attribute,
     objects: &mut Objects,
 ) -> declared::Attribute {
-    let mut made = match kind(&attribute.kind, objects) {
+    let mut built = match kind(&attribute.kind, objects) {
         declared::Kind::String => declared::string(name),
         declared::Kind::Integer => declared::integer(name),
         declared::Kind::Number => declared::number(name),
@@ -49,84 +49,84 @@ fn attribute(
         declared::Kind::Map(element) => declared::map(name, element),
         declared::Kind::Object(attributes) => declared::object(name, attributes),
     };
-    made = match attribute.presence {
-        model::Presence::Required => made.required(),
-        model::Presence::Optional => made.optional(),
-        model::Presence::Computed => made.computed(),
-        model::Presence::OptionalComputed => made.optional().computed(),
-        model::Presence::Constant => made,
+    built = match attribute.presence {
+        model::Presence::Required => built.required(),
+        model::Presence::Optional => built.optional(),
+        model::Presence::Computed => built.computed(),
+        model::Presence::OptionalComputed => built.optional().computed(),
+        model::Presence::Constant => built,
     };
-    made = match attribute.plan {
-        model::PlanRule::AsConfigured => made,
-        model::PlanRule::KeepsPriorValue => made.keeps_prior_value(),
-        model::PlanRule::ChangesOnUpdate => made.changes_on_update(),
+    built = match attribute.plan {
+        model::PlanRule::AsConfigured => built,
+        model::PlanRule::KeepsPriorValue => built.keeps_prior_value(),
+        model::PlanRule::ChangesOnUpdate => built.changes_on_update(),
     };
     if attribute.is(model::Fact::Key) {
-        made = made.identifies();
+        built = built.identifies();
     }
     if attribute.is(model::Fact::MaybeReturned) {
-        made = made.maybe_returned();
+        built = built.maybe_returned();
     }
     if attribute.is(model::Fact::AcceptsSimilar) {
-        made = made.accepts_similar();
+        built = built.accepts_similar();
     }
     if attribute.is(model::Fact::SurvivesRenames) {
-        made = made.survives_renames();
+        built = built.survives_renames();
     }
-    made = match attribute.sent {
-        model::Sent::Always => made,
-        model::Sent::OnCreate => made.sent_on_create(),
-        model::Sent::OnUpdate => made.sent_on_update(),
-        model::Sent::Never => made.not_sent(),
+    built = match attribute.sent {
+        model::Sent::Always => built,
+        model::Sent::OnCreate => built.sent_on_create(),
+        model::Sent::OnUpdate => built.sent_on_update(),
+        model::Sent::Never => built.not_sent(),
     };
-    made = match &attribute.equality {
+    built = match &attribute.equality {
         model::Equality::Exact if attribute.is(model::Fact::StrictlyEqual) => {
-            made.equality(declared::Equality::Exact)
+            built.equality(declared::Equality::Exact)
         }
-        model::Equality::Exact => made,
-        model::Equality::Json => made.equality(declared::Equality::Json),
-        model::Equality::JsonText => made.equality(declared::Equality::JsonText),
-        model::Equality::Subset => made.equality(declared::Equality::Subset),
-        model::Equality::CaseInsensitive => made.equality(declared::Equality::CaseInsensitive),
-        model::Equality::Unordered => made.equality(declared::Equality::Unordered),
-        model::Equality::KeyedBy(key) => made.equality(declared::Equality::KeyedBy(text(key))),
-        model::Equality::MatchedBy(key) => made.equality(declared::Equality::MatchedBy(text(key))),
-        model::Equality::Form(form) => made.equality(declared::Equality::Form(self::form(*form))),
+        model::Equality::Exact => built,
+        model::Equality::Json => built.equality(declared::Equality::Json),
+        model::Equality::JsonText => built.equality(declared::Equality::JsonText),
+        model::Equality::Subset => built.equality(declared::Equality::Subset),
+        model::Equality::CaseInsensitive => built.equality(declared::Equality::CaseInsensitive),
+        model::Equality::Unordered => built.equality(declared::Equality::Unordered),
+        model::Equality::KeyedBy(key) => built.equality(declared::Equality::KeyedBy(text(key))),
+        model::Equality::MatchedBy(key) => built.equality(declared::Equality::MatchedBy(text(key))),
+        model::Equality::Form(form) => built.equality(declared::Equality::Form(self::form(*form))),
     };
     if let Some(value) = &attribute.default {
-        made = match attribute.presence {
-            model::Presence::Constant => made.constant(leak(literal(value))),
-            _ => made.default(leak(literal(value))),
+        built = match attribute.presence {
+            model::Presence::Constant => built.constant(leak(literal(value))),
+            _ => built.default(leak(literal(value))),
         };
     }
-    made = match attribute.effective_reset() {
-        Some(model::Reset::To(value)) => made.resets_to(leak(literal(value))),
-        Some(_) => made.resets(),
-        None => made,
+    built = match attribute.effective_reset() {
+        Some(model::Reset::To(value)) => built.resets_to(leak(literal(value))),
+        Some(_) => built.resets(),
+        None => built,
     };
-    made.replaces = attribute.replaces;
-    made.returned = attribute.returned == model::Returned::Always;
-    made.sensitive = attribute.sensitive;
+    built.replaces = attribute.replaces;
+    built.returned = attribute.returned == model::Returned::Always;
+    built.sensitive = attribute.sensitive;
     if attribute.write_only {
-        made = made.write_only();
+        built = built.write_only();
     }
-    made.doc = text(&attribute.description);
-    made.deprecated = text(&attribute.deprecated);
+    built.doc = text(&attribute.description);
+    built.deprecated = text(&attribute.deprecated);
     if attribute.whole {
-        made = made.whole();
+        built = built.whole();
     } else if attribute.inline {
-        made = made.inline();
+        built = built.inline();
     }
-    made.clear = same_variant!(attribute.effective_clear(), Clear => Clear:
+    built.clear = same_variant!(attribute.effective_clear(), Clear => Clear:
         ByBody Null AlwaysNull Empty Omit);
     let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
-    made = match attribute.places() {
-        None if named => made,
-        None => made.wire(text(&attribute.wire)),
-        Some(places) => made.read_and_sent_at(leak(places.map(|place| text(&place)))),
+    built = match attribute.places() {
+        None if named => built,
+        None => built.wire(text(&attribute.wire)),
+        Some(places) => built.read_and_sent_at(leak(places.map(|place| text(&place)))),
     };
     let validators: Vec<_> = attribute.validators.iter().map(validator).collect();
-    made.validate(leak(validators))
+    built.validate(leak(validators))
 }
 
 fn kind(kind: &Kind, objects: &mut Objects) -> declared::Kind {

@@ -1,4 +1,4 @@
-//! The requests behind a resource.
+//! Converts a resource of the model to the runtime's `Binding`: its HTTP operations, import IDs and destroy behaviour.
 
 use super::attribute::literal;
 use super::operation::{operation, path_parameters};
@@ -17,7 +17,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         .chain(operations.then.iter().map(|then| Some(&then.call)))
         .chain([resource.find.as_ref()]);
     let imports = texts(&resource.import_formats());
-    let made = declared::Binding {
+    let built = declared::Binding {
         create: Some(operation(&operations.create)),
         read: optional(&operations.read),
         update: optional(&operations.update),
@@ -74,7 +74,7 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
         },
         ..declared::Binding::new()
     };
-    waiting::waiting(made, &resource.waiting)
+    waiting::waiting(built, &resource.waiting)
 }
 
 fn change(change: &model::Change) -> declared::Change {

@@ -1,4 +1,4 @@
-//! The provider's extensions.
+//! Converts the parts of the model that the runtime's released structs have no field for to its `Extensions`.
 
 use super::settings::source;
 use super::{leak, pairs, slice, text, texts};
@@ -37,7 +37,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
 }
 
-/// The old provider of `model`, if it has one.
+/// The old provider to which this one forwards the types that it lacks, if the model names one.
 pub fn beside(model: &model::Provider) -> Option<tfsdk_rest::Beside> {
     let old = model.extensions.beside.as_ref()?;
     let arguments = old.arguments.iter();

@@ -1,7 +1,8 @@
-//! A model as the declaration that its crate has, without a compiler.
+//! Builds in memory the `tfsdk-rest` declaration that a model's generated crate holds as `static` data, so that `gen`
+//! can run a provider without compiling it (`gen preview`, `gen install`, `gen test`).
 //!
-//! The runtime takes `&'static` data, so a declaration stays in memory until the program ends.
-//! `tests/declared/` compares it with the compiled declaration of each crate in `generated/`.
+//! The runtime takes `&'static` data, so the helpers here (`leak`, `slice`, `text`) leak it until the program ends.
+//! `tests/declared/` compares the result with the compiled declaration of each crate in `generated/`.
 
 /// Converts an enum of the model to the declaration's enum with the same variants.
 macro_rules! same_variant {

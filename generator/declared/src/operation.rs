@@ -1,4 +1,4 @@
-//! One request.
+//! Converts one HTTP operation of the model to the runtime's declaration.
 
 use super::settings::signing;
 use super::{leak, paging, pairs, slice, text, texts};
@@ -8,7 +8,7 @@ use tfsdk_rest::declaration as declared;
 
 pub(crate) fn operation(operation: &model::Operation) -> declared::Operation {
     let path = text(&operation.path);
-    let made = match operation.method {
+    let built = match operation.method {
         model::Method::Get => declared::get(path),
         model::Method::Post => declared::post(path),
         model::Method::Put => declared::put(path),
@@ -61,7 +61,7 @@ pub(crate) fn operation(operation: &model::Operation) -> declared::Operation {
         unwraps: text(&operation.unwraps),
         media_type: text(&operation.media_type),
         brackets: operation.brackets,
-        ..made
+        ..built
     }
 }
 
@@ -106,6 +106,7 @@ fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declar
     slice(all)
 }
 
+/// Converts a body that consists of one attribute's text or bytes.
 fn whole(whole: &model::Whole) -> declared::Whole {
     match whole {
         model::Whole::Text(name) => declared::text_of(text(name)),

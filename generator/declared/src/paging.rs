@@ -1,11 +1,11 @@
-//! How lists go on.
+//! Converts the pagination of a list operation to the runtime's declaration.
 
 use super::{leak, text};
 use gen_model::model::{self, Pages};
 use tfsdk_rest::declaration as declared;
 
 pub fn pages(paging: &model::Paging) -> &'static declared::Paging {
-    let made = match &paging.pages {
+    let built = match &paging.pages {
         Pages::Cursor { parameter, next } => declared::cursor(text(parameter), text(next)),
         Pages::AfterLast {
             parameter,
@@ -23,6 +23,6 @@ pub fn pages(paging: &model::Paging) -> &'static declared::Paging {
         more: text(&paging.more),
         total: text(&paging.total),
         most: paging.most.unwrap_or(0),
-        ..made
+        ..built
     })
 }

@@ -1,4 +1,4 @@
-//! The provider block: addresses, authentication and the connection.
+//! Converts the provider block of the model (URLs, authentication, connection) to the runtime's declaration.
 
 use super::{leak, pairs, slice, text, texts};
 use gen_model::model::{self, Authentication, Flow, KeyLocation};

@@ -1,15 +1,16 @@
-//! The version, upgrades and former names of a resource.
+//! Adds a resource's schema version, state upgrades and former type names to its declaration.
 
 use super::{leak, slice, text, texts};
 use gen_model::model::{Migration, Resource};
 use tfsdk_rest::declaration as declared;
 
-pub(crate) fn history(made: declared::Resource, resource: &Resource) -> declared::Resource {
+pub(crate) fn with_history(built: declared::Resource, resource: &Resource) -> declared::Resource {
     let upgrades = resource.state.upgrades.iter().map(|upgrade| {
         let steps: Vec<_> = upgrade.steps().map(migration).collect();
         (upgrade.version, leak(steps).as_slice())
     });
-    made.schema_version(resource.schema_version)
+    built
+        .schema_version(resource.schema_version)
         .upgrades(slice(upgrades))
         .moved_from(texts(&resource.state.moved_from))
 }

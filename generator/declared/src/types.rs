@@ -1,4 +1,4 @@
-//! Resources, data sources, actions and ephemeral resources.
+//! Converts the model's resources, data sources, actions and ephemeral resources to the runtime's declarations.
 
 use super::attribute::Objects;
 use super::binding::{binding, soft_delete};
@@ -16,7 +16,7 @@ pub(crate) fn resource(
 ) -> declared::Resource {
     let attributes = objects.shared(&resource.attributes);
     let plain = declared::Resource::new(type_name, attributes, leak(binding(resource)));
-    state::history(plain, resource)
+    state::with_history(plain, resource)
         .doc(text(&resource.description))
         .deprecated(text(&resource.deprecated))
 }

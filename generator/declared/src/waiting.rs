@@ -1,4 +1,4 @@
-//! What takes its time, as a binding declares it.
+//! Converts a resource's waits, timeouts, read retries and lock key to the runtime's declaration.
 
 use super::{leak, text, texts};
 use gen_model::model;
@@ -26,7 +26,7 @@ pub(crate) fn waiting(binding: declared::Binding, waiting: &model::Waiting) -> d
 }
 
 pub(crate) fn wait(wait: &model::Wait) -> declared::Wait {
-    let made = match &wait.sign {
+    let built = match &wait.sign {
         model::Sign::Attribute(name) => declared::status(text(name)),
         model::Sign::Gone => declared::until_gone(),
         model::Sign::Header(name) => declared::operation_in_header(text(name)),
@@ -44,7 +44,7 @@ pub(crate) fn wait(wait: &model::Wait) -> declared::Wait {
         result: text(&wait.result),
         every: wait.every.map(Duration::from_millis),
         delay: Duration::from_millis(wait.delay.unwrap_or_default()),
-        ..made
+        ..built
     }
 }
 

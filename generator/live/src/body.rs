@@ -1,4 +1,4 @@
-//! Reading raw JSON bodies without the provider's idea of their shape.
+//! Inspects and compares raw JSON bodies for the live test, without using the provider's schema.
 
 use gen_search::tree;
 pub use gen_search::tree::{mentions, text};
@@ -7,7 +7,7 @@ pub use tfsdk_conventions::fold as normalised;
 
 const MAX_DEPTH: usize = 6;
 
-/// A member of an object.
+/// A property of a JSON object at any depth, with the keys that lead to it.
 #[derive(Clone, Debug)]
 pub struct Member<'a> {
     pub keys: Vec<&'a str>,
@@ -63,7 +63,7 @@ pub fn elements(body: &Json) -> Vec<&Json> {
     }
 }
 
-/// The [`normalised`] words of a value's text.
+/// Splits a value's JSON text into [`normalised`] words.
 pub fn words(value: &Json) -> Vec<String> {
     let text = value.to_string();
     text.split(|c: char| !c.is_alphanumeric() && c != '_')
@@ -113,7 +113,8 @@ pub fn says_immutable(error: &Json) -> bool {
     phrases.iter().any(|phrase| message.contains(phrase))
 }
 
-/// Whether the object itself carries `marker`; a list of its children does not count.
+/// Whether the object itself contains `marker`, the unique text of one test object. A list of its children does not
+/// count.
 pub fn is_marked(object: &Json, marker: &str) -> bool {
     let strings = members(object)
         .into_iter()
@@ -130,18 +131,18 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
         _ if stored == sent || sent.is_null() => true,
         // JSON attributes are strings, and the string `{}` or `0` is not empty although its value is.
         (_, Json::String(text))
-            if !stored.is_string() && parses(text, |sent| covers(stored, sent)) =>
+            if !stored.is_string() && is_json_where(text, |sent| covers(stored, sent)) =>
         {
             true
         }
         (Json::String(text), _)
-            if !sent.is_string() && parses(text, |stored| covers(stored, sent)) =>
+            if !sent.is_string() && is_json_where(text, |stored| covers(stored, sent)) =>
         {
             true
         }
         (Json::String(stored), Json::String(sent))
-            if parses(stored, |stored| {
-                stored.is_object() && parses(sent, |sent| sent == stored)
+            if is_json_where(stored, |stored| {
+                stored.is_object() && is_json_where(sent, |sent| sent == stored)
             }) =>
         {
             true
@@ -168,16 +169,16 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
         (Json::String(stored), Json::String(sent)) if sent.ends_with("T00:00:00Z") => {
             stored.starts_with(sent.trim_end_matches('Z'))
         }
-        _ => spelled(stored) == spelled(sent),
+        _ => lowercase_text(stored) == lowercase_text(sent),
     }
 }
 
 /// Whether `text` is JSON whose value passes `check`.
-fn parses(text: &str, check: impl FnOnce(&Json) -> bool) -> bool {
+fn is_json_where(text: &str, check: impl FnOnce(&Json) -> bool) -> bool {
     serde_json::from_str(text).is_ok_and(|value| check(&value))
 }
 
-fn spelled(value: &Json) -> String {
+fn lowercase_text(value: &Json) -> String {
     text(value)
         .unwrap_or_else(|| value.to_string())
         .to_lowercase()
@@ -228,7 +229,7 @@ pub fn put(object: &mut Json, path: &str, value: Json) {
     *path.split('.').fold(object, |inner, name| &mut inner[name]) = value;
 }
 
-/// The runtime also takes a bare property name.
+/// Converts an operation's envelope to a JSON pointer. The runtime also accepts a bare property name.
 pub fn as_pointer(unwraps: &str) -> String {
     match unwraps.is_empty() || unwraps.starts_with('/') {
         true => unwraps.to_owned(),

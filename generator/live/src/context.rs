@@ -1,4 +1,5 @@
-//! What all tests of a run share, and the provider that each of them starts.
+//! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
+//! builds the in-process provider that each test starts.
 
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
@@ -23,6 +24,7 @@ use tokio::signal::unix::{SignalKind, signal};
 
 /// The pause between two polls of a server on this machine, in milliseconds.
 const LOCAL_POLL: u64 = 100;
+/// No further object of a type is created once this many could not be deleted.
 const MOST_ABANDONED: usize = 3;
 /// The exit code of a process that a signal ended.
 const INTERRUPTED: i32 = 130;
@@ -32,7 +34,7 @@ pub struct Context<'a> {
     pub options: &'a Options,
     pub server: Arc<Server>,
     progress: &'a dyn Fn(&str),
-    /// The test's step, and the line that it is trying.
+    /// For the progress display: the current step, and the mapping line that is being tried.
     activity: Rc<RefCell<[String; 2]>>,
     /// The URL for samples that the server may call.
     pub sink: String,
@@ -41,15 +43,18 @@ pub struct Context<'a> {
     confirmed: Rc<BTreeSet<String>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
     pub pending: Rc<RefCell<BTreeSet<String>>>,
-    /// The steps of each type whose wait has once been in vain.
-    waited: Rc<RefCell<BTreeSet<(String, Step)>>>,
+    /// The types and steps whose wait has timed out before.
+    timed_out: Rc<RefCell<BTreeSet<(String, Step)>>>,
+    /// The values that each object was sent, to find the one that made it undeletable.
     pub changes: Rc<RefCell<Changes>>,
     /// Kept only if the log is to be saved.
     events: Rc<RefCell<Vec<Event>>>,
+    /// How many markers have been issued.
     markers: Rc<Cell<usize>>,
+    /// The journal indexes of the objects that could not be deleted.
     abandoned: Rc<RefCell<BTreeSet<usize>>>,
     adjustments: Rc<RefCell<BTreeMap<String, Adjustments>>>,
-    /// Its limits count the requests of all providers.
+    /// Its rate and concurrency limits count the requests of all providers.
     first_provider: Rc<OnceCell<RestProvider>>,
 }
 
@@ -66,7 +71,7 @@ impl<'a> Context<'a> {
         stop_on_signal(server.clone())
             .map_err(|error| format!("signals cannot be handled: {error}"))?;
         let sink = match is_local(&url) {
-            true => listen()
+            true => start_sink()
                 .await
                 .map_err(|error| format!("no loopback port is free: {error}"))?,
             false => format!("https://{}.invalid", server.token),
@@ -80,7 +85,7 @@ impl<'a> Context<'a> {
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
-            waited: Rc::default(),
+            timed_out: Rc::default(),
             changes: Rc::default(),
             events: Rc::default(),
             markers: Rc::default(),
@@ -101,14 +106,14 @@ impl<'a> Context<'a> {
 
     pub fn report(&self, step: String) {
         self.activity.borrow_mut()[0] = step;
-        self.show("");
+        self.show_progress("");
     }
 
     pub fn set_purpose(&self, purpose: &str) {
         purpose.clone_into(&mut self.activity.borrow_mut()[1]);
     }
 
-    /// Repeats the step each second, with the read that the provider or the test keeps sending.
+    /// Reports the current step each second, with the read request that is being polled, if any.
     pub async fn report_waits(&self) -> std::convert::Infallible {
         let mut earlier = None;
         loop {
@@ -118,7 +123,7 @@ impl<'a> Context<'a> {
             let polled = std::mem::replace(&mut earlier, now.clone())
                 .filter(|one| Some(one) == now.as_ref());
 
-            self.show(
+            self.show_progress(
                 &polled
                     .map(|line| {
                         format!(
@@ -131,7 +136,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    fn show(&self, wait: &str) {
+    fn show_progress(&self, wait: &str) {
         let [step, purpose] = &*self.activity.borrow();
         let stop = self.server.stopped().map_or(
             "",
@@ -167,7 +172,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    pub fn note(&self, type_name: &str, observed: impl FnOnce() -> Observed) {
+    /// Adds an observation to the run's log, if that is kept.
+    pub fn add_to_log(&self, type_name: &str, observed: impl FnOnce() -> Observed) {
         let event = || Event {
             resource: type_name.to_owned(),
             observed: observed(),
@@ -181,10 +187,11 @@ impl<'a> Context<'a> {
     pub fn log(&self) -> Option<String> {
         let log = Log::new(self.server.token.clone(), self.events.borrow().clone());
         let value = serde_json::to_value(self.options.keeps_log.then_some(log)?).ok()?;
-        Some(format!("{:#}\n", self.server.disguise(value)))
+        Some(format!("{:#}\n", self.server.pseudonymise(value)))
     }
 
-    /// The run's token and three letters that count its objects.
+    /// A new marker, the text that identifies one test object: the run's token and three letters that count its
+    /// objects.
     pub fn next_marker(&self) -> String {
         let number = self.markers.replace(self.markers.get() + 1);
         let letters = [26 * 26, 26, 1].map(|unit| char::from(b'a' + (number / unit % 26) as u8));
@@ -233,7 +240,7 @@ impl<'a> Context<'a> {
         model
     }
 
-    /// The provider, whose requests pass the guard, and its configuration.
+    /// Builds the provider, whose requests pass the ownership check of `server`, and its configuration block.
     pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
         let extensions = declared::extensions(model).layouts(&[]);
@@ -247,16 +254,21 @@ impl<'a> Context<'a> {
         )
     }
 
-    /// How long the step waits for the server. Each trial would repeat a wait that has been in vain.
-    pub fn patience(&self, type_name: &str, step: Step, usual: Duration) -> Duration {
-        match self.waited.borrow().contains(&(type_name.to_owned(), step)) {
+    /// How long the step waits for the server: a tenth of `usual` after one timeout, because each trial would repeat
+    /// it.
+    pub fn wait_limit(&self, type_name: &str, step: Step, usual: Duration) -> Duration {
+        match self
+            .timed_out
+            .borrow()
+            .contains(&(type_name.to_owned(), step))
+        {
             true => usual / 10,
             false => usual,
         }
     }
 
-    pub fn note_vain_wait(&self, type_name: &str, step: Step) {
-        self.waited
+    pub fn note_timeout(&self, type_name: &str, step: Step) {
+        self.timed_out
             .borrow_mut()
             .insert((type_name.to_owned(), step));
     }
@@ -266,7 +278,7 @@ impl<'a> Context<'a> {
         self.abandoned.borrow_mut().insert(index);
     }
 
-    /// The type and the marker of each object that could not be deleted, and is still there.
+    /// The type and the marker of each object that could not be deleted and still exists.
     fn stuck(&self) -> Vec<(String, String)> {
         let abandoned = self.abandoned.borrow();
         let objects = abandoned.iter().map(|index| self.server.object(*index));
@@ -287,11 +299,12 @@ impl<'a> Context<'a> {
     }
 
     /// The arguments of the type whose values may have made an object undeletable.
-    pub fn suspects(&self, type_name: &str) -> BTreeSet<String> {
+    pub fn withheld_arguments(&self, type_name: &str) -> BTreeSet<String> {
         self.changes.borrow().suspects(type_name, &self.stuck())
     }
 
-    /// Credentials come from the environment. So do other hosts: the document's are replaced by the live one.
+    /// The provider's configuration. Credentials come from the environment. Further hosts of the document are replaced
+    /// by the tested host, unless their environment variable is set.
     fn provider_block(&self, model: &Provider) -> Json {
         let servers = model
             .servers
@@ -329,7 +342,7 @@ fn is_local(url: &Url) -> bool {
 }
 
 /// A loopback URL that accepts any request, such as a webhook's.
-async fn listen() -> std::io::Result<String> {
+async fn start_sink() -> std::io::Result<String> {
     let listener = TcpListener::bind("127.0.0.1:0").await?;
     let url = format!("http://{}", listener.local_addr()?);
     tokio::spawn(async move {

@@ -1,9 +1,20 @@
-//! `gen test --live`: proves a provider on a real server, and derives the mapping that it needs.
+//! Implements `gen test --live`: tests a provider against a real server, and finds the mapping lines that it needs.
 //!
-//! `plan` decides what to create, and `schedule` in which order. For each resource, `lifecycle` takes the provider
-//! through its checks, and gives an `outcome`. `search`, and `derive` with the `table` of the `experiment`, propose
-//! mapping lines. `repair` tries each in further lifecycles, and `fix` writes those that help. All work on a `fixture`,
-//! and reach the API only through `server`, which guards and journals every write.
+//! `plan` decides what to create, and `schedule` in which order. `repair` then tests one resource, with these parts:
+//!
+//! | Part | Sends | Result |
+//! | --- | --- | --- |
+//! | `lifecycle` | The provider's requests, and raw reads to verify them | An `outcome`. It alone judges a provider |
+//! | `search` | The probes of `gen-search` | Candidate lines for the operations, the key and the envelopes |
+//! | `experiment` | Raw requests for each argument | A `table`: valid samples, and through `derive` candidate lines |
+//!
+//! `repair` tries each candidate in further lifecycles, `fix` writes those that help, and `log` keeps them for
+//! `replay`. Each part gets its provider and parent objects from a `fixture`, and reaches the API only through
+//! `server`, which checks that a write targets an object of this run, and journals it.
+//!
+//! A *raw* request bypasses the provider. The *token* is a few random letters that identify the run. A *marker* is the
+//! token and three more letters; it is put into the values of one object. A *cell* is the result of one check of one
+//! argument. A *tracer* is a value that is sent in order to find it again in responses.
 
 mod body;
 mod context;
@@ -39,7 +50,7 @@ use fix::Fixer;
 use gen_lower::report::Analysis;
 use std::collections::BTreeSet;
 
-/// How a run reaches the world outside.
+/// The caller's side of a run: where the journal is stored, where progress goes, and how to rebuild the model.
 pub struct Environment<'a> {
     pub journal: Store,
     pub progress: &'a dyn Fn(&str),
@@ -79,10 +90,7 @@ pub async fn run(
     ))
 }
 
-/// Derives the entries that the run of `log` has called for, without a request.
-///
-/// # Errors
-/// The log belongs to other inputs.
+/// Adds the mapping entries that the run saved in `log` found, without sending a request.
 pub async fn replay(
     options: &Options,
     analysis: Analysis,
@@ -102,10 +110,7 @@ pub async fn replay(
     Ok(Report::of_replay(&context, &fixer))
 }
 
-/// Deletes what the run that wrote `journal` has left.
-///
-/// # Errors
-/// Why the cleanup could not start.
+/// Deletes the objects that the run which wrote `journal` left on the server.
 pub async fn clean_up(
     options: &Options,
     analysis: &Analysis,

@@ -1,11 +1,11 @@
-//! What a run has observed and written, from which `--replay` adds the same entries without a server.
+//! Stores what a live test observed and wrote, so that `--replay` can add the same mapping entries without a server.
 
 use crate::derive::Fix;
 use crate::plan::TOKEN_LENGTH;
 use crate::table::Table;
 use serde::{Deserialize, Serialize};
 
-/// Format 1 has no trials, so its entries are derived again.
+/// Format 1 does not record which entries passed their trials, so a replay derives them again.
 const FORMAT: u32 = 2;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -37,7 +37,7 @@ pub enum Observed {
 }
 
 impl Observed {
-    /// As text, because the value of a key such as `password` would be taken for a secret.
+    /// Stores the entries as text, because the value of a key such as `password` would be masked as a secret.
     pub fn written(fixes: &[Fix]) -> Self {
         let line = |fix: &Fix| {
             (

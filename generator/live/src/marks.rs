@@ -1,10 +1,11 @@
-//! Values that stand for an object's marker in formats that cannot hold its letters.
+//! Derives UUIDs, IP addresses and numbers from a *marker*, the unique text by which the live test recognises one of
+//! its objects, for formats that cannot hold letters. The marker and each such value are *marks*.
 
 use crate::body::{self, members};
 use serde_json::Value as Json;
 use std::net::Ipv6Addr;
 
-/// FNV-1a, which a later version computes alike from a journal.
+/// FNV-1a, which is stable, so that a later version recognises the objects in a journal.
 fn hash(text: &str) -> u64 {
     let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
@@ -12,7 +13,7 @@ fn hash(text: &str) -> u64 {
     (hash ^ hash >> 32).wrapping_mul(0x9e37_79b9_7f4a_7c15)
 }
 
-/// Stands for a value that may be a secret.
+/// A hash to store in place of a value that may be a secret.
 pub fn digest(value: &Json) -> String {
     let text = body::text(value).unwrap_or_else(|| value.to_string());
     format!("{:016x}", hash(&text))

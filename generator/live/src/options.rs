@@ -1,4 +1,4 @@
-//! What the user has asked for, and the resources that follow from it.
+//! Holds the options of `gen test --live`, and selects the resources to test.
 
 use crate::plan::{self, Planner, TOKEN_LENGTH};
 use crate::searches::Searches;
@@ -15,14 +15,14 @@ pub struct Options {
     pub every_attribute: bool,
     /// How many resources are tested at a time.
     pub jobs: Option<usize>,
-    /// Whether the real program runs the commands.
+    /// Whether the `terraform` program runs the commands, instead of the built-in harness.
     pub real_terraform: bool,
     /// The overrides file.
     pub overrides: Json,
     /// The type names on the command line; empty for all.
     pub named: BTreeSet<String>,
     pub keeps_log: bool,
-    /// None without `--fix`.
+    /// Empty without `--fix`.
     pub searches: Searches,
 }
 
@@ -30,8 +30,9 @@ pub struct Options {
 pub struct Selection {
     /// In the order of their tests, each with the types that it creates, itself last.
     pub tests: Vec<(String, Vec<String>)>,
-    /// With the reason.
+    /// The types that are not tested, with the reason.
     pub skipped: BTreeMap<String, String>,
+    /// Random letters that identify this run's objects.
     pub token: String,
 }
 
@@ -53,7 +54,8 @@ impl Options {
         }
     }
 
-    /// `with_parents` also tests the parents of the named resources, which a fix may have to begin with.
+    /// Chooses the resources and their order. `with_parents` also tests the parents of the named resources, which may
+    /// need a fix first.
     pub fn select(&self, analysis: &Analysis, with_parents: bool) -> Selection {
         let mut selection = Selection {
             tests: Vec::new(),

@@ -1,4 +1,4 @@
-//! Adds the entries of a saved run.
+//! Implements `--replay`: adds the mapping entries from the log of an earlier live test, without a server.
 
 use crate::context::Context;
 use crate::derive::Fix;
@@ -39,7 +39,7 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
             Observed::Written(lines) => {
                 let fixes = lines
                     .iter()
-                    .map(|line| parse(line).filter(|fix| fixer.is_open(resource, fix)));
+                    .map(|line| parse(line).filter(|fix| fixer.can_add(resource, fix)));
                 let fixes = fixes.collect::<Option<Vec<_>>>();
                 let fixes = fixes
                     .filter(|all| all.is_empty() || fixer.trial(resource, all, None).is_some());

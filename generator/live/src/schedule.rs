@@ -1,4 +1,5 @@
-//! The order of the tests, some of which run at the same time.
+//! Runs the live tests of the selected resources, parents first and several at a time. A test that may have failed from
+//! overload is repeated alone.
 
 use crate::context::Context;
 use crate::fix::Fixer;
@@ -79,7 +80,8 @@ fn may_be_overloaded(outcome: &Outcome) -> bool {
     })
 }
 
-/// A test waits for those of its parents, whose fixes it needs. Nor does it share its own type with a running one.
+/// The first waiting test that may start. A test waits for those of its parents, whose fixes it needs, and for running
+/// tests that create its type.
 fn next_ready(waiting: &[&Test], running: &[&Test]) -> Option<usize> {
     let meet = |(own, created): &Test, (other, theirs): &Test| {
         created.contains(other) || theirs.contains(own)

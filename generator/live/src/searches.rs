@@ -1,4 +1,5 @@
-//! Which creates are searched, and under which resource.
+//! Decides for which create operations the live test runs `gen-search`, and to which resource each belongs. A *family*
+//! is a create with the nearby operations that may read, update or delete its objects.
 
 use crate::draft::{Addition, Rebuild};
 use gen_input::mapping::Extent;
@@ -30,7 +31,7 @@ pub struct Searches {
     families: BTreeMap<String, Family>,
     /// The types that may be searched when their lifecycle has failed.
     searchable: BTreeSet<String>,
-    /// Those that are searched first, until that has ended.
+    /// The types that are searched before their first lifecycle, until that search has ended.
     pending: RefCell<BTreeSet<String>>,
     /// Entries that make a resource of each create that has none, so that it can be planned. They are never written.
     pub assumed: Vec<Addition>,
@@ -39,7 +40,8 @@ pub struct Searches {
 }
 
 impl Searches {
-    /// Also returns the analysis with the assumed entries. `is_limited` says that the command line names resources.
+    /// Plans the searches of a run with `--fix`. Also returns the analysis with the assumed entries. `is_limited` means
+    /// that the command line names resources.
     pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
         let families = families(&analysis);
         let mut searches = Self::default();
@@ -64,7 +66,7 @@ impl Searches {
         }
         let assumed = names
             .iter()
-            .filter_map(|(name, family)| assumption(name, family));
+            .filter_map(|(name, family)| assumed_entries(name, family));
         let (assumed, drafted) = rebuild.valid_part(assumed.collect());
         for (_, family) in &names {
             if assumed
@@ -79,19 +81,20 @@ impl Searches {
         }
         let analysis = drafted.unwrap_or(analysis);
         searches.assumed = assumed;
-        searches.pair(&analysis, families, true);
+        searches.assign_families(&analysis, families, true);
         (searches, analysis)
     }
 
-    /// For a run without `--fix`, which searches only for the remedy of a failure.
+    /// Plans the searches of a run without `--fix`, which searches only to suggest a remedy for a failure.
     pub fn after_failures(analysis: &Analysis) -> Self {
         let mut searches = Self::default();
-        searches.pair(analysis, families(analysis), false);
+        searches.assign_families(analysis, families(analysis), false);
         searches
     }
 
-    /// Gives each family to the resources that have its create. A search takes only single requests.
-    fn pair(&mut self, analysis: &Analysis, families: Vec<Family>, may_be_first: bool) {
+    /// Assigns each family to the resources that have its create. A search cannot handle waits or steps of several
+    /// requests.
+    fn assign_families(&mut self, analysis: &Analysis, families: Vec<Family>, may_be_first: bool) {
         let pairs = families
             .iter()
             .flat_map(|family| created_by(analysis, family).map(move |one| (family, one)));
@@ -172,14 +175,16 @@ impl Searches {
             indexes.map(|index| &all[index]).chain(nearby).chain(put),
             BTreeSet::new(),
         );
-        let calls = operations.map(|one| format!("{} {}", one.method.as_str(), one.path));
+        let calls = operations.map(openapi::Operation::call);
         calls.filter(|call| seen.insert(call.clone())).collect()
     }
 
+    /// Marks the type's search as ended.
     pub fn finish(&self, type_name: &str) {
         self.pending.borrow_mut().remove(type_name);
     }
 
+    /// Records why no resource was found for the family's create.
     pub fn report(&self, family: &Family, why: &str) {
         let mut all = self.unresolved.borrow_mut();
         all.entry(family.create.call())
@@ -192,10 +197,12 @@ impl Searches {
 }
 
 /// The entries that make a resource of the family.
-fn assumption(name: &str, family: &Family) -> Option<Vec<Addition>> {
+fn assumed_entries(name: &str, family: &Family) -> Option<Vec<Addition>> {
     let noun = name.rsplit('_').next()?;
-    let attribute =
-        |steps: &[String]| crate::plan::named(gen_search::tree::name(&steps[1..]), noun);
+    let attribute = |steps: &[String]| {
+        let named = gen_model::naming::root_property(gen_search::tree::name(&steps[1..]), noun);
+        named.map_or_else(|_| "id".to_owned(), |one| one.name)
+    };
     let entry = gen_search::guess(family, &attribute)?;
     let addition = |(key, value): (&String, &serde_json::Value)| Addition {
         keys: ["resources", name, key].map(str::to_owned).into(),

@@ -1,4 +1,5 @@
-//! From the state of an object to the arguments that keep it as it is.
+//! Builds the configuration of an imported object from its state, for `gen import`: the arguments with which its plan
+//! is empty. Secrets become input variables.
 
 use super::expression::{Expression, Members, encodable};
 use super::{Names, secret};
@@ -12,7 +13,7 @@ use tfsdk_testing::Value;
 pub struct Configuration {
     pub arguments: Members,
     pub variables: Vec<Variable>,
-    /// For `ignore_changes`: what is required, but missing from the state.
+    /// The paths for `ignore_changes`: required arguments that the state lacks.
     pub ignored: BTreeSet<String>,
     /// Paths of values that look like secrets, in attributes that are not sensitive.
     pub suspected: Vec<String>,
@@ -36,14 +37,15 @@ pub enum Detail {
     Minimal,
 }
 
+/// The position of a value in the object.
 #[derive(Default)]
-struct Place {
+struct Position {
     path: String,
     /// The outermost set around it: Terraform cannot address anything inside one.
     set: Option<String>,
 }
 
-impl Place {
+impl Position {
     fn then(&self, step: &str) -> Self {
         let path = format!("{}{step}", self.path)
             .trim_start_matches('.')
@@ -84,11 +86,11 @@ impl<'a> Builder<'a> {
 
     pub fn build(&mut self, resource: &Resource, state: &Value, detail: Detail) -> Configuration {
         self.detail = detail;
-        self.result.arguments = self.members(&resource.attributes, state, &Place::default());
+        self.result.arguments = self.members(&resource.attributes, state, &Position::default());
         std::mem::take(&mut self.result)
     }
 
-    fn members(&mut self, attributes: &AttributeMap, object: &Value, place: &Place) -> Members {
+    fn members(&mut self, attributes: &AttributeMap, object: &Value, place: &Position) -> Members {
         let member = |(name, attribute): (&String, &Attribute)| {
             let place = place.then(&format!(".{name}"));
             Some((name.clone(), self.argument(attribute, object, name, place)?))
@@ -101,7 +103,7 @@ impl<'a> Builder<'a> {
         attribute: &Attribute,
         object: &Value,
         name: &str,
-        place: Place,
+        place: Position,
     ) -> Option<Expression> {
         let value = object.member(name);
         let secret = attribute.sensitive || attribute.write_only;
@@ -137,13 +139,14 @@ impl<'a> Builder<'a> {
                 self.variable(&attribute.kind, secret, value, place.path)
             }
             None if is_suspect || secret::is_labelled(object, name) => {
-                self.suspect(&attribute.kind, value, place)
+                self.suspected_secret(&attribute.kind, value, place)
             }
             None => self.value(&attribute.kind, value, place),
         })
     }
 
-    fn suspect(&mut self, kind: &Kind, value: &Value, place: Place) -> Expression {
+    /// A variable for a value that looks like a secret, although its attribute is not sensitive.
+    fn suspected_secret(&mut self, kind: &Kind, value: &Value, place: Position) -> Expression {
         self.result.suspected.push(place.path.clone());
         let kind = match (kind, value) {
             (Kind::Dynamic, Value::String(_)) => &Kind::String,
@@ -182,7 +185,7 @@ impl<'a> Builder<'a> {
         Expression::Atom(format!("var.{name}"), assumed)
     }
 
-    fn value(&mut self, kind: &Kind, value: &Value, mut place: Place) -> Expression {
+    fn value(&mut self, kind: &Kind, value: &Value, mut place: Position) -> Expression {
         let element = match kind {
             Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element,
             _ => &Kind::Dynamic,
@@ -199,7 +202,7 @@ impl<'a> Builder<'a> {
                 let one = |(index, one)| {
                     let place = place.then(&format!("[{index}]"));
                     match secret::is_option_value(all, index) {
-                        true => self.suspect(element, one, place),
+                        true => self.suspected_secret(element, one, place),
                         false => self.value(element, one, place),
                     }
                 };
@@ -209,7 +212,7 @@ impl<'a> Builder<'a> {
                 let one = |(key, one): (&String, _)| {
                     let place = place.then(&format!("[{}]", quoted(key)));
                     let expression = match secret::is_entry(value, key) {
-                        true => self.suspect(element, one, place),
+                        true => self.suspected_secret(element, one, place),
                         false => self.value(element, one, place),
                     };
                     (key.clone(), expression)
@@ -222,7 +225,7 @@ impl<'a> Builder<'a> {
                         let argument = self.value(&Kind::Dynamic, &json, place).text();
                         Expression::Atom(format!("jsonencode({argument})"), text.as_str().into())
                     }
-                    None if secret::is_inside(value) => self.suspect(kind, value, place),
+                    None if secret::is_inside(value) => self.suspected_secret(kind, value, place),
                     None => Expression::of(value),
                 }
             }

@@ -1,4 +1,4 @@
-//! Lists the objects of a type in each of its parents, and gives them addresses.
+//! Lists the objects of a resource type in each of its parents for `gen import`, and gives each a Terraform address.
 
 use super::route::{self, Routes};
 use super::{Adoption, Names, Severity, one_line, reason};
@@ -18,24 +18,25 @@ const NO_LIST: &str = "it has no list operation that `gen` can use; if the API h
 /// Values of attributes that locate an object or a list.
 type Keys = BTreeMap<String, String>;
 
+/// One object on the server.
 pub struct Found {
     pub address: Address,
     pub name: String,
     pub keys: Keys,
-    /// `None` if a part contains the separator, so that only the identity names the object.
+    /// The import ID. `None` if a part contains the separator, so that only the identity names the object.
     pub id: Option<String>,
     pub identity: Value,
 }
 
-/// One place to list in.
+/// One parent in which to list.
 #[derive(Clone, Default)]
 struct Scope {
     keys: Keys,
-    /// The name of the parent, which those of its children begin with.
+    /// The parent's Terraform name, which is the prefix of its children's names.
     parent: String,
 }
 
-/// What has been found, by type.
+/// The objects found so far, by type.
 pub struct Inventory {
     found: BTreeMap<String, Vec<Found>>,
     /// The `--set` options without which a type could not be listed.
@@ -55,7 +56,8 @@ impl Inventory {
         }
     }
 
-    /// A failed request is noted and the rest goes on. An error is why the type cannot be listed.
+    /// Lists one type. A failed request is noted in `adoption`, and the others go on. The error is why the type cannot
+    /// be listed at all.
     pub async fn list(
         &mut self,
         core: &mut Core,
@@ -64,8 +66,8 @@ impl Inventory {
         adoption: &mut Adoption,
     ) -> Result<&[Found], String> {
         let resource = &routes.model.resources[type_name];
-        if let Some(obstacle) = obstacle(core, type_name, resource) {
-            return Err(obstacle.to_owned());
+        if let Some(why_unlistable) = why_unlistable(core, type_name, resource) {
+            return Err(why_unlistable.to_owned());
         }
         if let Some(id) = resource.import.iter().find(|id| is_suspect(resource, id)) {
             let line = super::sensitivity(routes.model, type_name, id, false);
@@ -105,7 +107,7 @@ impl Inventory {
                     Err(failure) => adoption.note(Severity::Failed, type_name, reason(&failure)),
                 }
             }
-            // It may never end, and each object costs further requests.
+            // The list may be endless, and each object costs further requests.
             if listed.len() > self.limit as usize {
                 let reason = format!("a list has more than {} objects, {TOO_LONG}", self.limit);
                 adoption.note(Severity::Failed, type_name, reason);
@@ -124,7 +126,7 @@ impl Inventory {
         let found = all
             .into_iter()
             .map(|(identity, (label, Scope { mut keys, parent }))| {
-                keys.extend(identifying(resource, &identity));
+                keys.extend(identity_keys(resource, &identity));
                 let own = own_name(resource, &keys, label);
                 let own = if super::secret::is_in_text(&own) {
                     ""
@@ -254,7 +256,7 @@ fn declared(resource: &Resource, name: &str) -> Option<Vec<String>> {
     })
 }
 
-fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'static str> {
+fn why_unlistable(core: &Core, type_name: &str, resource: &Resource) -> Option<&'static str> {
     if !resource.hooks.is_empty() {
         Some("it has hooks, which only the compiled provider can run")
     } else if resource.operations.read.is_none() {
@@ -279,7 +281,7 @@ fn is_suspect(resource: &Resource, path: &str) -> bool {
     attribute.is_some_and(|one| crate::lower::is_unmarked_secret(name, one))
 }
 
-/// The display name if it says more than the ids do, otherwise the ids that are not the parents'.
+/// A name for the object: its display name if that adds to the ids, otherwise the ids that are not the parents'.
 fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
     let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
     let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
@@ -309,8 +311,9 @@ fn singleton(scope: &Scope) -> Listed {
     }
 }
 
-/// An identity calls `metadata.name` just `name`, or `metadata_name` if that is taken.
-fn identifying(resource: &Resource, identity: &Value) -> Keys {
+/// The keys in an identity, by attribute path. An identity calls `metadata.name` just `name`, or `metadata_name` if
+/// that is taken.
+fn identity_keys(resource: &Resource, identity: &Value) -> Keys {
     let value = |path: &String| {
         let joined = path.replace('.', "_");
         let names = [joined.as_str(), path.rsplit('.').next()?];
@@ -330,7 +333,7 @@ fn identifying(resource: &Resource, identity: &Value) -> Keys {
 fn import_id(resource: &Resource, keys: &Keys) -> Option<String> {
     let formats = resource.import_formats();
     let Some(format) = formats.first() else {
-        // Any text stands for the only object.
+        // A singleton accepts any import ID.
         return Some("this".to_owned());
     };
     let mut parts = format.split('{');

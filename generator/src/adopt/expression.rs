@@ -1,4 +1,5 @@
-//! Expressions of the Terraform language, with the values that they evaluate to.
+//! Represents the HCL expressions that `gen import` writes, each with its value, so that the configuration can be
+//! planned without parsing it.
 
 use crate::view::hcl::{self, quoted};
 use serde_json::Value as Json;
@@ -33,7 +34,7 @@ impl Expression {
         }
     }
 
-    /// What it evaluates to, as the harness takes a configuration.
+    /// Its value, in the form in which `tfsdk-testing` takes a configuration.
     pub fn value(&self) -> Json {
         match self {
             Self::Atom(_, value) => value.clone(),

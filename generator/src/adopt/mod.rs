@@ -1,4 +1,4 @@
-//! Adopting what exists: from the objects on a server to `import` blocks and configuration.
+//! Implements `gen import`: lists the objects on a server, and writes `import` blocks and configuration for them.
 //!
 //! The provider runs in this process and is asked to list, import and plan, never to apply.
 
@@ -154,6 +154,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     Ok(adoption)
 }
 
+/// The resource types that `types` selects.
 fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>, Problem> {
     let all = || model.resources.keys().map(String::as_str);
     if types.is_empty() {

@@ -1,4 +1,5 @@
-//! Names of resources and variables, from whatever a server calls its objects.
+//! Turns the names of a server's objects into unique Terraform identifiers for the resources and variables of `gen
+//! import`.
 
 use std::collections::BTreeMap;
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};

@@ -1,4 +1,4 @@
-//! Imports one object as Terraform will, and plans its configuration to see that nothing changes.
+//! Imports one object for `gen import` as Terraform will, and plans its configuration to check that nothing changes.
 
 use super::configuration::{Builder, Configuration, Detail};
 use super::discover::Found;
@@ -20,8 +20,8 @@ pub struct Importer {
 }
 
 impl Importer {
-    /// The configuration, and why its plan is not empty if it is not. `None` for a singleton that
-    /// its parent does not have.
+    /// Returns the configuration, and why its plan is not empty, if so. `None` for a singleton that does not exist in
+    /// its parent.
     pub async fn import(
         &mut self,
         core: &mut Core,
@@ -49,11 +49,11 @@ impl Importer {
             &mut self.variables,
         );
         let mut configuration = builder.build(resource, &state, Detail::Full);
-        let mut doubt = check(core, &address, &configuration).await;
+        let mut doubt = why_plan_changes(core, &address, &configuration).await;
         if doubt.is_some() {
             // Servers fill in values that their own document forbids in a request.
             let minimal = builder.build(resource, &state, Detail::Minimal);
-            if check(core, &address, &minimal).await.is_none() {
+            if why_plan_changes(core, &address, &minimal).await.is_none() {
                 (configuration, doubt) = (minimal, None);
             }
         }
@@ -88,10 +88,11 @@ fn location(path: &Prefix<'_>, found: &Found) -> Option<Location> {
     Some((path.shape.clone(), values.collect::<Option<_>>()?))
 }
 
+/// The object's location, and the expression by which its children refer to its id.
 fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
     let path = route::item(resource)?;
     let id = *path.attributes.last()?;
-    // An id that is unknown in the plan of every update would have the children replaced.
+    // A reference to an id that is unknown in every update's plan would replace the children.
     let is_stable =
         resource.attributes.get(id.split('.').next()?)?.plan != PlanRule::ChangesOnUpdate;
     is_stable.then_some((
@@ -100,8 +101,12 @@ fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
     ))
 }
 
-/// Why the plan is not empty.
-async fn check(core: &mut Core, address: &str, configuration: &Configuration) -> Option<String> {
+/// Plans the configuration, and returns why the plan is not empty, if so.
+async fn why_plan_changes(
+    core: &mut Core,
+    address: &str,
+    configuration: &Configuration,
+) -> Option<String> {
     let config = configuration
         .arguments
         .iter()
@@ -110,8 +115,8 @@ async fn check(core: &mut Core, address: &str, configuration: &Configuration) ->
         Ok(plan) => plan,
         Err(failure) => return Some(format!("its plan fails: {}", reason(&failure))),
     };
-    // The harness has no `ignore_changes`: what is ignored is planned as unknown, and so is
-    // whatever an update would compute.
+    // `tfsdk-testing` has no `ignore_changes`: ignored arguments are planned as unknown, and so are the values that an
+    // update would compute.
     let changed = |unknown_counts: bool| -> Vec<String> {
         let pairs = plan
             .planned

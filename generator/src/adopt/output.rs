@@ -1,4 +1,4 @@
-//! The `.tf` files: one for each type, and one each for imports, variables and the provider.
+//! Builds the `.tf` files of `gen import`: one for each type, and one each for imports, variables and the provider.
 
 use super::configuration::{Configuration, Variable};
 use super::discover::Found;

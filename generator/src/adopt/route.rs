@@ -1,10 +1,10 @@
-//! How the objects of each type are reached: by which request, and through which parent.
+//! Works out for `gen import` which request lists each resource type, and which parent types must be listed before it.
 
 use crate::files::Problem;
 use crate::model::{Fact, Operation, Provider, Resource};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The model in which a list that only serves to read or find an object also lists the type.
+/// A copy of the model in which a list that only serves to read or find an object also counts as the type's list.
 pub fn with_all_lists(model: &Provider) -> Provider {
     let mut model = model.clone();
     for resource in model.resources.values_mut() {
@@ -22,7 +22,7 @@ pub fn with_all_lists(model: &Provider) -> Provider {
             });
         }
         if request(resource).is_none() {
-            // It cannot be queried, which the user is then told.
+            // Keep the list that cannot be queried, so that the user is told why.
             resource.operations.list = mapped;
         }
         mark_parents_in_query(resource);
@@ -53,7 +53,7 @@ pub struct Prefix<'m> {
     pub attributes: Vec<&'m str>,
 }
 
-/// One for each parameter, shortest first.
+/// The prefixes of the operation's path, one for each parameter, shortest first.
 pub fn prefixes(operation: &Operation) -> Vec<Prefix<'_>> {
     let (mut all, mut prefix) = (Vec::new(), Prefix::default());
     for (fixed, parameter) in operation
@@ -86,7 +86,7 @@ pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
         .flatten()
         .find(|one| one.among.is_empty() && ends_in_parameter(one));
     let path = prefixes(own?).pop()?;
-    // What is written through the path of its parent has an id that the path lacks.
+    // A resource that is written through its parent's path has an id that the path lacks.
     let is_own = resource
         .import
         .iter()
@@ -94,7 +94,7 @@ pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
     is_own.then_some(path)
 }
 
-/// The list, or a read whose path does not end in an id.
+/// The operation that finds the type's objects: its list, or a read whose path does not end in an id.
 pub fn request(resource: &Resource) -> Option<&Operation> {
     let operations = &resource.operations;
     let single = operations
@@ -119,7 +119,8 @@ pub fn scope(resource: &Resource) -> Vec<&str> {
     scope
 }
 
-/// The ids that neither a list nor a parent supplies. With any, a read at a fixed path is not that of a singleton.
+/// The ids that neither a list nor a parent supplies. If there are any, a read at a fixed path is not that of a
+/// singleton.
 pub fn unlisted_keys(resource: &Resource) -> Vec<&str> {
     let Some(read) = request(resource).filter(|_| resource.operations.list.is_none()) else {
         return Vec::new();
@@ -190,10 +191,11 @@ impl<'m> Routes<'m> {
             .collect()
     }
 
-    /// The wanted types and those that lead to them.
+    /// The wanted types and their ancestors, parents first.
     pub fn parents_first(&self, wanted: &BTreeSet<&'m str>) -> Vec<&'m str> {
         let mut wanted: Vec<_> = wanted.iter().copied().collect();
-        // A parent that `--set` names leads nowhere, but its children still refer to it.
+        // A parent whose id `--set` gives is not among the ancestors, but must still come first: its children refer to
+        // it.
         wanted.sort_by_key(|name| scope(&self.model.resources[*name]).len());
         let (mut order, mut seen) = (Vec::new(), BTreeSet::new());
         for name in wanted {

@@ -1,4 +1,5 @@
-//! Recognises secrets that no schema marks: in maps, dynamic values and text.
+//! Recognises secrets that no schema marks, in maps, dynamic values and text, so that `gen import` does not write them
+//! to files.
 
 use super::expression::decoded;
 use crate::lower::is_secret_key;
@@ -79,7 +80,7 @@ pub fn is_option_value(arguments: &[Value], index: usize) -> bool {
     pair.is_some_and(|(option, value)| takes_secret(option, value))
 }
 
-/// The same in a command line.
+/// Whether a command line has an option such as `--password VALUE`.
 fn has_option(text: &str) -> bool {
     let words = text.split_whitespace();
     words
@@ -141,7 +142,8 @@ fn has_login_without_scheme(text: &str) -> bool {
     })
 }
 
-/// Also with one more word, as in `DB_PASSWORD_PROD`, unless that word only describes the secret.
+/// Whether the key names a secret, also with one more word (`DB_PASSWORD_PROD`) that does not merely describe it
+/// (`_ttl`).
 fn names_secret(key: &str) -> bool {
     const ABOUT: &str = "arn count enabled endpoint file id length limit name path policy ref ttl type uri url version";
     is_secret_key(key)

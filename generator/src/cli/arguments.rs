@@ -1,56 +1,20 @@
-//! What can be typed.
+//! Defines the input options that most commands of `gen` share, and the options of `provider`, `model` and `completions`.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
-const TOUR: &str = "\
-Examples:
-  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
-  gen init --spec openapi.yaml           # draft mapping.yaml
-  gen guide                              # learn to correct it
-  gen coverage --spec openapi.yaml       # see what is used and what is not
-  gen explain pet --spec openapi.yaml    # see why, and what to write to change it
-  gen provider --spec openapi.yaml       # write the crate";
-
-/// Turns an OpenAPI document into a complete Terraform provider.
-#[derive(Debug, Parser)]
-#[command(name = "gen", version, arg_required_else_help = true, after_help = TOUR)]
-pub struct Arguments {
-    #[command(subcommand)]
-    pub command: Command,
-}
-
-#[derive(Debug, Subcommand)]
-pub enum Command {
-    /// Write, compare or print a provider crate
-    Provider(ProviderArguments),
-    /// Serve the provider to Terraform without compiling it
-    Preview(super::preview::Arguments),
-    /// Write import blocks and configuration for the objects on a server
-    Import(super::import::Arguments),
-    /// Draft a mapping, or convert another generator's configuration
-    Init(super::init::Arguments),
-    /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key or a diagnostic code means
-    Explain(super::explain::Arguments),
-    /// Serve a stateful mock of the API, from the document alone
-    Mock(super::mock::Arguments),
-    /// Report which operations are used, ignored and unused
-    Coverage(super::coverage::Arguments),
-    /// Compare two generations of a provider and report breaking changes
-    Diff(super::diff::DiffArguments),
-    /// Run the lifecycle of every resource against a mock of the API or a real server, without compiling
-    Test(super::test::Arguments),
-    /// Print what the provider would be: every resource, attribute and decision
-    Model(ModelArguments),
-    /// Print the JSON Schema of the mapping file, for editors
-    #[command(after_help = "Example:\n  gen schema > mapping.schema.json")]
-    Schema,
-    /// Print or write the man pages
-    Man(super::manual::Arguments),
-    /// Print the script that completes `gen` in a shell
-    Completions(CompletionArguments),
-}
+/// The options that do not apply when a model is given.
+pub const OF_DOCUMENTS: [&str; 8] = [
+    "update",
+    "spec",
+    "overlay",
+    "mapping",
+    "name",
+    "beside",
+    "ref_root",
+    "allow_remote",
+];
 
 #[derive(Debug, Args)]
 pub struct InputArguments {
@@ -167,7 +131,7 @@ pub struct ProviderArguments {
     pub input: InputArguments,
 
     /// Generate from a `model.yaml` instead of a document
-    #[arg(long, value_name = "FILE", conflicts_with_all = super::regenerate::OF_DOCUMENTS)]
+    #[arg(long, value_name = "FILE", conflicts_with_all = OF_DOCUMENTS)]
     pub model: Option<PathBuf>,
 
     /// Ignore the crate's previous `model.yaml`: for a provider that is not released yet

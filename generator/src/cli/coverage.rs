@@ -1,4 +1,4 @@
-//! `gen coverage`
+//! `gen coverage`: reports which operations of the document are used, ignored and unused.
 
 use super::arguments::{Format, InputArguments, formats};
 use super::{DONE, WRONG, input, report};
@@ -32,5 +32,5 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
             Err(problem) => return report::problem(&problem, input.format),
         },
     }
-    report::strictly(input, report::is_complete(&sink, &analysis.model), DONE)
+    report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
 }

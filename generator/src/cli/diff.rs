@@ -1,6 +1,6 @@
-//! `gen diff`: what changes for the users of a provider between two generations.
+//! `gen diff`: reports what changes for a provider's users between two models, or between another provider and a model.
 
-use super::arguments::{Format, InputArguments, formats};
+use super::arguments::{Format, InputArguments, OF_DOCUMENTS, formats};
 use super::beside::OldProvider;
 use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
@@ -36,14 +36,13 @@ pub struct DiffArguments {
     old: Option<PathBuf>,
 
     /// The later `model.yaml`, or the folder of its crate
-    #[arg(required_unless_present_any = ["spec", "mapping"], conflicts_with_all = regenerate::OF_DOCUMENTS)]
+    #[arg(required_unless_present_any = ["spec", "mapping"], conflicts_with_all = OF_DOCUMENTS)]
     new: Option<PathBuf>,
 
     #[command(flatten)]
     input: InputArguments,
 }
 
-/// `gen diff`
 pub fn diff(arguments: &DiffArguments) -> u8 {
     let input = &arguments.input;
     let (changes, new) = match changes(arguments) {
@@ -66,7 +65,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
-            text(&changes) + &remaining.map_or_else(String::new, |all| listed(&all, "  "))
+            text(&changes) + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
         }
         Format::Json => {
             let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
@@ -77,7 +76,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         }
         Format::Markdown => {
             changelog::section(&changes)
-                + &remaining.map_or_else(String::new, |all| listed(&all, "- "))
+                + &remaining.map_or_else(String::new, |all| remaining_text(&all, "- "))
         }
     });
     if breaking == 0 { DONE } else { DIFFERS }
@@ -168,8 +167,8 @@ fn later(arguments: &DiffArguments, lock: &Lock) -> Option<Later> {
     Some(Later { model, old: None })
 }
 
-/// The types that the old provider serves, each after a `bullet`.
-fn listed(remaining: &[Remaining], bullet: &str) -> String {
+/// Lists the types that the old provider of `--beside` still serves, each after a `bullet`.
+fn remaining_text(remaining: &[Remaining], bullet: &str) -> String {
     if remaining.is_empty() {
         return "\nNo type is still the old provider's.\n".to_owned();
     }

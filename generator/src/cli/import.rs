@@ -75,7 +75,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     }
     let failed = has_failed(&adoption);
     let complete = adoption.notes.is_empty() && report::is_complete(&sink, &analysis.model);
-    report::strictly(input, complete, if failed { WRONG } else { DONE })
+    report::enforce_strict(input, complete, if failed { WRONG } else { DONE })
 }
 
 fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> {

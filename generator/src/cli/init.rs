@@ -1,4 +1,5 @@
-//! `gen init`
+//! `gen init`: writes a first mapping for a document, from inference or from another tool's configuration. It runs the
+//! pipeline on the draft after each part, and comments out entries that cause errors.
 
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
@@ -137,7 +138,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     if let Some(version) = inputs.lock.mapping_version(&regenerate::likely_name(input)) {
         draft.keep_version(version);
     }
-    let Some((analysis, _)) = trial.settle(&mut draft)? else {
+    let Some((analysis, _)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
     let mut stated = None;
@@ -151,8 +152,8 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     }
     drop(analysis);
     if let Some((config, steps)) = stated {
-        let Some((analysis, _)) = trial.settle(&mut draft)? else {
-            // They explain why nothing is left to generate.
+        let Some((analysis, _)) = trial.analyse_until_valid(&mut draft)? else {
+            // These notes explain why nothing is left to generate.
             let notes = draft.not_carried.iter();
             for note in notes.filter(|_| input.format != Format::Json) {
                 report::err(&format!("note: not carried over: {}\n", one_line(note)));
@@ -161,7 +162,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         };
         config.add_attributes(&mut draft, &steps, &analysis);
     }
-    let Some((analysis, sink)) = trial.settle(&mut draft)? else {
+    let Some((analysis, sink)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
     draft.add_advice(&analysis, &sink);
@@ -184,14 +185,18 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         warnings.push(warning.clone());
     }
     report::diagnostics(&warnings, &analysis.api.sources, input);
-    conclude(arguments, &draft, &analysis, &path);
-    Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
+    print_result(arguments, &draft, &analysis, &path);
+    Ok(report::enforce_strict(
+        input,
+        draft.not_carried.is_empty(),
+        DONE,
+    ))
 }
 
-const FROM: &str = "`--from` takes the path of a generator_config.yml, of a stainless.yml or of the \
+const FROM_HELP: &str = "`--from` takes the path of a generator_config.yml, of a stainless.yml or of the \
                     output of `terraform providers schema -json`, `speakeasy`, `stainless` or `dikhan`";
 
-/// Beside the document, else in the current folder.
+/// Looks for a Stainless configuration beside the document, and then in the current folder.
 fn find_stainless(input: &InputArguments) -> Result<PathBuf, Problem> {
     let beside = input.spec.first().filter(|document| document.is_file());
     let folders = beside.and_then(|document| document.parent()).into_iter();
@@ -209,14 +214,14 @@ fn find_stainless(input: &InputArguments) -> Result<PathBuf, Problem> {
     })
 }
 
-/// The file with its number, and the provider that it describes if it is a schema. Of several providers, that is
-/// the one that `--name` or else the document's title names.
+/// Reads the file of `--from`. Returns its number in `sources`, the file, and the provider that it describes if it is a
+/// schema. Of several providers, `--name` or else the document's title selects one.
 fn open(
     path: &Path,
     sources: &Sources,
     inputs: &Inputs,
 ) -> Result<(usize, Rc<SourceFile>, Option<ProviderSchema>), Box<Diagnostic>> {
-    let number = sources.read(path).map_err(|error| error.help(FROM))?;
+    let number = sources.read(path).map_err(|error| error.help(FROM_HELP))?;
     let (file, document) = (sources.file(number), sources.file(inputs.document));
     let title = document
         .tree
@@ -239,7 +244,7 @@ fn check_generator_config(file: &SourceFile) -> Result<(), Problem> {
                 "`{}` has neither `resources` nor `data_sources`",
                 file.path.display()
             ),
-            help: FROM.to_owned(),
+            help: FROM_HELP.to_owned(),
         }),
     }
 }
@@ -253,8 +258,9 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// Until no entry of the draft is an error. Other errors are printed.
-    fn settle(&self, draft: &mut Draft) -> Result<Option<(Analysis, Sink)>, Problem> {
+    /// Analyses the draft, and comments out its faulty entries until none is left. Other errors are printed, and give
+    /// `None`.
+    fn analyse_until_valid(&self, draft: &mut Draft) -> Result<Option<(Analysis, Sink)>, Problem> {
         let progress = Progress::start("inferring resources");
         loop {
             let (sources, mut sink) = (self.sources.clone(), Sink::default());
@@ -311,7 +317,7 @@ fn write(path: &Path, text: &str) -> Result<(), Problem> {
         })
 }
 
-fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Path) {
+fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Path) {
     let (input, model) = (&arguments.input, &analysis.model);
     if input.format == Format::Json {
         return report::json(&serde_json::json!({

@@ -1,4 +1,4 @@
-//! From the arguments to the model: opens the files, runs the pipeline, prints its messages.
+//! Turns a command's input options into a model: opens the files, runs the pipeline, and prints its diagnostics.
 
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
@@ -13,12 +13,15 @@ use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
 use crate::{Inputs, mapping, naming, view};
 use std::path::{Path, PathBuf};
 
-/// What became of the input.
+/// Where crates go without `--out`.
+pub const GENERATED: &str = "generated";
+
+/// The model that the input gives.
 pub struct Understood {
     pub model: Provider,
     /// Whether nothing is left out and nothing was warned of.
     pub complete: bool,
-    /// What the provider's name was made of, when nobody gave it.
+    /// What the provider's name was derived from, if the user did not give one.
     pub named: Option<String>,
     pub old: Option<OldProvider>,
 }
@@ -41,7 +44,7 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
     })
 }
 
-/// Reads the input as the successor of the model in `lock`. `read` gets the paths that were tried.
+/// Builds the model, keeping the decisions in `lock`, the previous model. `read` gets the paths that were tried.
 pub fn understand(
     input: &InputArguments,
     lock: &Lock,
@@ -50,7 +53,7 @@ pub fn understand(
     run(input, lock, read, |_, _| {})
 }
 
-/// The same for generating a crate, showing the API to `inspect` on the way.
+/// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping.
 pub fn understand_with(
     input: &InputArguments,
     lock: &Lock,
@@ -140,7 +143,8 @@ fn old_provider(
     })
 }
 
-/// Like [`analyse`], and runs the old provider if there is one. The model still has the types that stay with that.
+/// Like [`analyse`], and also runs the old provider of `--beside`. The model still has the types that stay with that
+/// provider.
 pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<OldProvider>)> {
     let (sources, mut inputs) = open(input, mapping_path(input), &mut Vec::new())?;
     let old = old_provider(input, &sources, &mut inputs).ok()?;
@@ -148,7 +152,8 @@ pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<
     Some((analysis, sink, old))
 }
 
-/// For reports. Warnings and notes would bury them, so those are printed only when asked for.
+/// Runs the pipeline for a command that prints a report. Warnings and notes would bury that, so they are printed only
+/// on request.
 pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
     analyse_by(input, crate::analyse)
 }
@@ -187,7 +192,7 @@ pub fn mapping_path(input: &InputArguments) -> Option<PathBuf> {
 /// The lock that `--lock` names.
 pub fn lock(input: &InputArguments) -> Lock {
     input.lock.as_deref().map_or_else(
-        || Lock::below(Path::new(super::regenerate::GENERATED)).ignored(),
+        || Lock::below(Path::new(GENERATED)).ignored(),
         Lock::in_crate,
     )
 }
@@ -281,7 +286,7 @@ fn mapping_beside(document: &Path) -> Option<PathBuf> {
         .find(|path| path.is_file())
 }
 
-/// The folder's name, or the document's when that says more.
+/// A name for the provider: the document's file name, or its folder's if that is generic, such as `openapi.yaml`.
 fn fallback_name(document: &Path) -> String {
     let name = |part: Option<&std::ffi::OsStr>| {
         part.and_then(std::ffi::OsStr::to_str)

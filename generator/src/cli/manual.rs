@@ -1,4 +1,4 @@
-//! `gen man`
+//! `gen man`: prints or writes the man pages.
 
 use super::arguments::Format;
 use super::{DONE, report};

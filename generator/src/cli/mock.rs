@@ -1,4 +1,4 @@
-//! `gen mock`
+//! `gen mock`: serves a stateful mock of the API on a loopback port, from the document.
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, report};
@@ -97,7 +97,7 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
         // A document that gives no provider can still be mocked.
         let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
         let mut bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
-        // A mapping that reads a header says that the API sends more than its document.
+        // A mapping that reads a header implies that the API sends more than its document says.
         let reads_header = inputs
             .mapping
             .is_some_and(|file| sources.file(file).text.contains("header:"));

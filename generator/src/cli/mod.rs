@@ -1,7 +1,9 @@
-//! The command line.
+//! Parses the command line of `gen`, and runs the command. Each command has a module of its name, and returns an exit
+//! code. `input` runs the pipeline for all of them, and `report` prints.
 
 mod arguments;
 mod beside;
+mod commands;
 mod coverage;
 mod diff;
 mod explain;
@@ -23,16 +25,16 @@ mod stubs;
 mod test;
 mod watch;
 
-pub use arguments::{Arguments, Command};
+pub use commands::{Arguments, Command};
 
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
 use install::uninstall;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// Everything was done.
+/// The exit code for success.
 const DONE: u8 = 0;
-/// The input has errors, or the world is not as it should be.
+/// The input has errors, or the command failed.
 const WRONG: u8 = 1;
 /// The command line is wrong.
 const USAGE: u8 = 2;

@@ -130,7 +130,7 @@ struct Loader {
     input: InputArguments,
     socket: PathBuf,
     current: Current,
-    /// The `source` that the variable was last printed for.
+    /// The provider address for which `TF_REATTACH_PROVIDERS` was last printed.
     announced: Option<String>,
 }
 
@@ -140,7 +140,7 @@ impl Loader {
         let input = &self.input;
         let mut current = self.current.blocking_lock();
         let understood = input::understand(input, &input::lock(input), read)
-            .filter(|one| report::strictly(input, one.complete, DONE) == DONE);
+            .filter(|one| report::enforce_strict(input, one.complete, DONE) == DONE);
         let Some(input::Understood { model, old, .. }) = understood else {
             if input.format == Format::Json {
                 report::json(&json!({"event": "rejected", "serving": current.is_some()}));
@@ -170,7 +170,10 @@ impl Loader {
                 "not_served": missing,
             }));
         }
-        report::err(&report::summary(model, report::shown(self.input.verbose)));
+        report::err(&report::summary(
+            model,
+            report::skipped_limit(self.input.verbose),
+        ));
         if !missing.is_empty() {
             let missing = missing.join("\n  ");
             report::err(&format!(

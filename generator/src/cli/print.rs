@@ -30,7 +30,7 @@ pub fn model(arguments: &ModelArguments) -> u8 {
             return WRONG;
         }
     }
-    report::strictly(&arguments.input, complete, DONE)
+    report::enforce_strict(&arguments.input, complete, DONE)
 }
 
 /// `gen schema`

@@ -1,11 +1,11 @@
-//! A sign of life on a terminal, for work that takes long enough to need one.
+//! Shows a spinner on a terminal while work takes longer than half a second.
 
 use indicatif::{ProgressBar, ProgressStyle};
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-const PATIENCE: Duration = Duration::from_millis(500);
+const FIRST_DELAY: Duration = Duration::from_millis(500);
 const TICK: Duration = Duration::from_millis(80);
 
 /// Shown until it is dropped.
@@ -23,7 +23,7 @@ impl Progress {
         }
         let (running, ended) = mpsc::channel();
         let thread = std::thread::spawn(move || {
-            let mut pause = PATIENCE;
+            let mut pause = FIRST_DELAY;
             while ended.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
                 bar.tick();
                 pause = TICK;

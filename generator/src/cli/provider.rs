@@ -18,22 +18,23 @@ use crate::view::Sdk;
 use std::path::{Path, PathBuf};
 
 pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
-    // One baseline for all runs of `--watch`: what is tried and undone leaves no upgrade behind.
+    // All runs of `--watch` share one previous model, so a change that is tried and undone leaves no state upgrade
+    // behind.
     let (lock, mut changelog) = (regenerate::lock(arguments), Changelog::default());
     if !arguments.watch {
-        return once(arguments, commit, lock, &mut changelog, &mut Vec::new());
+        return generate_once(arguments, commit, lock, &mut changelog, &mut Vec::new());
     }
     let output = arguments
         .out
         .as_deref()
-        .unwrap_or(Path::new(regenerate::GENERATED));
+        .unwrap_or(Path::new(input::GENERATED));
     watch::repeat(arguments.input.format, |read| {
-        once(arguments, commit, lock.clone(), &mut changelog, read);
+        generate_once(arguments, commit, lock.clone(), &mut changelog, read);
         read.retain(|path| !(path.starts_with(output) && path.ends_with("model.yaml")));
     })
 }
 
-fn once(
+fn generate_once(
     arguments: &ProviderArguments,
     commit: Option<&str>,
     lock: Lock,
@@ -74,11 +75,11 @@ fn once(
     ) else {
         return WRONG;
     };
-    if report::strictly(&arguments.input, complete, DONE) != DONE {
+    if report::enforce_strict(&arguments.input, complete, DONE) != DONE {
         report::err(&report::summary(&model, usize::MAX));
         return WRONG;
     }
-    let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
+    let default = || Path::new(input::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
     if old.is_some() {
         super::beside::relative_to(&mut model, &folder);
@@ -92,7 +93,7 @@ fn once(
         if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
             report::message("note", &note, arguments.input.format);
         }
-        deliver(
+        output_crate(
             arguments, &model, document, &changes, changelog, &folder, &sdk,
         )
     });
@@ -103,7 +104,8 @@ fn once(
     result.unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
 }
 
-fn deliver(
+/// Renders the crate, and prints, compares or writes it.
+fn output_crate(
     arguments: &ProviderArguments,
     model: &Provider,
     document: Option<String>,
@@ -124,7 +126,7 @@ fn deliver(
         if arguments.watch {
             0
         } else {
-            report::shown(arguments.input.verbose)
+            report::skipped_limit(arguments.input.verbose)
         },
     );
     let is_noted = !changes.is_empty() || changelog.was_amended();

@@ -1,8 +1,9 @@
-//! What `gen provider` does with models on disk: the one it replays, and the one it replaces.
+//! Handles the `model.yaml` files that `gen provider` reads: the one of `--model`, and the *lock*, the crate's previous
+//! model, against which it reports breaking changes.
 
 use super::arguments::{InputArguments, ProviderArguments};
 use super::beside::OldProvider;
-use super::input::Understood;
+use super::input::{GENERATED, Understood};
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::evolve::{self, AFRESH, Change, Lock};
@@ -10,21 +11,6 @@ use crate::model::Provider;
 use crate::replay;
 use crate::source::Sources;
 use std::path::Path;
-
-/// The arguments that mean nothing when a model is given.
-pub const OF_DOCUMENTS: [&str; 8] = [
-    "update",
-    "spec",
-    "overlay",
-    "mapping",
-    "name",
-    "beside",
-    "ref_root",
-    "allow_remote",
-];
-
-/// Where crates go without `--out`.
-pub const GENERATED: &str = "generated";
 
 /// The lock in the output folder.
 pub fn lock(arguments: &ProviderArguments) -> Lock {
@@ -43,7 +29,7 @@ pub fn lock(arguments: &ProviderArguments) -> Lock {
     }
 }
 
-/// The name of the provider is known only after the document is parsed, but there is usually one crate.
+/// Guesses the provider's name before the document is parsed: there is usually only one generated crate.
 pub fn likely_name(input: &InputArguments) -> String {
     input
         .name
@@ -107,8 +93,8 @@ pub fn test_document(model: &Path, out: &Path) -> Option<String> {
         .find(|text| crate::files::has_marker(text))
 }
 
-/// The changes since the lock. Breaking ones are reported; with `--strict` they end the run.
-/// `accept` is how a user goes on with one.
+/// The changes since the lock. Breaking ones are reported; with `--strict` they end the run. `accept` is the advice on
+/// how to accept one.
 pub fn changes(
     lock: Lock,
     model: &Provider,

@@ -1,4 +1,4 @@
-//! What is said to the user, in text or in JSON. A closed pipe is no error.
+//! Prints the results and messages of all commands, as text or JSON. A closed pipe is no error.
 
 use super::WRONG;
 use super::arguments::{Format, InputArguments};
@@ -11,10 +11,10 @@ use crate::source::{Sources, visible_json};
 use crate::view::plain;
 use std::io::{IsTerminal as _, Write as _};
 
-/// So many things left out are named without `--verbose`.
+/// How many skipped operations and properties are listed without `--verbose`.
 const SHOWN: usize = 5;
 
-/// So many lines of messages are printed without `--verbose`: a screenful.
+/// How many lines of diagnostics are printed without `--verbose`: a screenful.
 const LINES: usize = 48;
 
 /// Prints to standard output.
@@ -71,7 +71,7 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
     diagnostics(&own, sources, input);
 }
 
-/// Says from where documents were fetched.
+/// Prints the hosts from which documents were fetched.
 pub fn hosts(sources: &Sources, input: &InputArguments) {
     for (host, documents) in sources.hosts() {
         let host = harmless(&host);
@@ -80,7 +80,7 @@ pub fn hosts(sources: &Sources, input: &InputArguments) {
     }
 }
 
-/// One line on standard error, where `--format json` has only JSON.
+/// Prints one line to standard error, as JSON under `--format json`.
 pub fn note(message: &str, format: Format) {
     err(&match format {
         Format::Text | Format::Markdown | Format::Html => format!("{message}\n"),
@@ -91,9 +91,9 @@ pub fn note(message: &str, format: Format) {
     });
 }
 
-/// Whether a strict run would refuse.
+/// Whether `--strict` would pass: there is no warning, and nothing is skipped unintentionally.
 pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
-    // A line without effect must not fail the pipeline of a mapping that passed.
+    // In older mapping versions, a line without effect must not fail a CI pipeline that used to pass.
     let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
     let is_tolerated = |one: &Diagnostic| {
         is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
@@ -105,7 +105,7 @@ pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
             .all(|diagnostic| diagnostic.severity == Severity::Note || is_tolerated(diagnostic))
 }
 
-/// A number of things in words.
+/// `1 file`, `2 files`.
 pub fn count(number: usize, one: &str) -> String {
     match number {
         1 => format!("1 {one}"),
@@ -113,9 +113,8 @@ pub fn count(number: usize, one: &str) -> String {
     }
 }
 
-/// How much there is, and what is left out.
+/// Counts the provider's types, and lists up to `how_many` skipped items.
 pub fn summary(model: &Provider, how_many: usize) -> String {
-    // What was decided on purpose is no loss.
     let lost: Vec<_> = model.skipped.iter().filter(|one| !one.deliberate).collect();
     let deliberate = model.skipped.len() - lost.len();
     let custom = &model.custom;
@@ -167,13 +166,13 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
     text
 }
 
-/// How many things left out are named.
-pub fn shown(verbose: bool) -> usize {
+/// How many skipped items [`summary`] should list.
+pub fn skipped_limit(verbose: bool) -> usize {
     if verbose { usize::MAX } else { SHOWN }
 }
 
-/// `code`, unless `--strict` refuses.
-pub fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
+/// Returns the exit code `code`, or prints an error if `--strict` is set and the run is not `complete`.
+pub fn enforce_strict(input: &InputArguments, complete: bool, code: u8) -> u8 {
     if input.strict && !complete {
         let refusal = Problem {
             sentence: "with `--strict`, warnings and anything left out are errors".to_owned(),

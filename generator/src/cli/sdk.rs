@@ -43,7 +43,7 @@ fn api_level(manifest: &DocumentMut) -> Option<i64> {
     )
 }
 
-/// `gen` fetches no SDK, so of a git revision it knows only whether that is its own commit.
+/// A note if the SDK's git revision is not the commit of `gen`. It fetches no SDK, so it cannot check more.
 pub fn other_revision(sdk: &Sdk, commit: &str) -> Option<Problem> {
     let Sdk::Git { revision, .. } = sdk else {
         return None;
@@ -155,7 +155,7 @@ fn absolute(folder: &Path) -> PathBuf {
     folder
 }
 
-/// The way from `folder` to `target`, so that both can be moved together.
+/// The relative path from `folder` to `target`, so that both can be moved together.
 pub(super) fn relative(folder: &Path, target: &Path) -> String {
     let (folder, target) = (absolute(folder), absolute(target));
     let from: Vec<Component> = folder.components().collect();
@@ -168,7 +168,7 @@ pub(super) fn relative(folder: &Path, target: &Path) -> String {
     up.chain(down).collect::<Vec<_>>().join("/")
 }
 
-/// Where `path` leads from `folder`, which need not exist yet.
+/// Resolves `path` against `folder`, which need not exist yet.
 fn resolve(folder: &Path, path: &str) -> PathBuf {
     let mut target = absolute(folder);
     for part in Path::new(path).components() {

@@ -1,4 +1,5 @@
-//! `gen test`
+//! `gen test`: runs each resource's lifecycle against a mock of the API, without compiling, and prints the results.
+//! `live` handles `--live`, which uses a real server.
 
 mod contradictions;
 mod live;
@@ -116,7 +117,7 @@ pub fn run(arguments: &Arguments) -> u8 {
             "\n{passed} passed, {failed} failed, {skipped} skipped\n"
         ));
     }
-    report::strictly(
+    report::enforce_strict(
         input,
         complete && skipped == 0,
         if failed == 0 || arguments.record {
@@ -165,7 +166,7 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
     });
     bar.finish_and_clear();
     if !arguments.record {
-        contradictions::excuse(&mut reports, &contradictions);
+        contradictions::skip_explained(&mut reports, &contradictions);
     }
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
         record(&reports, &folder.join(KNOWN_FAILURES))?;

@@ -40,7 +40,7 @@ pub fn repeat(format: Format, mut run: impl FnMut(&mut Vec<PathBuf>)) -> ! {
     }
 }
 
-/// Until two looks in a row find the same change: a save may be several writes.
+/// Waits until two consecutive polls find the same change: a save may be several writes.
 fn wait_for_change(watched: &BTreeSet<PathBuf>, seen: &Stamps) {
     let mut last = stamps(watched);
     loop {
@@ -65,7 +65,7 @@ fn stamps(paths: &BTreeSet<PathBuf>) -> Stamps {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Stamp {
     File(SystemTime, u64),
-    /// Its documents: a new one may be a mapping, or match an `include`.
+    /// The YAML and JSON files in a folder: a new one may be a mapping, or match an `include`.
     Folder(BTreeSet<PathBuf>),
     /// Everything below the folder of hand-written pages.
     Tree(Stamps),

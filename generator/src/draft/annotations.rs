@@ -1,4 +1,5 @@
-//! Vendor extensions in a document, and which of them a draft leaves behind.
+//! Reads a document's vendor extensions (`x-…`) for `gen init --from`, and reports those that the drafted mapping does
+//! not carry over.
 
 use super::Draft;
 use crate::model::Resource;
@@ -29,7 +30,7 @@ impl<'a> Annotations<'a> {
         }
     }
 
-    /// The extension counts as carried over when `convert` understands its value.
+    /// Converts the extension `name` at `at`. It counts as carried over if `convert` understands its value.
     pub fn take<T>(
         &mut self,
         at: &Position,
@@ -52,7 +53,7 @@ impl<'a> Annotations<'a> {
         });
     }
 
-    /// The same, where `effect` judges each use that the draft has not taken.
+    /// Like [`Self::finish`], where `effect` judges each use that [`Self::take`] has not converted.
     pub fn finish_by(
         self,
         draft: &mut Draft,
@@ -99,14 +100,14 @@ pub struct Annotation {
     pub value: Tree,
 }
 
-/// What becomes of an annotation.
+/// Whether an annotation has an effect on the generated provider.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub enum Effect {
     Kept,
-    /// It has none in the other tool's providers either.
+    /// It affects only client libraries, also in the other tool.
     SdkOnly,
     Unknown,
-    /// It is known, but has none here, for this reason.
+    /// It is known, but has no effect here, for this reason.
     Lost(String),
 }
 
@@ -182,7 +183,7 @@ pub fn text(value: &Tree) -> Option<String> {
     value.as_str().map(str::to_owned)
 }
 
-/// Of `30` or `"30"`.
+/// Parses `30` or `"30"`.
 pub fn number(value: &Tree) -> Option<u32> {
     match value {
         Tree::Number(digits) | Tree::String(digits) => digits.parse().ok(),

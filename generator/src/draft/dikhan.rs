@@ -1,5 +1,5 @@
-//! From the `x-terraform-*` annotations of dikhan's terraform-provider-openapi. Those about attributes
-//! keep their effect through `extensions: [x-terraform]`.
+//! Converts the `x-terraform-*` annotations of dikhan's terraform-provider-openapi to a mapping, for `gen init --from
+//! dikhan`. Those about attributes keep their effect through `extensions: [x-terraform]`.
 
 use super::Draft;
 use super::annotations::{self, Annotations, text};
@@ -44,7 +44,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
     annotations.finish(draft, FAMILY, EQUIVALENTS);
 }
 
-/// Each collection on the path, with the version before it: `/v1/cdns/{id}/v2/rules` is `cdns_v1_rules_v2`.
+/// The resource name that dikhan's provider gives a path: `/v1/cdns/{id}/v2/rules` is `cdns_v1_rules_v2`.
 fn name(api: &Api, path: &str) -> Option<String> {
     let key = infer::key(path);
     let (mut words, mut above) = (Vec::new(), String::new());
@@ -141,7 +141,7 @@ fn waits(
     }
 }
 
-/// The marked property, else `status`; inside an object, the same again.
+/// The path of the status attribute: the annotated property, else `status`; recursively if that is an object.
 fn status(analysis: &Analysis, resource: &Resource, annotations: &mut Annotations<'_>) -> String {
     let mut names = Vec::new();
     let mut level = annotations::object(analysis, resource).zip(Some(&resource.attributes));

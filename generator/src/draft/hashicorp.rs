@@ -1,4 +1,4 @@
-//! From the `generator_config.yml` of HashiCorp's tfplugingen-openapi.
+//! Converts the `generator_config.yml` of HashiCorp's tfplugingen-openapi to a mapping, for `gen init --from`.
 
 use super::Draft;
 use super::node::Node;
@@ -21,16 +21,16 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
     } = draft;
     root.entry("generate")
         .raw("{resources: listed, data_sources: listed}");
-    others(
+    note_unknown_keys(
         Some(config),
         "",
         &["provider", "resources", "data_sources"],
         not_carried,
     );
-    others(config.get("provider"), "provider.", &["name"], not_carried);
+    note_unknown_keys(config.get("provider"), "provider.", &["name"], not_carried);
     for (name, own) in members(config, "resources") {
         let place = format!("resources.{name}.");
-        others(
+        note_unknown_keys(
             Some(own),
             &place,
             &["create", "read", "update", "delete", "schema"],
@@ -43,7 +43,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
     }
     for (name, own) in members(config, "data_sources") {
         let place = format!("data_sources.{name}.");
-        others(Some(own), &place, &["read", "schema"], not_carried);
+        note_unknown_keys(Some(own), &place, &["read", "schema"], not_carried);
         let Some(read) = call(own, "read") else {
             not_carried.push(format!("`{place}read` needs a `path` and a `method`"));
             continue;
@@ -58,7 +58,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
     }
 }
 
-/// States only what differs from the resource that inference finds.
+/// Writes the operations that differ from those of the inferred resource.
 fn operations(
     entry: &mut Node,
     analysis: &Analysis,
@@ -106,7 +106,7 @@ fn schema(
     let Some(schema) = own.get("schema") else {
         return;
     };
-    others(
+    note_unknown_keys(
         Some(schema),
         &format!("{place}schema."),
         &["ignores", "attributes"],
@@ -114,7 +114,7 @@ fn schema(
     );
     let attributes = schema.get("attributes").unwrap_or(&Tree::Null);
     let place = format!("{place}schema.attributes.");
-    others(
+    note_unknown_keys(
         Some(attributes),
         &place,
         &["aliases", "overrides"],
@@ -144,7 +144,7 @@ fn schema(
             .raw("{ignore: true}");
     }
     for (name, changes) in members(attributes, "overrides") {
-        others(
+        note_unknown_keys(
             Some(changes),
             &format!("{place}overrides.{name}."),
             &["description"],
@@ -185,7 +185,12 @@ fn members<'a>(node: &'a Tree, key: &str) -> Vec<(&'a str, &'a Tree)> {
     members
 }
 
-fn others(node: Option<&Tree>, place: &str, known: &[&str], not_carried: &mut Vec<String>) {
+fn note_unknown_keys(
+    node: Option<&Tree>,
+    place: &str,
+    known: &[&str],
+    not_carried: &mut Vec<String>,
+) {
     let keys = node
         .into_iter()
         .flat_map(Tree::members)

@@ -1,4 +1,5 @@
-//! The parts of a draft that come from inference: resources, doubts, secrets and unused operations.
+//! Writes the parts of the `gen init` mapping that come from inference: the resources, and comments on doubts, possible
+//! secrets and unused operations.
 
 use super::Draft;
 use super::node::Node;
@@ -86,7 +87,7 @@ fn data_sources(root: &mut Node, analysis: &Analysis) {
     }
 }
 
-/// A suggestion only: the document may be wrong about the list.
+/// Suggests `refresh: list` only as a comment: the document may be wrong about the list.
 fn refresh(root: &mut Node, analysis: &Analysis) {
     for (name, resource) in &analysis.model.resources {
         if resource.why_read_singly().is_none() && analysis.lists_what_it_reads(resource) {

@@ -1,4 +1,5 @@
-//! A first mapping for a document: what `gen init` writes.
+//! Builds the first mapping for a document, which `gen init` writes: from inference, from another generator's
+//! configuration, or from the schema of an existing provider (`predecessor`).
 
 mod annotations;
 mod dikhan;
@@ -37,17 +38,17 @@ pub enum Origin<'a> {
 pub struct Draft {
     root: Node,
     pub(crate) overlay: Option<String>,
-    /// What another tool's configuration says and the draft does not.
+    /// The parts of another tool's configuration that the draft lacks.
     pub not_carried: Vec<String>,
 }
 
 impl Draft {
-    /// An existing crate moves to another version only when its owner decides so.
+    /// Sets the mapping version to that of an existing crate, which changes only when its owner decides so.
     pub(crate) fn keep_version(&mut self, version: crate::mapping::version::Version) {
         self.root.entry("version").raw(&(version as u8).to_string());
     }
 
-    /// The least mapping under which the document is read as the other tool reads it.
+    /// The smallest mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();
         let version = crate::mapping::version::Version::default();

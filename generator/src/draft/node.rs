@@ -1,4 +1,5 @@
-//! YAML with comments and commented-out entries, which no serialiser writes.
+//! Builds and prints the YAML of the `gen init` mapping, with comments and commented-out entries, which no serialiser
+//! writes.
 
 use crate::report::one_line;
 use crate::source::quote::{flow, list, scalar};
@@ -80,25 +81,29 @@ impl Node {
         self.entries.push(Self { key, ..node });
     }
 
+    /// Prints the entry commented out.
     pub fn suggested(&mut self) -> &mut Self {
         self.commented_out = true;
         self
     }
 
+    /// Adds a comment above the entry.
     pub fn introduce(&mut self, prose: &str) -> &mut Self {
         self.above.push(prose.to_owned());
         self
     }
 
+    /// Adds a comment below the entry.
     pub fn remark(&mut self, prose: &str) {
         self.below.push(Remark::Prose(prose.to_owned()));
     }
 
+    /// Adds a commented-out line of YAML below the entry.
     pub fn suggest(&mut self, line: &str) {
         self.below.push(Remark::Line(line.to_owned()));
     }
 
-    /// Comments out the deepest entry on `path`, and returns its keys unless it was so before.
+    /// Comments out the deepest entry on `path`, and returns its keys; `None` if it was commented out already.
     pub fn withdraw(&mut self, path: &[String]) -> Option<String> {
         let (key, rest) = path.split_first()?;
         let entry = self
@@ -116,7 +121,7 @@ impl Node {
         Some(key.clone())
     }
 
-    /// A key with nothing but comments below it would be null.
+    /// Whether it is printed without `#`. A key with only comments below it would be null.
     fn is_active(&self) -> bool {
         !self.commented_out && (self.value.is_some() || self.entries.iter().any(Self::is_active))
     }

@@ -1,5 +1,5 @@
-//! From Speakeasy's annotations. Those about entities and attributes keep their effect through
-//! `extensions: [x-speakeasy]`; those about behaviour become entries of the mapping.
+//! Converts Speakeasy's annotations to a mapping, for `gen init --from speakeasy`. Those about entities and attributes
+//! keep their effect through `extensions: [x-speakeasy]`; those about behaviour become entries.
 
 mod effect;
 
@@ -86,7 +86,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
                 operations(entry, analysis, resource);
                 behaviour(entry, analysis, resource, &mut annotations);
             }
-            // Listing it confirms it, or brings out why it cannot be a resource.
+            // An empty entry confirms the resource, or makes the pipeline report why it cannot be one.
             None => entry.raw("{}"),
         }
     }
@@ -139,8 +139,8 @@ fn optional_parameters<'a>(api: &Api, operation: &'a Operation) -> Vec<&'a str> 
     parameters.map(|one| one.name.as_str()).collect()
 }
 
-/// `calls` has the steps that each call follows. The attributes of a `then` must be the resource's,
-/// which Speakeasy does not demand, so the entry is offered and not made.
+/// Suggests `then` entries for further operations; `calls` has the steps that each follows. They are commented out: a
+/// `then` may use only the resource's attributes, which Speakeasy does not demand.
 fn follow_ups(draft: &mut Draft, name: &str, calls: &BTreeMap<String, String>) {
     let named: Vec<_> = calls.keys().map(|call| format!("`{call}`")).collect();
     draft.not_carried.push(format!(
@@ -166,7 +166,7 @@ fn follow_ups(draft: &mut Draft, name: &str, calls: &BTreeMap<String, String>) {
     }
 }
 
-/// Of `Pet#create,update#2`: the name, the steps, and whether it is their first call.
+/// Parses `Pet#create,update#2`: the name, the steps, and whether it is their first call.
 fn entity_operations(stated: &Tree) -> Vec<(String, String, bool)> {
     let Some(text) = stated.as_str() else {
         let inner = stated
@@ -239,7 +239,7 @@ fn codes(stated: &Tree) -> Option<String> {
     ))
 }
 
-/// Of a single poll whose criteria compare one property of the body with texts.
+/// Converts `x-speakeasy-polling` to a `wait`, if it has a single poll that compares one property with strings.
 fn wait(polling: &Tree) -> Option<String> {
     let [poll] = polling.elements() else {
         return None;

@@ -1,4 +1,4 @@
-//! What would break for the users of another provider if a generated one replaced it.
+//! Compares the schema of an existing provider with a generated one, and lists what would break for users who switch.
 
 use super::{
     Member, Members, Presence, ProviderSchema, Syntax, TypeSchema, Types, accepts_block_syntax,
@@ -159,7 +159,7 @@ struct Pair<'a> {
     block_syntax: [bool; 2],
     /// Whether an attribute around it is sensitive in each schema.
     in_secret: [bool; 2],
-    /// What the served schema of a resource does not show.
+    /// The resource's model, which has details that its schema does not show.
     resource: Option<&'a model::Resource>,
     attributes: Option<&'a AttributeMap>,
     referenced: BTreeSet<String>,
@@ -183,7 +183,7 @@ impl<'a> Pair<'a> {
         for (name, old) in self.old {
             let at = format!("{}{name}", self.prefix);
             match self.new.get(name) {
-                Some(new) => self.kept(name, &at, [old, new], log),
+                Some(new) => self.compare_member(name, &at, [old, new], log),
                 None => log.breaking(&at, Rule::Removed, "was removed", REMOVE, ""),
             }
         }
@@ -232,7 +232,7 @@ impl<'a> Pair<'a> {
         }
     }
 
-    fn kept(&self, name: &str, at: &str, [old, new]: [&'a Member; 2], log: &mut Log) {
+    fn compare_member(&self, name: &str, at: &str, [old, new]: [&'a Member; 2], log: &mut Log) {
         let is_respelled = self.syntax(at, [old, new], log);
         let (from, to) = (old.ty.name(), new.ty.name());
         if from != to && !is_respelled {
@@ -294,7 +294,7 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// Returns whether configurations must write it differently.
+    /// Reports a change between block and attribute syntax, and returns whether there is one.
     fn syntax(&self, at: &str, members: [&Member; 2], log: &mut Log) -> bool {
         if !members.iter().all(|one| one.is_argument()) {
             return false;
@@ -325,7 +325,7 @@ impl<'a> Pair<'a> {
         let modelled = self.modelled(name);
         // With `takes_over: sdkv2` every optional argument is served as computed, but keeps only empty values.
         let is_cleared = modelled.is_some_and(|one| one.presence == model::Presence::Optional);
-        // The `id` of terraform-plugin-sdk is optional only on paper.
+        // The `id` of terraform-plugin-sdk is declared optional, but users do not set it.
         let was_argument = old.is_argument() && !(at == "id" && old.is_computed());
         let was_required = old.presence == Presence::Required;
         if new.presence == Presence::Required && !was_required {
@@ -363,7 +363,7 @@ impl<'a> Pair<'a> {
                 advice,
                 "Set its `default` to `server`.",
             );
-        } else if modelled.is_some_and(|one| self.is_inert(at, one)) && new.is_argument() {
+        } else if modelled.is_some_and(|one| self.is_never_sent(at, one)) && new.is_argument() {
             log.compatible(at, Rule::Request, "is accepted, but never sent to the API");
         }
     }
@@ -381,7 +381,7 @@ impl<'a> Pair<'a> {
         })
     }
 
-    fn is_inert(&self, at: &str, attribute: &model::Attribute) -> bool {
+    fn is_never_sent(&self, at: &str, attribute: &model::Attribute) -> bool {
         let has_hooks = self.resource.is_some_and(|one| !one.hooks.is_empty());
         attribute.sent == Sent::Never
             && self.prefix.is_empty()
@@ -411,6 +411,7 @@ fn sensitivity(at: &str, [was, is]: [bool; 2], log: &mut Log) {
     );
 }
 
+/// Collects the changes, with the type that is being compared.
 #[derive(Default)]
 struct Log {
     kind: &'static str,

@@ -1,4 +1,5 @@
-//! A provider's schema as Terraform sees it: read from `terraform providers schema -json` or from its executable, or served for a model.
+//! Represents a provider's schema as Terraform sees it, so that `gen init --from` and `gen diff` can compare an
+//! existing provider with a generated one. It comes from `terraform providers schema -json`, an executable, or a model.
 
 mod compare;
 mod plugin;

@@ -1,4 +1,4 @@
-//! The schema that a running provider returns.
+//! Converts the schema that a running provider returns over the plugin protocol to a [`ProviderSchema`].
 
 use super::read::is_name;
 use super::served::constraint;

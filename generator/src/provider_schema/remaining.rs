@@ -1,4 +1,5 @@
-//! A generated provider beside an old one: what has moved, and what is still the old provider's.
+//! Compares schemas for a generated provider that runs beside an old one (`--beside`): what changes in the types that
+//! it has taken over, and which types the old one still serves.
 
 use super::compare::{compare_served, distance};
 use super::{ProviderSchema, Types, served};
@@ -60,7 +61,7 @@ pub fn remaining(
     let mut all = Vec::new();
     for ((prefix, kind, types), (.., possible)) in old.kinds().into_iter().zip(possible.kinds()) {
         for (name, schema) in types.iter().filter(|(name, _)| !serves(model, kind, name)) {
-            // One that has an old name is the counterpart of that type.
+            // A generated type with the name of another old type is the counterpart of that one.
             let other = resembling
                 .get(&format!("{prefix}{name}"))
                 .filter(|other| !types.contains_key(*other));

@@ -1,4 +1,4 @@
-//! The schema that the runtime serves for a model.
+//! Builds the [`ProviderSchema`] that the runtime would serve to Terraform for a model.
 
 use super::{Member, Members, Presence, ProviderSchema, Syntax, Type, TypeSchema};
 use crate::{declared, model};
@@ -12,7 +12,7 @@ fn provider(model: &model::Provider) -> RestProvider {
     RestProvider::new(declared::provider(model)).extended(&declared::extensions(model))
 }
 
-/// Those of the generated provider block.
+/// The arguments of the generated provider block.
 pub fn arguments(model: &model::Provider) -> Members {
     members(&provider(model).schema().block)
 }

@@ -1,4 +1,5 @@
-//! How the server shows that an object is gone. An entry must not match any other error.
+//! Derives the mapping's `gone` and `soft_delete` from the response that the live test got when it read a deleted
+//! object. An entry must not match any other error.
 
 use super::{Facts, Fix, Need, overlay};
 use crate::body::{self, members, normalised};
@@ -9,6 +10,7 @@ use gen_model::model::Presence;
 use gen_search::tree;
 use serde_json::{Value as Json, json};
 
+/// Proposes `gone` if a deleted object is read with another status than 404 or 410.
 pub fn gone(facts: &Facts) -> Vec<Need> {
     let Some((read, deletion)) = facts
         .resource
@@ -41,27 +43,27 @@ pub fn gone(facts: &Facts) -> Vec<Need> {
         200..300 if read.unwraps.ends_with("/0") => None,
         200..300 if after.body.is_null() => Some(fix(&["read", "gone"], Json::Null)),
         200..300 if body::is_empty(&after.body) => Some(fix(&["gone"], after.body.clone())),
-        200..300 => emptied(facts, deletion)
+        200..300 => emptied_properties(facts, deletion)
             .map(|body| with_required(facts, fix(&["read", "gone"], body.clone()), &body)),
-        _ => signature(facts, deletion)
+        _ => error_signature(facts, deletion)
             .map(|body| fix(&["gone"], body))
             .or_else(|| {
                 let alone = Fix::new(&["read", "gone"], json!([404, status]), &evidence);
-                is_telling(status, deletion).then_some(alone)
+                only_means_absence(status, deletion).then_some(alone)
             }),
     };
     fix.into_iter().map(Need::from).collect()
 }
 
-/// Whether a read has no other reason for this status: it sends no body and no condition. The provider checks a
+/// Whether this status of a read can only mean absence: a read sends no body and no condition. The provider checks a
 /// 403 against the list.
-fn is_telling(status: u16, deletion: &Deletion) -> bool {
+fn only_means_absence(status: u16, deletion: &Deletion) -> bool {
     let is_checked = status == 403 && deletion.is_unlisted;
     (is_checked || matches!(status, 409 | 412 | 417 | 424)) && !deletion.was_slow
 }
 
-/// The part of an error that says that the object is missing.
-fn signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
+/// The error code or phrase that says that the object is missing, and that no other recorded error has.
+fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
     let after = &deletion.after;
     let others: Vec<_> = facts
         .table
@@ -89,16 +91,17 @@ fn signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
             .rev()
             .fold(one.value.clone(), |inner, key| json!({*key: inner}))
     });
-    let phrase = phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
+    let not_found_phrase =
+        not_found_phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
     // The provider checks a 403 against the list, so a general one is enough where that works.
     let denial = (after.status == 403 && deletion.is_unlisted)
-        .then(|| longest(runs(&after.body, &facts.table.token)))
+        .then(|| longest(word_sequences(&after.body, &facts.table.token)))
         .flatten();
-    code.or(phrase.or(denial).map(Json::from))
+    code.or(not_found_phrase.or(denial).map(Json::from))
 }
 
-/// The runs of plain words in an error's texts, which do not depend on the object.
-fn runs(error: &Json, token: &str) -> Vec<String> {
+/// The sequences of plain words in an error's texts, without ids and names of the object.
+fn word_sequences(error: &Json, token: &str) -> Vec<String> {
     let is_variable = |word: &&str| {
         let plain = word
             .trim_end_matches('.')
@@ -116,14 +119,16 @@ fn runs(error: &Json, token: &str) -> Vec<String> {
     body::texts(error).into_iter().flat_map(split).collect()
 }
 
-fn longest(runs: Vec<String>) -> Option<String> {
-    runs.into_iter()
+fn longest(word_sequences: Vec<String>) -> Option<String> {
+    word_sequences
+        .into_iter()
         .max_by_key(String::len)
         .filter(|run| run.contains(' '))
 }
 
-fn phrase(error: &Json, token: &str) -> Option<String> {
-    let mut all = runs(error, token);
+/// The longest phrase of the error that means "not found".
+fn not_found_phrase(error: &Json, token: &str) -> Option<String> {
+    let mut all = word_sequences(error, token);
     all.retain(|run| {
         let run = run.to_lowercase();
         let is_plain = [
@@ -136,7 +141,7 @@ fn phrase(error: &Json, token: &str) -> Option<String> {
         ]
         .iter()
         .any(|words| run.contains(words));
-        // "No mount at" and "invalid handle" say so only of something that the error goes on to name.
+        // "No mount at" and "invalid handle" mean absence only if the error goes on to name something.
         let is_pointing = ["no ", "invalid "]
             .iter()
             .any(|start| run.starts_with(start))
@@ -148,8 +153,8 @@ fn phrase(error: &Json, token: &str) -> Option<String> {
     longest(all)
 }
 
-/// The properties of a deleted object that is read as one without its content.
-fn emptied(facts: &Facts, deletion: &Deletion) -> Option<Json> {
+/// The configured properties that are empty when the deleted object is read.
+fn emptied_properties(facts: &Facts, deletion: &Deletion) -> Option<Json> {
     let is_configured = |key: &str| {
         facts
             .resource
@@ -163,16 +168,16 @@ fn emptied(facts: &Facts, deletion: &Deletion) -> Option<Json> {
         .as_object()
         .filter(|_| deletion_mark(&deletion.after.body).is_none())?;
     // A property that was empty before the delete would match objects that exist.
-    let emptied = properties.iter().filter(|(key, value)| {
+    let emptied_properties = properties.iter().filter(|(key, value)| {
         body::is_empty(value) && is_configured(key) && !body::is_empty(&deletion.before[key])
     });
-    let body: Json = emptied
+    let body: Json = emptied_properties
         .map(|(key, value)| (key.clone(), value.clone()))
         .collect();
     Some(body).filter(|one| !body::is_empty(one))
 }
 
-/// Without these arguments, a new object would count as gone.
+/// Also makes the arguments in `body` required: a new object without them would count as gone.
 fn with_required(facts: &Facts, fix: Fix, body: &Json) -> Fix {
     let attributes = facts.resource.attributes.iter();
     let needed = attributes
@@ -182,13 +187,15 @@ fn with_required(facts: &Facts, fix: Fix, body: &Json) -> Fix {
     })
 }
 
+/// Proposes `soft_delete` if a deleted object can still be read, with a property such as `deleted_at`.
 pub fn soft_delete(facts: &Facts) -> Vec<Need> {
     let need = |deletion: &Deletion| {
         let after = Some(&deletion.after)
             .filter(|one| one.status < 300 && facts.resource.soft_delete.is_none())?;
         let mark =
             deletion_mark(&after.body).filter(|_| deletion_mark(&deletion.before).is_none())?;
-        let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        let keys =
+            facts.without_envelope(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
         let field = Vec::from_iter(
             keys.iter()
                 .filter_map(|key| gen_model::naming::attribute(key).ok()),
@@ -217,8 +224,8 @@ pub fn soft_delete(facts: &Facts) -> Vec<Need> {
     facts.table.deletion.iter().filter_map(need).collect()
 }
 
-/// The only boolean that the delete has changed, where its name does not say "deleted".
-pub fn flag(facts: &Facts) -> Vec<Need> {
+/// Proposes `soft_delete` for the only boolean that the delete changed, whatever its name.
+pub fn deletion_flag(facts: &Facts) -> Vec<Need> {
     let need = |deletion: &Deletion| {
         let after = &deletion.after;
         let is_open = facts.resource.soft_delete.is_none() && deletion_mark(&after.body).is_none();
@@ -229,7 +236,8 @@ pub fn flag(facts: &Facts) -> Vec<Need> {
             one.value.is_boolean() && !facts.table.reads().chain([&deletion.before]).any(had_it)
         });
         let [mark] = <[_; 1]>::try_from(changed).ok()?;
-        let keys = facts.inside(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        let keys =
+            facts.without_envelope(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
         // Users may set an argument to that value too.
         let mut all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
         (!all.any(|(path, _)| facts.test_plan.wire_keys(&path) == keys)).then_some(())?;

@@ -1,7 +1,8 @@
-//! How the object is reached: the envelopes of its bodies, its id and its list.
+//! Derives the mapping entries for a resource's envelopes, id and list from the responses that the live test recorded.
 
 use super::{Facts, Fix, Need, overlay};
 use crate::body::{self, as_pointer, is_opaque, members, normalised};
+use crate::plan::method_and_path;
 use crate::table::Created;
 use crate::table::trace;
 use gen_model::model::{Kind, Operation, Presence, Sent, Told};
@@ -14,12 +15,8 @@ fn unwrap_value(pointer: &str) -> &str {
         .unwrap_or(pointer)
 }
 
-fn call(operation: &Operation) -> String {
-    format!("{} {}", operation.method.as_str(), operation.path)
-}
-
-/// The entry, and the same for an envelope that the document lacks.
-fn unwrapping(keys: &[&str], pointer: &str, evidence: &str) -> Vec<Fix> {
+/// Two alternatives: the `unwrap` entry alone, and with `undocumented` for an envelope that the document lacks.
+fn unwrap_fixes(keys: &[&str], pointer: &str, evidence: &str) -> Vec<Fix> {
     let plain = Fix::new(
         &[keys, &["unwrap"]].concat(),
         unwrap_value(pointer),
@@ -31,6 +28,7 @@ fn unwrapping(keys: &[&str], pointer: &str, evidence: &str) -> Vec<Fix> {
     ]
 }
 
+/// Proposes `unwrap` where a response has the object in another place than the model expects.
 pub fn envelopes(facts: &Facts) -> Vec<Need> {
     let (table, operations) = (facts.table, &facts.resource.operations);
     let created = table
@@ -72,27 +70,34 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
         .iter()
         .filter(|(_, operation, pointer)| as_pointer(&operation.unwraps) != *pointer);
     let evidence = |operation: &Operation, pointer: &str| match pointer {
-        "" => format!("{} returns the object without an envelope", call(operation)),
-        _ => format!("{} returns the object in `{pointer}`", call(operation)),
+        "" => format!(
+            "{} returns the object without an envelope",
+            method_and_path(operation)
+        ),
+        _ => format!(
+            "{} returns the object in `{pointer}`",
+            method_and_path(operation)
+        ),
     };
     let is_shared = observed.len() > 1
         && observed
             .iter()
             .all(|(.., pointer)| *pointer == observed[0].2);
     match wrong.clone().next() {
-        Some((_, operation, pointer)) if is_shared => vec![Need(unwrapping(
+        Some((_, operation, pointer)) if is_shared => vec![Need(unwrap_fixes(
             &[],
             pointer,
             &evidence(operation, pointer),
         ))],
         _ => wrong
             .map(|(key, operation, pointer)| {
-                Need(unwrapping(&[key], pointer, &evidence(operation, pointer)))
+                Need(unwrap_fixes(&[key], pointer, &evidence(operation, pointer)))
             })
             .collect(),
     }
 }
 
+/// Proposes `wrap` where a write worked only with the object inside an envelope.
 pub fn wraps(facts: &Facts) -> Vec<Need> {
     let (table, operations) = (facts.table, &facts.resource.operations);
     let observed = [
@@ -106,7 +111,7 @@ pub fn wraps(facts: &Facts) -> Vec<Need> {
         );
         let evidence = format!(
             "{} works only with the object inside `{wrap}`",
-            call(operation)
+            method_and_path(operation)
         );
         Some(
             Fix::new(&[key, "wrap"], wrap, &evidence)
@@ -117,7 +122,8 @@ pub fn wraps(facts: &Facts) -> Vec<Need> {
     observed.into_iter().filter_map(need).collect()
 }
 
-/// An object argument that is only the envelope of the create: the read has its members, and not the object.
+/// Proposes `wrap` for an object argument that is only the create's envelope: the read returns its members at the top
+/// level.
 pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
     let create = &facts.resource.operations.create;
     let Some(read) = facts.table.first_read().filter(|_| create.wraps.is_empty()) else {
@@ -145,12 +151,16 @@ pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
     });
     let need = envelope.map(|(_, outer)| {
         let wrap = outer.request_property();
-        let evidence = format!("only {} has the object inside `{wrap}`", call(create));
+        let evidence = format!(
+            "only {} has the object inside `{wrap}`",
+            method_and_path(create)
+        );
         Fix::new(&["create", "wrap"], wrap, &evidence).into()
     });
     Vec::from_iter(need)
 }
 
+/// Proposes `unwrap` and `pagination` for the list operation.
 pub fn list(facts: &Facts) -> Vec<Need> {
     let list = facts
         .resource
@@ -179,21 +189,28 @@ pub fn list(facts: &Facts) -> Vec<Need> {
         .pointer(&as_pointer(&list.unwraps))
         .is_some_and(Json::is_array);
     if let Some(pointer) = pointer.filter(|_| !is_found) {
-        let evidence = format!("{} returns the objects in `{pointer}`", call(list));
-        needs.push(Need(unwrapping(&["list"], &pointer, &evidence)));
+        let evidence = format!(
+            "{} returns the objects in `{pointer}`",
+            method_and_path(list)
+        );
+        needs.push(Need(unwrap_fixes(&["list"], &pointer, &evidence)));
     }
     if let Some(way) = listing
         .pagination
         .as_ref()
         .filter(|_| list.paging.is_none())
     {
-        let evidence = format!("{} returns one page of the objects at a time", call(list));
+        let evidence = format!(
+            "{} returns one page of the objects at a time",
+            method_and_path(list)
+        );
         let fix = Fix::new(&["list", "pagination"], way.clone(), &evidence);
         needs.push(overlay::with_pagination(facts, fix, list, page, way).into());
     }
     needs
 }
 
+/// Proposes where the new object's id comes from, and makes an id argument computed if the server assigns it.
 pub fn id(facts: &Facts) -> Vec<Need> {
     let refused = facts.table.refused_id.as_ref();
     let refused = refused.filter(|name| {
@@ -214,7 +231,7 @@ pub fn id(facts: &Facts) -> Vec<Need> {
     assigned.into_iter().chain(source).collect()
 }
 
-/// A required id in whose place the new object has an unrelated one.
+/// Makes a required id computed if the server replaced the sent value with an unrelated one.
 fn replaced_id(facts: &Facts) -> Option<Fix> {
     let (name, created) = (facts.resource.import.last()?, facts.table.created.as_ref()?);
     let attribute = facts.test_plan.attribute(name)?;
@@ -228,6 +245,7 @@ fn replaced_id(facts: &Facts) -> Option<Fix> {
         .then(|| Fix::attribute(name, "computed", true, "the server assigns its own"))
 }
 
+/// The places that hold the new object's id, if the provider would not find it.
 fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
     let (id, read) = (
         created.id.as_ref()?,
@@ -245,7 +263,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         Fix::new(
             &["id"],
             source,
-            &format!("{} finds the object by {place}", call(read)),
+            &format!("{} finds the object by {place}", method_and_path(read)),
         )
     };
     let (mut fixes, mut last) = (Vec::new(), Vec::new());
@@ -295,8 +313,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         .as_ref()
         .zip(facts.test_plan.name.as_ref());
     if let Some((list, name)) = listed.filter(|_| fixes.is_empty()) {
-        let find =
-            json!({"list": call(list), "where": {facts.test_plan.wire_keys(name).join("."): name}});
+        let find = json!({"list": method_and_path(list), "where": {facts.test_plan.wire_keys(name).join("."): name}});
         fixes.push(Fix::new(
             &["find"],
             find,

@@ -1,4 +1,5 @@
-//! What the table says of each argument under one model, which tells the lifecycle what is left to verify.
+//! Classifies each argument by what the live test's raw requests showed, so that the provider's lifecycle test knows
+//! which arguments to try in a group, alone, or not at all.
 
 use super::Facts;
 use super::location::{is_listed_for_others, sighting};
@@ -13,13 +14,13 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum ArgumentStatus {
-    /// The server stores it, the provider reads it back, and its way of removal works.
+    /// The server stores the value, the provider reads it back, and the provider's way of clearing it works.
     Verified,
-    /// The same, but its way of removal has left the value.
+    /// Stored and read back, but the provider's way of clearing it left the value.
     Unremoved,
-    /// The server takes the sample, but the model does not explain all that it does with it.
+    /// The server accepts the sample, but the model does not explain all of the server's behaviour.
     Suspect,
-    /// The server takes the sample, and no response shows it as it was sent.
+    /// The server accepts the sample, and no response shows it as it was sent.
     Unseen,
     /// The sample proves nothing, for this reason.
     Unusable(String),
@@ -49,7 +50,7 @@ fn argument_status<'a>(
     ];
     let is_stored = |trace: &Option<Trace>| trace.as_ref().is_some_and(Trace::is_stored);
     if !is_stored(&updated) && !is_stored(&created) {
-        return unproven(facts, path, argument, updated.or(created));
+        return status_if_not_stored(facts, path, argument, updated.or(created));
     }
     let sighting = sighting(facts, path)?;
     if matches!(sighting.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
@@ -70,7 +71,8 @@ fn argument_status<'a>(
     })
 }
 
-fn unproven(
+/// The status of an argument whose sample neither an update nor a create stored.
+fn status_if_not_stored(
     facts: &Facts,
     path: &str,
     argument: &Argument,

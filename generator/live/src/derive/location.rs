@@ -1,4 +1,6 @@
-//! Where responses have each argument.
+//! Derives the mapping's `from` and `read` for arguments that responses have in another place than the model expects,
+//! or not at all. The input is the responses that the live test recorded after sending a recognisable value, a
+//! *tracer*.
 
 use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
@@ -11,7 +13,7 @@ use gen_model::model::{Attribute, Kind, Presence, Sent};
 use gen_search::tree;
 use serde_json::Value as Json;
 
-/// The best evidence of what the server does with an argument.
+/// A value that was sent for an argument, the read after it, and where that read has the value.
 pub struct Sighting<'a> {
     pub path: String,
     pub attribute: &'a Attribute,
@@ -29,11 +31,11 @@ impl Sighting<'_> {
             Trace::Altered(_) => !found.is_null(),
             _ => covers(found, self.value) && (!found.is_null() || self.stored().is_null()),
         };
-        self.attribute.is_readable() && self.unread_around(facts).is_empty() && is_there
+        self.attribute.is_readable() && self.unread_parents(facts).is_empty() && is_there
     }
 
-    /// The paths of the objects around it that the provider does not read.
-    fn unread_around(&self, facts: &Facts) -> Vec<&str> {
+    /// The paths of the enclosing objects that the provider does not read.
+    fn unread_parents(&self, facts: &Facts) -> Vec<&str> {
         let around = self
             .path
             .match_indices('.')
@@ -59,7 +61,7 @@ impl Sighting<'_> {
     }
 }
 
-/// An update shows more than a create, and a create with a tracer more than one with the first values.
+/// The best evidence for one argument. An update is preferred to a create with a tracer, and that to the first create.
 pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
     let attribute = facts.test_plan.attribute(path)?;
     let of = |value, read, trace| Sighting {
@@ -116,7 +118,7 @@ pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
     all.filter_map(|(path, _)| sighting(facts, &path)).collect()
 }
 
-/// Whether responses spell some of the argument's values otherwise.
+/// Whether responses represent some of the argument's values differently, such as `1` for `true`.
 pub fn has_wire_form(facts: &Facts, path: &str) -> bool {
     let form = facts
         .table
@@ -126,6 +128,7 @@ pub fn has_wire_form(facts: &Facts, path: &str) -> bool {
     form.is_some_and(|form| form.table.iter().any(|(value, shown)| value != shown))
 }
 
+/// Proposes `from` or `read` for each argument whose value the provider does not find in responses.
 pub fn locations(facts: &Facts) -> Vec<Need> {
     let mut all = sightings(facts);
     all.retain(|one| !is_stated(one.attribute, &["read"]) || one.attribute.is_readable());
@@ -133,7 +136,7 @@ pub fn locations(facts: &Facts) -> Vec<Need> {
         _ if has_wire_form(facts, &one.path) => None,
         Trace::At(keys) if !one.is_read(facts) => relocation(facts, one, keys),
         Trace::Altered(keys) if !one.is_read(facts) => {
-            expansion(one, keys).and_then(|keys| relocation(facts, one, &keys))
+            expanded_id_path(one, keys).and_then(|keys| relocation(facts, one, &keys))
         }
         Trace::Absent => unreturned(facts, one).map(Need::from),
         _ => None,
@@ -147,7 +150,7 @@ pub fn locations(facts: &Facts) -> Vec<Need> {
 }
 
 /// The path of the ids in an expanded reference.
-fn expansion(sighting: &Sighting, keys: &[String]) -> Option<Vec<String>> {
+fn expanded_id_path(sighting: &Sighting, keys: &[String]) -> Option<Vec<String>> {
     ids_in(&sighting.stored(), &sighting.attribute.kind)
         .map(|steps| [keys, &steps].concat())
         .filter(|keys| covers(&select(sighting.read, keys), sighting.value))
@@ -171,7 +174,7 @@ fn ids_in(stored: &Json, kind: &Kind) -> Option<Vec<String>> {
     }
 }
 
-/// A reference without a tracer that the server has filled in, such as the owners of a new object.
+/// Locates a reference that had no tracer and that the server filled in, such as the owners of a new object.
 fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<Need> {
     let read = facts
         .table
@@ -180,7 +183,11 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
     let keys = facts
         .tracer(path, &Json::Null)
         .own_keys(read)
-        .filter(|keys| facts.inside(keys).is_some_and(|own| own.len() == 1))?;
+        .filter(|keys| {
+            facts
+                .without_envelope(keys)
+                .is_some_and(|own| own.len() == 1)
+        })?;
     let keys = [keys.clone(), ids_in(&select(read, &keys), &attribute.kind)?].concat();
     let value = select(read, &keys);
     let sighting = Sighting {
@@ -194,7 +201,7 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
         .then(|| relocation(facts, &sighting, &keys))?
 }
 
-/// The ways of reading the argument from the place `keys` of a raw read.
+/// The alternative entries that make the provider read the argument at `path` from `keys` of a raw response.
 pub fn relocations(
     table: &Table,
     analysis: &Analysis,
@@ -215,8 +222,8 @@ pub fn relocations(
 }
 
 fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Need> {
-    let (path, inside) = (sighting.path.as_str(), facts.inside(keys)?);
-    let around = sighting.unread_around(facts);
+    let (path, inside) = (sighting.path.as_str(), facts.without_envelope(keys)?);
+    let around = sighting.unread_parents(facts);
     let with_around = |fix: Fix| {
         let add = |fix: Fix, outer: &&str| fix.and(&["attributes", outer, "read"], "always");
         around.iter().fold(fix, add)
@@ -264,7 +271,7 @@ fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Nee
     ]))
 }
 
-/// Neither an update nor a create made the property appear, and no listed object has it.
+/// Proposes `read: never` if neither an update nor a create made the property appear, and no listed object has it.
 fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
     let (path, attribute) = (&sighting.path, sighting.attribute);
     let is_created = !body::get(facts.config(), path).is_null()
@@ -273,7 +280,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
                 .as_ref()
                 .is_some_and(|write| write.reads().is_some())
         });
-    // Any other sample may have been dropped as invalid, or for want of another argument.
+    // Any other sample may have been dropped as invalid, or because another argument was missing.
     let is_valid = facts.test_plan.is_overridden(path)
         || attribute.presence == Presence::Required
         || facts.table.demanded.contains(path)
@@ -302,6 +309,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
     })
 }
 
+/// Whether some read, or the list element of somebody else's object, has the argument's property.
 pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     let elements = facts
         .table
@@ -317,8 +325,9 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
 }
 
-/// Members that the server puts into an open object, where they would count as the user's.
-pub fn stamps(facts: &Facts) -> Vec<Need> {
+/// Proposes overlay actions for members that the server adds to a free-form object, where they would count as the
+/// user's.
+pub fn server_members(facts: &Facts) -> Vec<Need> {
     let (Some(operation), Some(read)) = (&facts.resource.operations.read, facts.table.first_read())
     else {
         return Vec::new();

@@ -1,7 +1,9 @@
-//! From a [`Table`] to the mapping entries that it calls for. Nothing here sends a request.
+//! Derives mapping entries from a [`Table`], the raw responses that the live test's experiment recorded for one
+//! resource. Nothing here sends a request.
 //!
-//! A rule lists what the table shows and the model does not explain. An entry is kept only if the model that is built
-//! with it leaves that rule with nothing to say. It is still only a candidate, which `repair` tries on the server.
+//! Each rule returns a [`Need`] for every observation that the model does not explain, such as an envelope that it
+//! lacks. An entry is kept only if the model that is rebuilt with it no longer has that need. It is still only a
+//! candidate, which `repair` tries on the server. Logs of format 1 are replayed by these rules, so they must stay.
 
 mod absence;
 mod address;
@@ -36,18 +38,19 @@ use tfsdk_rest::observe::Reading;
 
 type Rule = fn(&Facts) -> Vec<Need>;
 
-/// What the search finds too. Where it has, these give only alternatives, for a cell that still fails.
+/// The rules for envelopes, the id and absence, which `gen-search` finds too. After a search they give only
+/// alternatives, for a check that still fails.
 const STRUCTURE: [&[Rule]; 2] = [
     &[address::envelopes, address::wraps, address::documented_wrap],
     &[
         address::id,
         absence::gone,
         absence::soft_delete,
-        absence::flag,
+        absence::deletion_flag,
     ],
 ];
 
-/// Each group decides what the next one sees.
+/// Groups of rules. Each group sees the model with the entries of the earlier ones.
 const STAGES: [&[Rule]; 5] = [
     &[
         |facts| unless_searched(facts, STRUCTURE[0]),
@@ -62,7 +65,7 @@ const STAGES: [&[Rule]; 5] = [
         waits::waits,
         waits::lag,
         |facts| unless_searched(facts, STRUCTURE[1]),
-        location::stamps,
+        location::server_members,
     ],
     &[location::locations, spelling::wire_forms],
     &[
@@ -70,12 +73,13 @@ const STAGES: [&[Rule]; 5] = [
         spelling::spellings,
         update::replacements,
         values::arguments,
-        side_effects::computed,
+        side_effects::volatile_attributes,
     ],
     &[similar::accepting_lines],
 ];
 
-/// Stages are repeated, because an entry for one attribute may end a convention that has served the others.
+/// The order of the stages. They are repeated, because an entry for one attribute may disable a convention that the
+/// others relied on.
 const ORDER: [usize; 12] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3, 4];
 
 fn unless_searched(facts: &Facts, rules: &[Rule]) -> Vec<Need> {
@@ -112,7 +116,8 @@ impl Fix {
         self
     }
 
-    /// Whether no other resource can change by it. One may share an overlay's schema, or lose an operation.
+    /// Whether it cannot affect another resource, which may share a schema that an overlay changes, or lose an
+    /// operation.
     pub fn is_local(&self) -> bool {
         self.entries.iter().all(|(keys, value)| match &keys[..] {
             [section, ..] if section == "attributes" => true,
@@ -126,10 +131,10 @@ impl Fix {
         })
     }
 
-    /// Whether both set one key, or decide what the removal of one attribute means.
+    /// Whether both set the same key, or both decide how the same attribute is cleared.
     pub fn overlaps(&self, other: &Self) -> bool {
         let is_removal =
-            |keys: &[String]| keys.len() == 3 && values::DECISIVE.contains(&keys[2].as_str());
+            |keys: &[String]| keys.len() == 3 && values::CLEARING_KEYS.contains(&keys[2].as_str());
         let pairs = self
             .entries
             .iter()
@@ -140,7 +145,7 @@ impl Fix {
         })
     }
 
-    /// Whether it says how to find or delete the object, so that it changes nothing for a single argument.
+    /// Whether it only specifies how to find or delete the object, and so changes nothing for a single argument.
     pub fn is_about_finding(&self) -> bool {
         let all = ["id", "find", "list", "gone", "soft_delete", "delete"];
         let mut keys = self
@@ -161,7 +166,7 @@ impl Fix {
     }
 }
 
-/// One thing that the model does not explain: the ways to state it, the shortest first.
+/// One observation that the model does not explain, as the alternative entries that would explain it, shortest first.
 struct Need(Vec<Fix>);
 
 impl From<Fix> for Need {
@@ -171,7 +176,7 @@ impl From<Fix> for Need {
 }
 
 impl Need {
-    fn is_about_the_same(&self, other: &Self) -> bool {
+    fn has_same_subject(&self, other: &Self) -> bool {
         let subject = |need: &Self| {
             let (keys, value) = need.0.first()?.entries.first()?;
             Some((keys.clone(), (*keys == ACTIONS).then(|| value.clone())))
@@ -180,7 +185,7 @@ impl Need {
     }
 }
 
-/// Why there is no model with some entries.
+/// Why no model can be built with some entries.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Refusal {
     /// The user's mapping has one of the keys, or cannot be edited there.
@@ -188,9 +193,9 @@ pub enum Refusal {
     Invalid,
 }
 
-/// How a derivation reaches the compiler.
+/// Rebuilds the model for [`derive`].
 pub trait Drafts {
-    /// The document with these further entries for the resource.
+    /// Analyses the document with these further entries for the resource.
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal>;
     fn test_plan(&self, analysis: &Analysis) -> Option<TestPlan>;
 }
@@ -199,13 +204,14 @@ pub struct Derived {
     pub fixes: Vec<Fix>,
     /// Entries that only the user can add.
     pub refused: Vec<Fix>,
-    /// Other ways of stating what the table shows.
+    /// Other entries that would explain the same observations.
     pub alternatives: Vec<Fix>,
     pub refresh: Option<Fix>,
-    /// With `fixes`.
+    /// The analysis that includes `fixes`.
     pub analysis: Rc<Analysis>,
 }
 
+/// Runs all rules on `table`, and rebuilds the model after each stage.
 pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Derived {
     let mut derived = Derived {
         fixes: Vec::new(),
@@ -226,8 +232,8 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
             drafts,
         };
         let mut needs = stage.needs(&derived.analysis);
-        needs.retain(|need| !tried[at].iter().any(|one| one.is_about_the_same(need)));
-        stage.meet(&needs, &mut derived);
+        needs.retain(|need| !tried[at].iter().any(|one| one.has_same_subject(need)));
+        stage.satisfy(&needs, &mut derived);
         tried[at].extend(needs);
     }
     let mut needs = Vec::from_iter(tried.into_iter().flatten());
@@ -260,13 +266,14 @@ impl Stage<'_> {
         all.filter(|need| !need.0.is_empty()).collect()
     }
 
-    /// Building a model is slow, so all needs are tried together before they are halved.
-    fn meet(&self, needs: &[Need], derived: &mut Derived) {
+    /// Adds an entry for each need to `derived`. Building a model is slow, so all needs are tried together, and halved
+    /// on failure.
+    fn satisfy(&self, needs: &[Need], derived: &mut Derived) {
         match needs {
             [] => {}
             [need] => {
                 for fix in &need.0 {
-                    match self.adopt(needs, vec![fix.clone()], derived) {
+                    match self.try_fixes(needs, vec![fix.clone()], derived) {
                         Ok(()) => return,
                         Err(Refusal::Taken) => return derived.refused.push(fix.clone()),
                         Err(Refusal::Invalid) => {}
@@ -275,10 +282,10 @@ impl Stage<'_> {
             }
             _ => {
                 let shortest = needs.iter().map(|need| need.0[0].clone()).collect();
-                if self.adopt(needs, shortest, derived).is_err() {
+                if self.try_fixes(needs, shortest, derived).is_err() {
                     let (first, second) = needs.split_at(needs.len() / 2);
-                    self.meet(first, derived);
-                    self.meet(second, derived);
+                    self.satisfy(first, derived);
+                    self.satisfy(second, derived);
                 }
             }
         }
@@ -300,7 +307,13 @@ impl Stage<'_> {
         })
     }
 
-    fn adopt(&self, needs: &[Need], fixes: Vec<Fix>, derived: &mut Derived) -> Result<(), Refusal> {
+    /// Adds `fixes` to `derived` if the model that is built with them has none of `needs`.
+    fn try_fixes(
+        &self,
+        needs: &[Need],
+        fixes: Vec<Fix>,
+        derived: &mut Derived,
+    ) -> Result<(), Refusal> {
         let fixes = [derived.fixes.clone(), fixes].concat();
         let analysis = self.drafts.analyse(&fixes)?;
         if self.loses_argument(&fixes, &analysis) {
@@ -309,7 +322,7 @@ impl Stage<'_> {
         let left = self.needs(&analysis);
         if left
             .iter()
-            .any(|one| needs.iter().any(|need| need.is_about_the_same(one)))
+            .any(|one| needs.iter().any(|need| need.has_same_subject(one)))
         {
             return Err(Refusal::Invalid);
         }
@@ -318,7 +331,7 @@ impl Stage<'_> {
     }
 }
 
-/// A table beside one model.
+/// The input of a rule: the recorded responses, and one model to compare them with.
 struct Facts<'a> {
     table: &'a Table,
     analysis: &'a Analysis,
@@ -336,7 +349,7 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// The configuration of the object with only what is required.
+    /// The configuration of the first object, which has only the required arguments.
     fn config(&self) -> &'a Json {
         self.table
             .created
@@ -353,8 +366,8 @@ impl<'a> Facts<'a> {
             .unwrap_or(&Json::Null)
     }
 
-    /// `keys` of a read without those of the envelope.
-    fn inside(&self, keys: &[String]) -> Option<Vec<String>> {
+    /// Strips the read's envelope from the start of `keys`; `None` if they are not inside it.
+    fn without_envelope(&self, keys: &[String]) -> Option<Vec<String>> {
         let envelope = self.test_plan.envelope();
         let envelope = envelope.strip_prefix("/0").unwrap_or(&envelope);
         let depth = envelope.matches('/').count();
@@ -366,7 +379,7 @@ impl<'a> Facts<'a> {
         self.test_plan.codec().read(&object.to_string())
     }
 
-    /// What the provider finds in a read, by attribute name.
+    /// The attribute values that the provider decodes from a read response.
     fn decoded(&self, read: &Json) -> Json {
         self.test_plan.decoded(self.object(read))
     }

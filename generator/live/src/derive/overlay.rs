@@ -1,4 +1,5 @@
-//! A mapping can name only what the document has. For the rest, an entry also gets overlay actions.
+//! Builds OpenAPI Overlay actions for properties and parameters that the live test saw but the document lacks, because
+//! a mapping can name only documented ones.
 
 use super::{Facts, Fix};
 use crate::draft::ACTIONS;

@@ -1,4 +1,5 @@
-//! Whether the elements of the list can replace reads.
+//! Decides from the live test's recorded responses whether `refresh: list` is safe: whether the list's elements can
+//! replace one read for each object.
 
 use super::{Derived, Drafts, Facts, Fix};
 use crate::body;
@@ -9,11 +10,12 @@ use gen_model::model::{AttributeMap, Fact, Kind, Presence};
 use serde_json::Value as Json;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// `refresh: list`, if the table bears it out. It only saves time, so it is never a suggestion.
+/// Proposes `refresh: list` if the recorded lists agree with the reads. It only saves time, so it is never a
+/// suggestion.
 pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<Fix> {
     let test_plan = drafts.test_plan(&derived.analysis)?;
     let facts = Facts::new(table, &derived.analysis, &test_plan);
-    if !is_open(&derived.analysis, &test_plan) || objection(&facts).is_some() {
+    if !may_choose_refresh(&derived.analysis, &test_plan) || why_unsafe(&facts).is_some() {
         return None;
     }
     let evidence = "after each write that was compared, the list showed the object as its read did";
@@ -26,7 +28,7 @@ pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<
     Fact::RefreshesFromList.is_among(&reasons).then_some(fix)
 }
 
-/// What speaks against a `refresh: list` that the mapping has, or that `--fix` would have written.
+/// A note for the report: why the mapping's `refresh: list` is unsafe, or why `--fix` did not add it.
 pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Option<String> {
     let facts = Facts::new(table, analysis, test_plan);
     if Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
@@ -38,17 +40,18 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan)
         ));
     }
     let was_tried = table.is_list_incomparable || !table.listed.is_empty();
-    let why = objection(&facts).filter(|_| was_tried && is_open(analysis, test_plan))?;
+    let why =
+        why_unsafe(&facts).filter(|_| was_tried && may_choose_refresh(analysis, test_plan))?;
     Some(format!("`refresh: list` was not added, because {why}"))
 }
 
-/// Whether the list could serve, and the mapping leaves the choice to the test.
-fn is_open(analysis: &Analysis, test_plan: &TestPlan) -> bool {
+/// Whether the list could replace reads, and the mapping does not set `refresh`.
+fn may_choose_refresh(analysis: &Analysis, test_plan: &TestPlan) -> bool {
     let short = analysis.short(&test_plan.type_name);
     !analysis.mapping.states_refresh(short) && test_plan.resource.why_read_singly().is_none()
 }
 
-fn objection(facts: &Facts) -> Option<String> {
+fn why_unsafe(facts: &Facts) -> Option<String> {
     if let Some(difference) = difference(facts) {
         return Some(difference);
     }
@@ -63,15 +66,20 @@ fn objection(facts: &Facts) -> Option<String> {
     let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
     let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
     let attributes = &facts.resource.attributes;
-    let path = unseen(attributes, &Vec::from_iter(&reads), is_vouched_for)?;
+    let path = always_empty(attributes, &Vec::from_iter(&reads), is_vouched_for)?;
     Some(format!(
         "`{path}` never had a value, so the list may omit it"
     ))
 }
 
-/// An attribute, at any depth, that had only values in `objects` that a list can have by omitting it.
-/// The test cannot bring about a computed one, so there the document may vouch for the list.
-fn unseen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) -> Option<String> {
+/// Finds an attribute, at any depth, that was empty in all `objects`, so that a list which omits it would have passed
+/// too. The test cannot set a computed attribute, so for those it suffices that the document lists them
+/// (`is_vouched_for`).
+fn always_empty(
+    attributes: &AttributeMap,
+    objects: &[&Json],
+    is_vouched_for: bool,
+) -> Option<String> {
     let mut readable = attributes.iter().filter(|(_, one)| one.is_readable());
     readable.find_map(|(name, attribute)| {
         let values = objects.iter().map(|object| &object[name.as_str()]);
@@ -80,7 +88,7 @@ fn unseen(attributes: &AttributeMap, objects: &[&Json], is_vouched_for: bool) ->
             _ if attribute.presence == Presence::Computed && is_vouched_for => None,
             Some(members) => {
                 let inner = values.flat_map(|value| objects_in(&attribute.kind, value));
-                let member = unseen(members, &Vec::from_iter(inner), is_vouched_for)?;
+                let member = always_empty(members, &Vec::from_iter(inner), is_vouched_for)?;
                 Some(format!("{name}.{member}"))
             }
             None => values.next().is_none().then(|| name.to_string()),
@@ -101,6 +109,7 @@ fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
         .collect()
 }
 
+/// Describes the first difference between a read and the same object in the list.
 fn difference(facts: &Facts) -> Option<String> {
     let of_one = |Listed { read, element, .. }: &Listed| {
         if element.is_null() {

@@ -1,4 +1,4 @@
-//! Values that change in an update of another argument.
+//! Finds attributes that changed when the live test updated another argument, and proposes `volatile` for them.
 
 use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, is_blank};
@@ -54,8 +54,8 @@ fn differences(
     }
 }
 
-/// Computed values that plans keep, although an update changes them.
-pub fn computed(facts: &Facts) -> Vec<Need> {
+/// Proposes `volatile` for computed attributes whose prior value plans keep, although an update changes them.
+pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
     let id = facts.resource.import.last();
     let mut changed = side_effects(facts);
     changed.retain(|path| Some(path) != id);
@@ -84,7 +84,8 @@ pub fn computed(facts: &Facts) -> Vec<Need> {
     changed.iter().map(need).collect()
 }
 
-/// Gives a computed attribute's property to the argument that is read from it, so that it exists once.
+/// If an argument is read from the same property as this computed attribute, proposes `from` for it, so that the value
+/// exists once.
 fn as_source(facts: &Facts, path: &str) -> Option<Fix> {
     let keys = facts.test_plan.wire_keys(path);
     let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();

@@ -1,4 +1,5 @@
-//! The types and spellings in which values come back.
+//! Derives mapping entries for values that responses return with another type, order or spelling than was sent. The
+//! input is the responses that the live test recorded.
 
 use super::location::{Sighting, has_wire_form, sightings};
 use super::{Facts, Fix, Need, is_stated};
@@ -10,7 +11,7 @@ use gen_model::model::{Attribute, Equality, Kind, Presence};
 use gen_search::tree;
 use serde_json::{Value as Json, json};
 
-/// Properties that have another type than the document says.
+/// Proposes `type` for properties whose type differs from the document's.
 pub fn types(facts: &Facts) -> Vec<Need> {
     let mut fixes = std::collections::BTreeMap::new();
     for object in facts.table.reads().map(|read| facts.object(read)) {
@@ -56,7 +57,7 @@ pub fn types(facts: &Facts) -> Vec<Need> {
     fixes.into_values().map(Need::from).collect()
 }
 
-/// Arguments of few values that responses spell otherwise, or omit.
+/// Proposes `from: {as: …}` for booleans and enums whose values responses represent differently, or omit.
 pub fn wire_forms(facts: &Facts) -> Vec<Need> {
     let need = |(path, argument): (&String, &Argument)| {
         let form = argument.wire_form()?;
@@ -76,7 +77,10 @@ pub fn wire_forms(facts: &Facts) -> Vec<Need> {
             Json::Null => format!("responses omit it while it is {value}"),
             _ => format!("responses have {shown} for {value}"),
         };
-        let (inside, own) = (facts.inside(&form.keys)?, facts.test_plan.wire_keys(path));
+        let (inside, own) = (
+            facts.without_envelope(&form.keys)?,
+            facts.test_plan.wire_keys(path),
+        );
         let outer = path
             .rsplit_once('.')
             .map(|(parent, _)| facts.test_plan.wire_keys(parent));
@@ -94,7 +98,7 @@ pub fn wire_forms(facts: &Facts) -> Vec<Need> {
     facts.table.arguments.iter().filter_map(need).collect()
 }
 
-/// Values that come back in another order or spelling, masked, or replaced.
+/// Proposes entries for values that come back reordered, respelled, masked or replaced.
 pub fn spellings(facts: &Facts) -> Vec<Need> {
     let fix = |one: &Sighting| {
         let (attribute, stored) = (one.attribute, one.stored());
@@ -156,7 +160,7 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                         equal,
                         "the server returns the value in another spelling",
                     )),
-                    None => assigned(facts, one, &stored),
+                    None => server_assigned(facts, one, &stored),
                 }
             }
             _ => None,
@@ -169,8 +173,8 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
         .collect()
 }
 
-/// A required value in whose place each new object has one of its own.
-fn assigned(facts: &Facts, sighting: &Sighting, stored: &Json) -> Option<Fix> {
+/// Proposes `computed` for a required argument that the server replaces with its own value in each new object.
+fn server_assigned(facts: &Facts, sighting: &Sighting, stored: &Json) -> Option<Fix> {
     let other = select(facts.table.twin.as_ref()?, sighting.trace.keys()?);
     let is_replaced = body::mentions(sighting.value, &facts.table.token)
         && !body::mentions(stored, &facts.table.token)
@@ -231,6 +235,7 @@ fn is_masked(value: &Json) -> bool {
         .any(|text| text.contains("***") || text.to_lowercase().contains("redacted"))
 }
 
+/// The value of the mapping's `equal` under which `sent` and `stored` are the same.
 fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
     let is_duration = sent.starts_with(|c: char| c.is_ascii_digit())
         && sent.ends_with(['s', 'm', 'h'])

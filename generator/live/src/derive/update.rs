@@ -1,7 +1,10 @@
-//! What updates must look like, and which arguments they cannot change.
+//! Derives the mapping entries for a resource's update (body, operation, headers), and `replace` for arguments that no
+//! update changes. The input is the responses that the live test recorded after sending a recognisable value, a
+//! *tracer*.
 
 use super::{Facts, Fix, Need};
 use crate::body;
+use crate::plan::method_and_path;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Response, Style};
@@ -9,6 +12,7 @@ use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Se
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
+/// Proposes entries for the ways in which working updates differed from the model's: ETag, field mask or body.
 pub fn dialect(facts: &Facts) -> Vec<Need> {
     let (dialect, Some(update)) = (&facts.table.dialect, &facts.resource.operations.update) else {
         return Vec::new();
@@ -85,6 +89,7 @@ fn is_in_update(attribute: &Attribute) -> bool {
         && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
 }
 
+/// Proposes `PUT` in place of a `PATCH` that cannot remove a value, unless the `PUT` might affect child objects.
 pub fn put(facts: &Facts) -> Vec<Need> {
     let fix = put_for_patch(facts).filter(|_| !facts.table.has_children);
     Vec::from_iter(fix.map(Need::from))
@@ -130,7 +135,7 @@ fn with_name(facts: &Facts, update: &Operation, other: &str) -> Option<Json> {
     )
 }
 
-/// Arguments that only another operation stores.
+/// Proposes `then` or another update operation for arguments that only such an operation stores.
 pub fn operations(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
     let is_used = |call: &str| {
@@ -138,7 +143,7 @@ pub fn operations(facts: &Facts) -> Vec<Need> {
             .update
             .iter()
             .chain(operations.then.iter().map(|one| &one.call));
-        all.any(|one| call == format!("{} {}", one.method.as_str(), one.path))
+        all.any(|one| call == method_and_path(one))
     };
     let mut calls = BTreeMap::<&str, Vec<&str>>::new();
     for (path, argument) in &facts.table.arguments {
@@ -174,10 +179,12 @@ pub fn updates_anything(facts: &Facts) -> bool {
     all.any(|(path, one)| in_update(facts, path, one).is_some_and(|trace| trace.is_stored()))
 }
 
+/// Where the read after an update shows the argument's tracer.
 pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
     argument.trace(&facts.tracer(path, &argument.value))
 }
 
+/// Where the read after a create shows the argument's tracer.
 pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
     if facts.test_plan.name.as_deref() == Some(path) {
         let name = body::get(facts.config(), path);
@@ -190,7 +197,7 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
     let trace = facts
         .tracer(path, &argument.value)
         .in_create(argument.create.as_ref()?)?;
-    // A value that each new object has of its own is no sign of the tracer.
+    // A value that differs in each new object is no sign of the tracer.
     let mut twins = facts
         .table
         .first_read()
@@ -207,7 +214,7 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
     })
 }
 
-/// Whether a new object has a value there anyway, and the one with the tracer shows nothing of that.
+/// Whether the server generates a value at `keys` for every new object, and the tracer left no trace in it.
 fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
     let is_traced = |value: &Json| body::mentions(value, &facts.table.token);
     let mut reads = argument.create.iter().filter_map(|write| write.reads());
@@ -217,10 +224,11 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
         })
 }
 
-/// Arguments whose tracer a create stores and an update does not, and those that a create needs.
+/// Proposes `replace` for arguments that a create stores and an update does not, and `required` for those that a create
+/// needs.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
-    // The request that has created the object is no broken update.
+    // An update that is the same operation as the create is known to work.
     let is_upsert = operations
         .update
         .iter()
@@ -275,18 +283,18 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
 /// Whether an error may be about the value, and not about the server or the request as a whole.
 fn refuses_value(facts: &Facts, path: &str, rejected: &Response) -> bool {
     matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
-        || rejected.status == 500 && names(facts, path, &rejected.body)
+        || rejected.status == 500 && error_names(facts, path, &rejected.body)
         || body::says_immutable(&rejected.body)
 }
 
-/// Whether an error names other arguments and not this one, so that the update may fail for their sake.
+/// Whether an error names other arguments and not this one, so that those may be why the update fails.
 fn blames_another(facts: &Facts, path: &str, error: &Json) -> bool {
     !named_arguments(facts.test_plan, error).is_empty()
-        && !names(facts, path, error)
+        && !error_names(facts, path, error)
         && !body::says_immutable(error)
 }
 
-fn names(facts: &Facts, path: &str, error: &Json) -> bool {
+fn error_names(facts: &Facts, path: &str, error: &Json) -> bool {
     let mut named = named_arguments(facts.test_plan, error).into_iter();
     named.any(|(name, _)| path.split('.').next() == Some(name))
 }

@@ -1,4 +1,5 @@
-//! What the server does with an argument that is not configured, or no longer.
+//! Derives the mapping's `default`, `clear` and `optional` from what the server does with an argument that was never
+//! configured, or was removed. The input is the responses that the live test recorded.
 
 use super::location::sighting;
 use super::side_effects::side_effects;
@@ -13,8 +14,8 @@ use gen_model::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presenc
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
-/// Who has written one of these has decided what removal means.
-pub const DECISIVE: [&str; 8] = [
+/// Mapping keys that decide how an argument is cleared. If the user has set one, no entry is proposed.
+pub const CLEARING_KEYS: [&str; 8] = [
     "default",
     "computed",
     "optional",
@@ -25,8 +26,8 @@ pub const DECISIVE: [&str; 8] = [
     "write_only",
 ];
 
-/// An optional argument, with what the experiment showed of it.
-struct Optional<'a> {
+/// An optional argument, and what the recorded responses show about it.
+struct OptionalArgument<'a> {
     path: String,
     attribute: &'a Attribute,
     /// Its value in a new object without it; `None` if every new object had it configured.
@@ -35,17 +36,19 @@ struct Optional<'a> {
     is_constant: bool,
     /// Whether an update of another argument has changed it.
     is_derived: bool,
-    /// `None` if no removal was tried.
+    /// The ways of clearing it that worked; `None` if none was tried.
     working: Option<BTreeSet<Removal>>,
+    /// The way of clearing it that the provider tries first.
     usual: Option<Removal>,
     /// Whether an update has stored one of its members.
     has_writable_member: bool,
-    /// Whether the server has stored a made-up text in it, so that it is no reference.
+    /// Whether the server stored a generated text in it, which shows that it is not a reference.
     is_free_text: bool,
-    /// Whether `initial` is somebody's setting, and no default.
-    is_borrowed: bool,
+    /// Whether `initial` is the setting of an existing singleton, and so not a default.
+    is_existing_singleton: bool,
 }
 
+/// Proposes an entry for each optional argument whose default or clearing the model has wrong.
 pub fn arguments(facts: &Facts) -> Vec<Need> {
     let Some(first) = facts.table.first_read().map(|read| facts.decoded(read)) else {
         return Vec::new();
@@ -68,7 +71,7 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
         );
     }
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
-        Optional {
+        OptionalArgument {
             initial: configured.is_null().then(|| match initial {
                 Json::Null if path.contains('.') => before_tracer(facts, &path),
                 _ => initial.clone(),
@@ -78,7 +81,7 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 None => initial.is_boolean(),
             },
             is_derived: derived.contains(&path),
-            is_borrowed: facts.table.is_borrowed,
+            is_existing_singleton: facts.table.is_borrowed,
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
             has_writable_member: has_writable_member(facts, &path),
@@ -111,7 +114,7 @@ pub fn setting(
         .then_some(first)
 }
 
-/// The lists of objects that only an update has set, each with its first element as it was sent and as it was read.
+/// The lists of objects that only an update set, each with its first element as sent and as read.
 fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Json; 2])> {
     let traced = |(path, argument): (&'a String, &'a Argument)| {
         let (Kind::List(element) | Kind::Set(element)) = &facts.test_plan.attribute(path)?.kind
@@ -158,7 +161,7 @@ fn collect<'a>(
         if attribute.presence != Presence::Required
             && is_plain
             && attribute.default.is_none()
-            && !is_stated(attribute, &DECISIVE)
+            && !is_stated(attribute, &CLEARING_KEYS)
         {
             all.push((path, attribute, values));
         }
@@ -229,9 +232,9 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
     Some(working.map(|(removal, _)| *removal).collect())
 }
 
-impl Optional<'_> {
+impl OptionalArgument<'_> {
     fn fix(&self) -> Option<Fix> {
-        if self.is_borrowed {
+        if self.is_existing_singleton {
             let is_set = self.initial.as_ref().is_some_and(|one| !is_blank(one));
             let evidence = "the singleton has a value although it is not configured";
             return (is_set && self.attribute.presence == Presence::Optional)
@@ -245,11 +248,13 @@ impl Optional<'_> {
             {
                 self.corrected_default(initial)
             }
-            Some(initial) if !is_blank(initial) || initial.is_number() => self.filled_in(initial),
-            _ if self.is_derived && self.attribute.kind != Kind::Boolean => {
-                self.filled_in(&Json::Null)
+            Some(initial) if !is_blank(initial) || initial.is_number() => {
+                self.fix_for_server_value(initial)
             }
-            _ => self.cleared(),
+            _ if self.is_derived && self.attribute.kind != Kind::Boolean => {
+                self.fix_for_server_value(&Json::Null)
+            }
+            _ => self.fix_for_clearing(),
         };
         let may_vary = self.attribute.kind != Kind::Boolean
             && (!self.attribute.is_enforced() || self.attribute.kind == Kind::Json)
@@ -298,7 +303,8 @@ impl Optional<'_> {
         })
     }
 
-    /// The value of a new object as the default, if it is the same each time and cannot be a reference or a derived name.
+    /// Proposes a new object's value as the default, if it is the same each time and cannot be a reference or a derived
+    /// name.
     fn default(&self, initial: &Json) -> Option<Fix> {
         let is_choice =
             crate::plan::choices(self.attribute).is_some() || self.assumed_default().is_some();
@@ -327,7 +333,8 @@ impl Optional<'_> {
             .is_some_and(|all| all.contains(&removal))
     }
 
-    /// An object that is always planned shows drift in some members, while the server fills in or changes others.
+    /// Proposes `default: {}` for an object, so that plans show drift in some members while the server fills in or
+    /// changes others.
     fn planned_by_members(&self) -> Option<Fix> {
         let Kind::Object(members) = &self.attribute.kind else {
             return None;
@@ -335,7 +342,7 @@ impl Optional<'_> {
         let changes = |one: &Attribute| one.plan == PlanRule::ChangesOnUpdate;
         let is_kept = self.attribute.presence == Presence::OptionalComputed
             && self.attribute.plan == PlanRule::KeepsPriorValue;
-        // The provider cannot tell what its removal has left from what the server has filled in.
+        // The provider cannot distinguish values that a removal left from values that the server filled in.
         let is_partly_emptied = self.attribute.effective_reset().is_some()
             && members
                 .values()
@@ -356,8 +363,8 @@ impl Optional<'_> {
         applies.then(|| self.entry("default", json!({}), evidence))
     }
 
-    /// For an argument that has a value although it is not configured.
-    fn filled_in(&self, initial: &Json) -> Option<Fix> {
+    /// The entry for an argument that has a value although it is not configured.
+    fn fix_for_server_value(&self, initial: &Json) -> Option<Fix> {
         let attribute = self.attribute;
         let (is_computed, evidence) = (
             attribute.presence == Presence::OptionalComputed,
@@ -394,8 +401,8 @@ impl Optional<'_> {
         }
     }
 
-    /// For an argument that is empty unless it is configured, where the provider's first way does not clear it.
-    fn cleared(&self) -> Option<Fix> {
+    /// The entry for an argument that is empty unless configured, and that the provider's usual request does not clear.
+    fn fix_for_clearing(&self) -> Option<Fix> {
         self.working
             .as_ref()
             .filter(|_| !self.usual.is_some_and(|usual| self.works(usual)))?;

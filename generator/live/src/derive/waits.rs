@@ -1,4 +1,5 @@
-//! What the provider has to wait for after a write.
+//! Derives the mapping's `wait` and `consistency` from what the live test saw after writes: tasks, changing statuses,
+//! slow deletes and lagging reads.
 
 use super::{Facts, Fix, Need, overlay};
 use crate::body::{self, Member, members};
@@ -56,6 +57,7 @@ pub fn waits(facts: &Facts) -> Vec<Need> {
     vec![fix.into()]
 }
 
+/// Proposes a longer `read_retry` if a new object could not be read for a long time.
 pub fn lag(facts: &Facts) -> Vec<Need> {
     let created = facts
         .table
@@ -74,14 +76,14 @@ pub fn lag(facts: &Facts) -> Vec<Need> {
     .collect()
 }
 
-/// The mapping's `operation`, from the response for the finished task.
+/// Builds the mapping's `wait.operation` from the response of the finished task.
 fn operation(facts: &Facts, task: &Task) -> Json {
     let (object, mut operation) = (task.object(&task.last), json!({"url": task.url}));
     let place = |member: &Member| [&object.keys[..], &member.keys].concat().join(".");
     if let Some(status) = status(object.value) {
         operation["field"] = place(&status).into();
         operation["done"] = json!([status.value]);
-        operation["fail"] = spelled_like(status.value, FAILURES).into();
+        operation["fail"] = in_case_of(status.value, FAILURES).into();
     }
     let mut texts = members(object.value)
         .into_iter()
@@ -113,13 +115,15 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
     Some(id.keys[..id.keys.len() - 1].join("."))
 }
 
+/// Proposes a wait for the object's status, if that changed from busy to ready after a write.
 fn settling(facts: &Facts) -> Option<Fix> {
     let [busy, settled] = facts.table.settling.as_ref()?;
     let (first, last) = (
         status(busy)?,
         readiness(settled).filter(|one| !is_failed(&word(one)))?,
     );
-    let keys = facts.inside(&Vec::from_iter(last.keys.iter().map(|&key| key.to_owned())))?;
+    let keys =
+        facts.without_envelope(&Vec::from_iter(last.keys.iter().map(|&key| key.to_owned())))?;
     let names: Vec<_> = keys
         .iter()
         .filter_map(|key| gen_model::naming::attribute(key).ok())
@@ -140,7 +144,7 @@ fn settling(facts: &Facts) -> Option<Fix> {
         .cloned()
         .collect();
     if fail.is_empty() {
-        fail = spelled_like(last.value, &["failed", "error"]);
+        fail = in_case_of(last.value, &["failed", "error"]);
     }
     let evidence = format!(
         "`{}` went from {} to {} after a write",
@@ -163,7 +167,7 @@ fn settling(facts: &Facts) -> Option<Fix> {
 }
 
 /// The words for a failure, in the letter case of `done`.
-fn spelled_like(done: &Json, words: &[&str]) -> Vec<String> {
+fn in_case_of(done: &Json, words: &[&str]) -> Vec<String> {
     let done = done.as_str().unwrap_or_default();
     let spell = |word: &&str| match done.starts_with(char::is_uppercase) {
         true if done == done.to_uppercase() => word.to_uppercase(),

@@ -10,6 +10,7 @@ use tfsdk_conventions::suggestion::Suggestion;
 /// The last key of an addition to a list.
 const ITEM: &str = "-";
 
+/// One entry to add: its keys from the mapping's root, its value, and the reason, which becomes a comment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Addition {
     pub keys: Vec<String>,
@@ -40,7 +41,7 @@ fn nested(keys: &[String], value: &Json) -> Json {
     keys.iter().rev().fold(value.clone(), wrap)
 }
 
-/// The key for which a string at `keys` is short.
+/// The key that a plain string at `keys` abbreviates: `read: GET /x` means `read: {call: GET /x}`.
 fn shorthand(keys: &[String]) -> Option<&'static str> {
     match keys {
         [section, _] if section == "resources" => Some("at"),
@@ -58,7 +59,8 @@ pub fn parse(text: &str) -> Option<Json> {
     }
 }
 
-/// `None` if a key has a value already, or the edit would change anything else, as it would below an anchor.
+/// Returns the mapping with the additions. `None` if a key has a value already, or the edit would change anything else,
+/// as it would below a YAML anchor.
 pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
     let mut text = mapping.replace("\r\n", "\n");
     if !text.is_empty() && !text.ends_with('\n') {
@@ -66,8 +68,8 @@ pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
     }
     let mut expected = parse(&text)?;
     for addition in additions {
-        let place = place(&mut expected, addition).filter(|place| place.is_null())?;
-        *place = addition.value.clone();
+        let slot = value_slot(&mut expected, addition).filter(|slot| slot.is_null())?;
+        *slot = addition.value.clone();
         let whole = 0..text.len();
         insert_in_block(&mut text, whole, 0, addition, 0)?;
     }
@@ -96,12 +98,13 @@ pub fn line(additions: &[Addition]) -> String {
 pub fn overrule(mapping: &str, additions: &[Addition]) -> Option<String> {
     let mut all = parse(mapping)?;
     for addition in additions {
-        *place(&mut all, addition)? = addition.value.clone();
+        *value_slot(&mut all, addition)? = addition.value.clone();
     }
     Some(all.to_string())
 }
 
-fn place<'a>(mut value: &'a mut Json, addition: &Addition) -> Option<&'a mut Json> {
+/// The value at the addition's keys, created as null if it is missing.
+fn value_slot<'a>(mut value: &'a mut Json, addition: &Addition) -> Option<&'a mut Json> {
     for (depth, key) in addition.keys.iter().enumerate() {
         match &*value {
             Json::Null => *value = if key == ITEM { json!([]) } else { json!({}) },

@@ -1,4 +1,5 @@
-//! The text of the mapping and its overlay, with further entries.
+//! Builds the text of the mapping and its overlay with the entries that the live test adds, and rebuilds the model from
+//! it.
 
 pub mod edit;
 mod yaml;
@@ -22,9 +23,9 @@ type Save<'a> = &'a dyn Fn(&Files) -> Result<(), String>;
 /// A mapping that has not been written.
 pub struct Draft<'a> {
     pub mapping: &'a str,
-    /// One more than the mapping names.
+    /// The text of an overlay to apply in addition to those that the mapping names.
     pub overlay: Option<&'a str>,
-    /// An analysis, and the only resource in which the draft differs from it.
+    /// An earlier analysis to reuse, and the only resource in which the draft differs from it.
     pub change: Option<(&'a Analysis, &'a str)>,
 }
 
@@ -39,6 +40,7 @@ pub struct Rebuild<'a> {
 }
 
 impl Rebuild<'_> {
+    /// The files' texts with `additions`; `None` if they cannot be added.
     pub(crate) fn files(&self, additions: &[Addition]) -> Option<Files> {
         let (actions, mut entries) = split(additions);
         let Some(first) = actions.first() else {
@@ -51,14 +53,14 @@ impl Rebuild<'_> {
                 value: OVERLAY.into(),
                 evidence: first.evidence.clone(),
             }),
-            // The file of that name is not this mapping's.
+            // A file of that name exists, but this mapping does not use it, or the reverse.
             _ => return None,
         }
         let overlay = edit::apply(self.overlay.as_deref().unwrap_or(EMPTY_OVERLAY), &actions)?;
         Some((edit::apply(&self.mapping, &entries)?, Some(overlay)))
     }
 
-    /// As many of the resources' additions as are valid together, and the analysis with them.
+    /// Keeps as many groups of additions as are valid together, and returns them with their analysis.
     pub(crate) fn valid_part(
         &self,
         additions: Vec<Vec<Addition>>,
@@ -88,7 +90,7 @@ impl Rebuild<'_> {
     }
 }
 
-/// The overlay's additions, and the mapping's.
+/// Splits additions into those for the overlay and those for the mapping.
 pub fn split(additions: &[Addition]) -> (Vec<Addition>, Vec<Addition>) {
     additions
         .iter()

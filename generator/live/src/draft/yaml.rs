@@ -19,7 +19,7 @@ pub fn flow(value: &Json) -> String {
     }
 }
 
-/// The same for a message.
+/// Converts a value for a suggestion in a message.
 pub fn suggested(value: &Json) -> Value {
     match value {
         Json::Null => Value::Null,
@@ -35,7 +35,7 @@ pub fn suggested(value: &Json) -> Value {
     }
 }
 
-/// The key that says what an entry is about comes first.
+/// Sorts the members so that the key which identifies the entry, such as `call`, comes first.
 fn in_order(members: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
     let mut entries: Vec<_> = members.iter().collect();
     entries.sort_by_key(|(key, _)| {
@@ -45,7 +45,7 @@ fn in_order(members: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
 }
 
 /// The characters outside quotes and comments, with their offsets.
-fn structure(text: &str) -> impl Iterator<Item = (usize, char)> {
+fn syntax_characters(text: &str) -> impl Iterator<Item = (usize, char)> {
     let (mut closer, mut previous, mut is_escaped) = (None, ' ', false);
     text.char_indices().filter(move |&(_, c)| {
         let follows_word = std::mem::replace(&mut previous, c);
@@ -72,7 +72,7 @@ pub fn key(entry: &str) -> Option<(&str, usize)> {
                 .is_none_or(char::is_whitespace)
                 || entry[..*at].ends_with('"'))
     };
-    let (colon, _) = structure(entry).find(is_separator)?;
+    let (colon, _) = syntax_characters(entry).find(is_separator)?;
     let name = entry[..colon].lines().next_back()?;
     Some((name.trim().trim_matches(['"', '\'']), colon + 1))
 }
@@ -80,7 +80,7 @@ pub fn key(entry: &str) -> Option<(&str, usize)> {
 /// A line's rest without its comment.
 pub fn before_comment(rest: &str) -> &str {
     let is_comment = |at: &usize| {
-        structure(&format!("{}x", &rest[..*at]))
+        syntax_characters(&format!("{}x", &rest[..*at]))
             .last()
             .is_some_and(|(last, _)| last == *at)
     };
@@ -91,7 +91,7 @@ pub fn before_comment(rest: &str) -> &str {
 /// The ranges of the entries of the map that opens at the start of `text`. The last ends at its closing brace.
 pub fn entries(text: &str) -> Option<Vec<Range<usize>>> {
     let (mut depth, mut start, mut all) = (0, 1, Vec::new());
-    for (at, c) in structure(text) {
+    for (at, c) in syntax_characters(text) {
         depth += i32::from(matches!(c, '{' | '[')) - i32::from(matches!(c, '}' | ']'));
         if depth == 0 || depth == 1 && c == ',' {
             all.push(start..at);

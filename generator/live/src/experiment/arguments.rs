@@ -1,10 +1,11 @@
-//! Changes each argument in turn.
+//! Updates each argument of the live test's object (the *subject*) with a recognisable value (a *tracer*) by raw
+//! requests, and records how the server stores and clears it.
 
 use super::Experiment;
 use super::requests::Variant;
 use crate::body;
 use crate::fixture::asked_for;
-use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
+use crate::plan::{candidates, choices, is_harmless, method_and_path, renamed, unsorted};
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Style, Write};
 use gen_model::model::{Kind, Operation};
@@ -27,7 +28,7 @@ impl Experiment<'_> {
         let references = references.filter(|(path, one)| {
             !one.is_parent
                 && self.test_plan.attribute(path).is_some()
-                && !self.fixture.withholds(path)
+                && !self.fixture.is_withheld(path)
         });
         for (path, reference) in Vec::from_iter(references.take(most_references)) {
             if let Ok(target) = self.fixture.create_referenced(reference).await {
@@ -43,10 +44,12 @@ impl Experiment<'_> {
         self.check_merging().await;
     }
 
-    /// For a singleton that others rely on: only its texts, and what the overrides give.
+    /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
     pub(super) async fn update_texts(&mut self) {
         for path in candidates(self.test_plan) {
-            let probe = self.fixture.probe(&self.subject.instance.marker, &path);
+            let probe = self
+                .fixture
+                .test_values(&self.subject.instance.marker, &path);
             if probe.is_some_and(|one| one.is_text() || one.is_given)
                 && let Some(value) = self.sample(&path)
             {
@@ -60,7 +63,7 @@ impl Experiment<'_> {
         let (path, kind) = self
             .test_plan
             .own_parent()
-            .filter(|(path, _)| !self.fixture.withholds(path))?;
+            .filter(|(path, _)| !self.fixture.is_withheld(path))?;
         let parent = self.create_another(&[]).await.ok()?;
         let id = self.own_id(parent.index)?;
         let value = match (kind, id.parse::<i64>()) {
@@ -75,10 +78,17 @@ impl Experiment<'_> {
         Some(())
     }
 
+    /// The operation as a mapping names it, unless the model has it under `then`.
+    fn unmodelled_call(&self, operation: Option<&Operation>) -> Option<String> {
+        let then = &self.test_plan.resource.operations.then;
+        let is_new = |other: &&Operation| then.iter().all(|one| one.call != **other);
+        operation.filter(is_new).map(method_and_path)
+    }
+
     /// A value that the subject does not have.
     pub(super) fn sample(&self, path: &str) -> Option<Json> {
         let instance = &self.subject.instance;
-        let probe = self.fixture.probe(&instance.marker, path)?;
+        let probe = self.fixture.test_values(&instance.marker, path)?;
         let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
         let stored = own.map(|keys| select(&self.subject.read, &keys));
         probe.new_value(
@@ -88,7 +98,7 @@ impl Experiment<'_> {
         )
     }
 
-    /// `None` if no object is left to go on with.
+    /// Sets the argument, clears it again, and records the responses. `None` if no object is left to go on with.
     async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
         if self.is_stopped() {
             return None;
@@ -115,26 +125,15 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
-        if let Some((write, operation)) = self.set_accepted(path, &mut argument).await {
+        if let Some((write, operation)) = self.set_or_retry(path, &mut argument).await {
             let is_stored =
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
-            let is_new = |other: &&Operation| {
-                self.test_plan
-                    .resource
-                    .operations
-                    .then
-                    .iter()
-                    .all(|one| one.call != **other)
-            };
-            argument.call = operation
-                .as_ref()
-                .filter(is_new)
-                .map(|one| format!("{} {}", one.method.as_str(), one.path));
+            argument.call = self.unmodelled_call(operation.as_ref());
             argument.update = Some(write);
             if is_stored {
                 self.compare_with_list(&self.subject.clone(), true).await;
                 if operation.is_none() && !self.has_updated() {
-                    self.update_again(path, &argument.value).await;
+                    self.detect_request_token(path, &argument.value).await;
                 }
                 let variant = Variant {
                     operation,
@@ -161,7 +160,8 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// For a list whose tracer is the document's example, which is often sorted or has one element.
+    /// Sends an unsorted list to see whether the server sorts, and returns it with the read after it. The document's
+    /// example cannot show that: it is often sorted or has one element.
     async fn try_unsorted(
         &mut self,
         variant: &Variant,
@@ -190,20 +190,20 @@ impl Experiment<'_> {
         Some((value, read))
     }
 
-    /// Sets the tracer, or else the value that the server's error asks for.
-    async fn set_accepted(
+    /// Sets the tracer. If the server rejects it and names an allowed value, sets that instead.
+    async fn set_or_retry(
         &mut self,
         path: &str,
         argument: &mut Argument,
     ) -> Option<(Write, Option<Operation>)> {
-        let first = self.set_shown(path, argument).await?;
+        let first = self.set_or_enumerate(path, argument).await?;
         let rejection = first.0.rejection();
         let Some(value) = rejection.and_then(|one| asked_for(self.test_plan, path, &one.body))
         else {
             return Some(first);
         };
         let tracer = std::mem::replace(&mut argument.value, value);
-        let second = self.set_shown(path, argument).await?;
+        let second = self.set_or_enumerate(path, argument).await?;
         if second.0.rejection().is_some() {
             argument.value = tracer;
             return Some(first);
@@ -217,7 +217,7 @@ impl Experiment<'_> {
     }
 
     /// Sets the tracer. If responses do not show it and the argument has few values, it tries each of them.
-    async fn set_shown(
+    async fn set_or_enumerate(
         &mut self,
         path: &str,
         argument: &mut Argument,
@@ -266,7 +266,7 @@ impl Experiment<'_> {
             self.subject.instance.config = config;
             return Some((first, operation));
         };
-        // The tracer must not be what a new object has.
+        // The tracer must differ from the value of a new object.
         let (value, _) = form
             .table
             .iter()
@@ -294,7 +294,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// A partial update may erase what it lacks, which only shows while two optional arguments are set.
+    /// Sets two optional arguments one after the other, to see whether a partial update erases the argument that it
+    /// omits.
     async fn check_merging(&mut self) {
         let stored = self.table.arguments.iter().filter(|(path, one)| {
             let is_unset = body::get(&self.subject.instance.config, path).is_null();
@@ -315,7 +316,7 @@ impl Experiment<'_> {
         }
     }
 
-    /// Last, because the object may move.
+    /// Changes the object's name. This comes last, because the object's URL may change.
     pub(super) async fn rename(&mut self) {
         let marker = &self.subject.instance.marker;
         let Some(path) = self
@@ -343,20 +344,10 @@ impl Experiment<'_> {
         else {
             return;
         };
-        let is_new = |other: &Operation| {
-            self.test_plan
-                .resource
-                .operations
-                .then
-                .iter()
-                .all(|one| one.call != *other)
-        };
         let argument = Argument {
             value,
             update: Some(write),
-            call: operation
-                .filter(is_new)
-                .map(|one| format!("{} {}", one.method.as_str(), one.path)),
+            call: self.unmodelled_call(operation.as_ref()),
             ..Argument::default()
         };
         let is_stored = argument

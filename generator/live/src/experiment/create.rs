@@ -1,4 +1,7 @@
-//! Finds a body that the server accepts and the id of the new object, and creates further objects to compare with.
+//! Creates the objects of the live test's experiment by raw requests. It finds a body that the server accepts and the
+//! new object's id. Further objects show generated values, and arguments that only a create stores.
+//!
+//! The *subject* is the main test object, and a *tracer* a value that is sent in order to find it in responses.
 
 use super::requests::Variant;
 use super::{Experiment, Subject};
@@ -17,13 +20,13 @@ use tokio::time::Instant;
 
 /// How long a new object may be missing from both the read and the list.
 const LONGEST_LAG: Duration = Duration::from_secs(30);
-/// The same where nothing shows that it is missing.
+/// The same, if no response shows for certain that it is missing.
 const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
 /// Creates are costly on some servers.
 const MOST_TRACED_CREATES: usize = 6;
 
 impl Experiment<'_> {
-    /// Creates the subject with only what is required; `None` if there is nothing to go on with.
+    /// Creates the subject with only the required arguments; `None` if that fails.
     pub(super) async fn create_first(&mut self) -> Option<()> {
         let mut instance = self.fixture.instance(self.test_plan);
         let initial = self.context.adjustments(&self.test_plan.type_name);
@@ -63,7 +66,7 @@ impl Experiment<'_> {
         self.table.demanded.clear();
     }
 
-    /// The last parameter of the object's address, unless the create had it already.
+    /// The last parameter of the object's URL, unless the create request had it already.
     pub(super) fn own_id(&self, index: usize) -> Option<String> {
         let object = self.context.server.object(index);
         let name = object.own_attributes(object.read.as_ref()?).pop()?;
@@ -79,7 +82,7 @@ impl Experiment<'_> {
             };
             if rejected.status == 0
                 || !self.fixture.is_rejected(instance).await
-                || !self.learn(instance, &rejected)
+                || !self.adjust_to_error(instance, &rejected)
             {
                 break;
             }
@@ -99,8 +102,8 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Returns whether the next create will be another.
-    fn learn(&mut self, instance: &Instance, rejected: &Response) -> bool {
+    /// Adjusts the next create to the error. Returns whether anything changed.
+    fn adjust_to_error(&mut self, instance: &Instance, rejected: &Response) -> bool {
         if self.table.create_wrap.is_none()
             && self.test_plan.resource.operations.create.wraps.is_empty()
         {
@@ -180,8 +183,9 @@ impl Experiment<'_> {
         let [mut long, mut short] = [LONGEST_LAG, UNCERTAIN_LAG]
             .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
         loop {
-            let found = server.look(index).await;
-            if matches!(found, Lookup::Found(_)) || self.prove_any(index, instance, creation).await
+            let found = server.look_up(index).await;
+            if matches!(found, Lookup::Found(_))
+                || self.try_returned_ids(index, instance, creation).await
             {
                 break;
             }
@@ -203,8 +207,9 @@ impl Experiment<'_> {
         Some(subject)
     }
 
-    /// Tries the address that the model takes from a write's response, and then the ids in its headers.
-    pub(super) async fn prove_any(
+    /// Tries the id that the model takes from a write's response, and then the ids in its headers. Returns whether one
+    /// finds the object.
+    pub(super) async fn try_returned_ids(
         &self,
         index: usize,
         instance: &Instance,
@@ -247,14 +252,15 @@ impl Experiment<'_> {
             .into_iter()
             .filter(|id| !own.is_empty() && id != object.id())
         {
-            if server.prove(index, id).await {
+            if server.verify_id(index, id).await {
                 return true;
             }
         }
         false
     }
 
-    /// One more object, with these further arguments. `Err(None)` if there cannot be another.
+    /// Creates one more object, with these further arguments. `Err(None)` if no request could be sent or the object is
+    /// not found.
     pub(super) async fn create_another(
         &mut self,
         extra: &[(String, Json)],
@@ -279,9 +285,10 @@ impl Experiment<'_> {
         }
     }
 
-    /// Creates and deletes a second object. Returns whether it is gone; `None` if there was none.
+    /// Creates and deletes a second object with the same arguments. Returns whether it is gone; `None` if there was
+    /// none.
     pub(super) async fn compare_with_twin(&mut self) -> Option<bool> {
-        // Without a value of its own, a create may address the first object again.
+        // Without a unique value, a create may address the first object again.
         let instance = &self.subject.instance;
         let id = Json::from_iter(
             self.test_plan
@@ -325,7 +332,7 @@ impl Experiment<'_> {
         let mut groups = std::collections::VecDeque::from([pending]);
         for _ in 0..MOST_TRACED_CREATES {
             for group in &mut groups {
-                group.retain(|(path, _)| !self.fixture.withholds(path));
+                group.retain(|(path, _)| !self.fixture.is_withheld(path));
             }
             groups.retain(|group| !group.is_empty());
             let Some(group) = groups.pop_front() else {
@@ -335,7 +342,7 @@ impl Experiment<'_> {
                 Ok(other) => {
                     self.compare_with_list(&other, false).await;
                     self.fixture.discard(&other.instance).await;
-                    self.fixture.release(other.index).await;
+                    self.fixture.delete_without_waiting(other.index).await;
                     Write::Accepted {
                         before: self.table.first_read().cloned().unwrap_or_default(),
                         after: other.read,
@@ -354,7 +361,7 @@ impl Experiment<'_> {
         }
     }
 
-    /// One member of each object that no create has had, because a create may fill in the others.
+    /// One member of each nested object that no create has set, because a create may fill in the other members.
     fn members_of_unset_objects(&self, pending: &[(String, Json)]) -> Vec<(String, Json)> {
         let first = self
             .table
@@ -382,7 +389,8 @@ impl Experiment<'_> {
             .collect()
     }
 
-    /// The arguments that the error does not name and those that it names, or else two halves.
+    /// Splits a rejected group into the arguments that the error does not name and those that it names, or else into
+    /// halves.
     fn split(
         &self,
         mut group: Vec<(String, Json)>,

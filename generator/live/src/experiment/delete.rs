@@ -1,4 +1,4 @@
-//! Deletes an object, and records how the server then shows that it is gone.
+//! Deletes an object of the live test by a raw request, and records how the server then shows that it is gone.
 
 use super::{Experiment, Subject};
 use crate::body;

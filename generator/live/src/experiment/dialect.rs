@@ -1,4 +1,5 @@
-//! Finds the update that the server carries out: what its body has, and which operation it is.
+//! Finds an update request that the server carries out, when the model's does not work in the live test. It varies the
+//! body, the field mask and the headers (together a [`Dialect`]), and tries other documented operations.
 
 use super::Experiment;
 use super::requests::Variant;
@@ -11,7 +12,8 @@ use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// Sets the argument by the update so far, and else by each other one. The first that works is kept.
+    /// Sets the argument with the update that has worked so far, or else with each alternative. The first that works is
+    /// kept. Returns the write, and its operation if that is not the resource's update.
     pub(super) async fn set(
         &mut self,
         path: &str,
@@ -65,7 +67,7 @@ impl Experiment<'_> {
                 self.table.dialect = variant.dialect;
                 return Some((write, variant.operation));
             }
-            // Where the model's update never works, the operation that does tells what the server ignores.
+            // If the model's update never works, an operation that is accepted shows which values the server ignores.
             let is_broken =
                 first.as_ref().is_some_and(|one| one.rejection().is_some()) && !self.has_updated();
             if is_broken
@@ -85,8 +87,9 @@ impl Experiment<'_> {
         Some((first?, carrier))
     }
 
-    /// A server that has seen a request's token carries out only the first update with it. The subject has `value`.
-    pub(super) async fn update_again(&mut self, path: &str, value: &Json) -> Option<()> {
+    /// Finds an argument that acts as an idempotency token, so that the server ignores a second update with it, and
+    /// leaves it out of further updates. The object has `value` at `path` before and after.
+    pub(super) async fn detect_request_token(&mut self, path: &str, value: &Json) -> Option<()> {
         let config = self.subject.instance.config.clone();
         let is_unseen = |(name, own): &(&String, &Json)| {
             let trace = self
@@ -111,7 +114,7 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// The follow-up request that the model has for the argument.
+    /// The operation under the model's `then` that sends the argument.
     fn carrier(&self, path: &str) -> Option<Operation> {
         let root = path.split('.').next().unwrap_or(path);
         let carries = |then: &&Then| then.when.is_after_update() && then.carried().contains(&root);
@@ -153,7 +156,7 @@ impl Experiment<'_> {
         Some(name)
     }
 
-    /// What to try after `write` has not worked, the least change first.
+    /// The alternatives to try after `write` has failed, the smallest change first.
     fn dialects(&self, config: &Json, path: &str, value: &Json, write: &Write) -> Vec<Dialect> {
         let Some(update) = &self.test_plan.resource.operations.update else {
             return Vec::new();
@@ -190,7 +193,7 @@ impl Experiment<'_> {
         }
         let mut all = Vec::new();
         if !self.has_updated() {
-            all.extend(self.lacking(write).map(|name| Dialect {
+            all.extend(self.missing_create_argument(write).map(|name| Dialect {
                 with: Some(name),
                 ..base.clone()
             }));
@@ -221,7 +224,7 @@ impl Experiment<'_> {
         all
     }
 
-    /// That of the updates so far; `None` for a body that the mapping spells out.
+    /// The body style of the updates so far; `None` for a fixed body in the mapping.
     pub(super) fn style(&self) -> Option<Style> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         self.table.dialect.style.or(Style::of(update))
@@ -256,7 +259,7 @@ impl Experiment<'_> {
     }
 
     /// A configured argument that the error names, and that the document has only in the create.
-    pub(super) fn lacking(&self, write: &Write) -> Option<String> {
+    pub(super) fn missing_create_argument(&self, write: &Write) -> Option<String> {
         let mut named = named_arguments(self.test_plan, &write.rejection()?.body).into_iter();
         let (name, _) = named.find(|(name, one)| {
             let is_key = self.test_plan.resource.import.contains(name);
@@ -265,7 +268,7 @@ impl Experiment<'_> {
         Some(name.clone())
     }
 
-    /// A string of updates alone that the error names, such as `pool` for `name`.
+    /// An update-only string argument that the error names, and that may have to repeat the object's name.
     fn name_in(&self, write: &Write) -> Option<String> {
         let named = named_arguments(self.test_plan, &write.rejection()?.body);
         let is_unset = |name: &String| self.subject.instance.config[name].is_null();

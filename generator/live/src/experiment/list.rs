@@ -1,4 +1,5 @@
-//! Reads the list, and finds the parameter that leads to its next page.
+//! Reads a resource's list in the live test's experiment: finds its pagination, and compares the element of the test
+//! object (the *subject*) with its read.
 
 use super::requests::Variant;
 use super::{Experiment, Subject};
@@ -26,8 +27,8 @@ const OFFSETS: [&str; 4] = ["offset", "skip", "start", "from"];
 /// The list is read once for each argument, which a longer one would make too costly.
 const MOST_COMPARED_PAGES: u32 = 3;
 
-/// The mapping's `pagination`, and the query of the second page according to it.
-type Way = (Json, Vec<(String, String)>);
+/// A guess: the value of the mapping's `pagination`, and the query that it gives for the second page.
+type PaginationGuess = (Json, Vec<(String, String)>);
 
 impl Experiment<'_> {
     pub(super) async fn list(&mut self) -> Option<()> {
@@ -48,13 +49,13 @@ impl Experiment<'_> {
             .ok()
             .filter(Exchange::is_success)?;
         let has_subject = body::mentions(&page.body, &self.subject.instance.marker);
-        let mut ways = linked(self.parameters(list), &page);
+        let mut ways = guesses_from_links(self.parameters(list), &page);
         if !has_subject {
-            ways.extend(counted(self.parameters(list), &page));
+            ways.extend(guesses_by_counting(self.parameters(list), &page));
         }
         let mut pagination = None;
         for (way, query) in ways.into_iter().filter(|_| list.paging.is_none()) {
-            if self.leads_on(&request, &page, query).await {
+            if self.returns_next_page(&request, &page, query).await {
                 pagination = Some(way);
                 break;
             }
@@ -82,7 +83,7 @@ impl Experiment<'_> {
             || own.len() > 1
             || !body::is_marked(&subject.read, &subject.instance.marker)
         {
-            // Some of the comparisons would prove nothing.
+            // A partial series of comparisons would prove nothing.
             self.compares_list = false;
             self.table.is_list_incomparable = true;
             return self.table.listed.clear();
@@ -116,8 +117,9 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Spares each flag that exactly one other object has, such as that of the base currency.
-    pub(super) async fn spare_exclusive_flags(&self) -> Option<()> {
+    /// Excludes from the test each boolean that exactly one other object has set, such as "base currency": setting it
+    /// may unset theirs.
+    pub(super) async fn exclude_exclusive_flags(&self) -> Option<()> {
         let server = &self.context.server;
         let (mut others, _) = server.list(&server.object(self.subject.index)).await?;
         others.retain(|one| !body::mentions(one, &server.token));
@@ -152,7 +154,8 @@ impl Experiment<'_> {
             .collect()
     }
 
-    async fn leads_on(
+    /// Whether `query` returns objects that `page` lacks.
+    async fn returns_next_page(
         &self,
         request: &HttpRequest,
         page: &Exchange,
@@ -179,7 +182,8 @@ impl Experiment<'_> {
     }
 }
 
-/// What tells the listed objects apart. Other properties, such as an age, may differ from one request to the next.
+/// The id of each listed object, or else the whole object. Other properties, such as an age, may differ between
+/// requests.
 fn identities(page: &Json) -> Vec<&Json> {
     let objects = body::elements(page)
         .into_iter()
@@ -189,7 +193,7 @@ fn identities(page: &Json) -> Vec<&Json> {
         .collect()
 }
 
-fn named<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a str> {
+fn parameter_ending_in<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a str> {
     let fits = |name: &&&str| words.iter().any(|word| normalised(name).ends_with(word));
     parameters.iter().find(fits).copied()
 }
@@ -207,8 +211,8 @@ fn query_of(link: &str) -> Option<Vec<(String, String)>> {
     )
 }
 
-/// The ways that the page itself suggests.
-fn linked(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+/// The guesses that follow from cursors and links in the page.
+fn guesses_from_links(parameters: Vec<&str>, page: &Exchange) -> Vec<PaginationGuess> {
     let is_next =
         |key: &str| key.contains("next") || CURSORS.iter().any(|word| key.ends_with(word));
     let in_body = members(&page.body)
@@ -216,7 +220,7 @@ fn linked(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
         .filter(|one| is_next(&normalised(&one.pointer())));
     let in_body = in_body.filter_map(|next| {
         let (place, text) = (tree::spelled(&next.keys), body::text(next.value)?);
-        let cursor = named(&parameters, &CURSORS).unwrap_or("cursor");
+        let cursor = parameter_ending_in(&parameters, &CURSORS).unwrap_or("cursor");
         let encoded =
             percent_encoding::utf8_percent_encode(&text, percent_encoding::NON_ALPHANUMERIC);
         Some(match query_of(&text) {
@@ -239,16 +243,16 @@ fn linked(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
         .collect()
 }
 
-/// Offsets and page numbers. If page 1 is not the first, they count from 0.
-fn counted(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+/// The guesses with offsets and page numbers. If page 1 is not the first, they count from 0.
+fn guesses_by_counting(parameters: Vec<&str>, page: &Exchange) -> Vec<PaginationGuess> {
     let query = |name: &str, value: usize| vec![(name.to_owned(), value.to_string())];
     let count = body::elements(&page.body)
         .iter()
         .filter(|one| one.is_object())
         .count();
-    let offset =
-        named(&parameters, &OFFSETS).map(|name| (json!({"offset": name}), query(name, count)));
-    let number = named(&parameters, &["page", "pagenumber"])
+    let offset = parameter_ending_in(&parameters, &OFFSETS)
+        .map(|name| (json!({"offset": name}), query(name, count)));
+    let number = parameter_ending_in(&parameters, &["page", "pagenumber"])
         .filter(|name| !normalised(name).contains("per"));
     let number = number.unwrap_or("page");
     let numbers = [

@@ -1,14 +1,16 @@
-//! A fixed series of raw requests on the run's own objects, which fills the [`Table`] of one resource.
+//! Runs the live test's *experiment* for one resource: a fixed series of raw HTTP requests on test objects, whose
+//! responses fill a [`Table`]. `derive` later turns that into mapping entries.
 //!
-//! The model only spells the requests. No decision of the provider is involved, and responses are kept as they came.
+//! It creates one object, the *subject*, and gives each argument in turn a recognisable value, a *tracer*. The model
+//! only encodes the requests: no decision of the provider is involved.
 
 mod arguments;
 mod create;
 mod delete;
 mod dialect;
 mod list;
+mod put_fallback;
 mod removal;
-mod replacing;
 mod requests;
 mod update;
 
@@ -28,11 +30,11 @@ use tfsdk_rest::observe::HttpRequest;
 
 const LONGEST_BUSY: Duration = Duration::from_secs(30);
 
-/// An object of the experiment, as it is now.
+/// A test object, with its latest read.
 #[derive(Clone, Default)]
 struct Subject {
     instance: Instance,
-    /// In the journal.
+    /// Its index in the journal.
     index: usize,
     read: Json,
     etag: Option<String>,
@@ -47,13 +49,13 @@ struct Experiment<'a> {
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
     /// How long a read may take to show an update.
-    patience: Duration,
+    longest_read_lag: Duration,
     /// All objects that it has tried to create.
     instances: Vec<Instance>,
     table: Table,
 }
 
-/// Measures the last of `test_plans`, and removes what it created.
+/// Runs the experiment on the last of `test_plans`, and removes what it created.
 ///
 /// # Errors
 /// The provider cannot be configured.
@@ -72,7 +74,7 @@ pub async fn run(
             && (may_fix || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
         fixture,
         subject: Subject::default(),
-        patience: update::FIRST_PATIENCE,
+        longest_read_lag: update::FIRST_READ_LAG,
         instances: Vec::new(),
         table: Table {
             token: context.server.token.clone(),
@@ -101,7 +103,7 @@ impl Experiment<'_> {
         }
         self.list().await;
         self.compare_with_list(&self.subject.clone(), false).await;
-        self.spare_exclusive_flags().await;
+        self.exclude_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.update_arguments().await;
         self.write_invalid().await;
@@ -114,7 +116,9 @@ impl Experiment<'_> {
             // A tracer that no read has shown may still have made the subject undeletable.
             if can_delete.is_some() {
                 self.fixture.discard(&self.subject.instance.clone()).await;
-                self.fixture.release(self.subject.index).await;
+                self.fixture
+                    .delete_without_waiting(self.subject.index)
+                    .await;
             }
             self.create_with_tracers(pending).await;
         }
@@ -169,10 +173,10 @@ impl Experiment<'_> {
         }
     }
 
-    /// Reads the object when it has settled. `seen` is the write's response.
+    /// Reads the object into `subject` once it is no longer busy. `seen` is the write's response.
     async fn refresh(&mut self, subject: &mut Subject, seen: &Json) -> Option<()> {
         let server = &self.context.server;
-        subject.read = server.look(subject.index).await.found()?;
+        subject.read = server.look_up(subject.index).await.found()?;
         for busy in [subject.read.clone(), seen.clone()] {
             let is_its = crate::body::is_marked(&busy, &subject.instance.marker);
             if is_its && let Some(settled) = self.fixture.settled(subject.index, &busy).await {

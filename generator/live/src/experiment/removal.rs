@@ -1,4 +1,5 @@
-//! Omits, nulls and empties an argument, until it is as in a new object.
+//! Finds the request that clears an argument in the live test: omits it, sends null, an empty value or its initial
+//! value, until the server has the same as in a new object.
 
 use super::Experiment;
 use super::requests::Variant;
@@ -101,7 +102,7 @@ impl Experiment<'_> {
     }
 }
 
-/// The ways that apply, `usual` first.
+/// The ways of clearing that apply to the attribute, `usual` first.
 fn removals(
     attribute: &Attribute,
     usual: Option<Removal>,

@@ -1,4 +1,5 @@
-//! Spells the experiment's requests, by the model with one thing changed at a time.
+//! Builds the raw HTTP requests of the live test's experiment. It encodes them as the provider would, from a copy of
+//! the model with one [`Variant`] applied.
 
 use crate::body;
 use crate::plan::{DEEPEST, TestPlan, choices};
@@ -22,7 +23,7 @@ pub struct Variant {
     pub removal: Option<Removal>,
     /// Top-level attributes that are strings, although the document says that they are numbers.
     pub strings: Vec<String>,
-    /// In place of the update.
+    /// Another operation to send in place of the update.
     pub operation: Option<Operation>,
 }
 
@@ -55,7 +56,7 @@ impl<'a> Requests<'a> {
 
     pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
         let mut config = config.clone();
-        self.test_plan.provide(self.model, &mut config);
+        self.test_plan.add_provider_values(self.model, &mut config);
         self.codec(variant).create(&config.to_string())
     }
 
@@ -66,7 +67,7 @@ impl<'a> Requests<'a> {
             change.config,
             &self.test_plan.decoded(&object),
         );
-        self.test_plan.provide(self.model, &mut prior);
+        self.test_plan.add_provider_values(self.model, &mut prior);
         for (name, value) in change.id {
             if body::get(change.config, name).is_null() {
                 body::set(&mut prior, name, value.as_str().into());
@@ -83,15 +84,15 @@ impl<'a> Requests<'a> {
             plan[other] = body::get(&plan, name).clone();
         }
         let variant = Variant {
-            strings: self.mistyped([&prior, &plan]),
+            strings: self.mistyped_numbers([&prior, &plan]),
             ..variant.clone()
         };
         self.codec(&variant)
             .update(&prior.to_string(), &plan.to_string(), &object.to_string())
     }
 
-    /// The numbers that hold an id of the server which is none.
-    fn mistyped(&self, states: [&Json; 2]) -> Vec<String> {
+    /// The attributes that the model types as numbers, although the server's value is a non-numeric string.
+    fn mistyped_numbers(&self, states: [&Json; 2]) -> Vec<String> {
         let is_text = |value: &Json| {
             value
                 .as_str()
@@ -183,7 +184,7 @@ impl Dialect {
     }
 }
 
-/// Gives the arguments that an experiment reaches one way of being cleared.
+/// Sets `clear` on all attributes down to `depth`.
 fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
     for attribute in attributes.values_mut() {
         attribute.reset = None;

@@ -1,4 +1,4 @@
-//! One raw update of the subject, and the read that shows what it did.
+//! Sends one raw update to the object of the live test's experiment, and reads the object to see what changed.
 
 use super::Experiment;
 use super::requests::{Change, Variant};
@@ -13,10 +13,10 @@ use tfsdk_rest::observe::HttpRequest;
 use tokio::time::Instant;
 
 /// How long a read may lag, until an update has shown how long it takes.
-pub const FIRST_PATIENCE: Duration = Duration::from_secs(2);
+pub const FIRST_READ_LAG: Duration = Duration::from_secs(2);
 
 impl Experiment<'_> {
-    /// The variant of all updates so far.
+    /// The request variant with which updates have worked so far.
     pub(super) fn variant(&self) -> Variant {
         Variant {
             dialect: self.table.dialect.clone(),
@@ -82,33 +82,36 @@ impl Experiment<'_> {
     async fn follow_id(&mut self, update: &Exchange, path: &str) {
         let index = self.subject.index;
         let is_rename = self.test_plan.name.as_deref() == Some(path);
-        let has_moved =
-            update.status != 202 && self.prove_any(index, &self.subject.instance, update).await;
+        let has_moved = update.status != 202
+            && self
+                .try_returned_ids(index, &self.subject.instance, update)
+                .await;
         // The provider follows an id that is made from the name.
         self.table.moves_id |= has_moved && !is_rename;
     }
 
-    /// Reads until the object differs from `before`, for as long as this server's reads may lag. Null if it is lost.
+    /// Reads until the object differs from `before`, for as long as this server's reads may lag. The read is null if
+    /// the object is lost.
     async fn await_change(&mut self, update: &Exchange, before: &Json, value: &Json) {
         let mut subject = std::mem::take(&mut self.subject);
-        let (started, mut pauses) = (Instant::now(), Pauses::within(self.patience));
+        let (started, mut pauses) = (Instant::now(), Pauses::within(self.longest_read_lag));
         for attempt in 0.. {
             if self.refresh(&mut subject, &update.body).await.is_none() {
                 subject.read = Json::Null;
                 break;
             }
             if subject.read != *before {
-                self.patience = match attempt {
-                    0 if self.patience == FIRST_PATIENCE => Duration::ZERO,
-                    0 => self.patience,
-                    _ => (3 * started.elapsed()).max(FIRST_PATIENCE + Duration::from_secs(1)),
+                self.longest_read_lag = match attempt {
+                    0 if self.longest_read_lag == FIRST_READ_LAG => Duration::ZERO,
+                    0 => self.longest_read_lag,
+                    _ => (3 * started.elapsed()).max(FIRST_READ_LAG + Duration::from_secs(1)),
                 };
                 break;
             }
             if !pauses.next().await {
                 // An update that changes nothing is no sign of a lag, and there may be many.
-                if self.patience == FIRST_PATIENCE && !value.is_null() {
-                    self.patience = FIRST_PATIENCE / 8;
+                if self.longest_read_lag == FIRST_READ_LAG && !value.is_null() {
+                    self.longest_read_lag = FIRST_READ_LAG / 8;
                 }
                 break;
             }
@@ -116,7 +119,8 @@ impl Experiment<'_> {
         self.subject = subject;
     }
 
-    /// An error that is not about a missing object, to compare with the one that is.
+    /// Sends a malformed update, to record an error that is not about a missing object. A `gone` entry must not match
+    /// it.
     pub(super) async fn write_invalid(&mut self) {
         let is_unusual = self
             .table

@@ -1,4 +1,5 @@
-//! Replaces equal entries of several resources by one default or rule.
+//! Shortens the mapping at the end of a live test: replaces equal entries of several resources by one under `defaults`
+//! or `rules`.
 
 use super::Fixer;
 use crate::draft::Addition;
@@ -36,7 +37,8 @@ impl Fixer<'_> {
     }
 }
 
-/// A default reaches all resources, so each of the `measured` ones must have called for it.
+/// Replaces the additions that equal `model` by one. A default applies to all resources, so each `measured` resource
+/// must have that entry.
 fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
     let is_equal = |one: &&Addition| {
         one.keys[0] == "resources" && one.keys[2..] == model.keys[2..] && one.value == model.value

@@ -1,4 +1,4 @@
-//! Builds the model with further entries, and saves those that are accepted.
+//! Rebuilds the model with the mapping entries that the live test proposes, and under `--fix` writes the accepted ones.
 
 mod generalise;
 mod structure;
@@ -12,13 +12,15 @@ use gen_lower::report::Analysis;
 use serde_json::Value as Json;
 use std::rc::Rc;
 
+/// Holds the entries accepted so far, and the model that results from them.
 pub struct Fixer<'a> {
     context: &'a Context<'a>,
     rebuild: Option<Rebuild<'a>>,
     /// With the additions so far.
     pub analysis: Rc<Analysis>,
     pub additions: Vec<Addition>,
-    /// Those of the assumed entries whose test has not ended.
+    /// Unwritten entries that turn a create operation into a resource so that it can be tested. Each is dropped when
+    /// its test ends.
     assumed: Vec<Addition>,
     /// How many actions of this run an analysis already finds in the overlay's file.
     saved_actions: usize,
@@ -54,7 +56,7 @@ impl<'a> Fixer<'a> {
         self.measured.extend(table.first_read().map(|_| short));
     }
 
-    /// The entries that the table calls for beside `given`, with which the model is that of `analysis`.
+    /// Derives the entries that `table` calls for in addition to `given`. `analysis` includes `given`.
     pub fn derive(
         &self,
         type_name: &str,
@@ -75,7 +77,8 @@ impl<'a> Fixer<'a> {
         derived
     }
 
-    /// The analysis with these entries, also where the user has others. `before` differs only in this resource.
+    /// Analyses the document with these entries, which override the user's. `before` is an analysis to reuse, which
+    /// differs only in this resource.
     pub fn trial(
         &self,
         type_name: &str,
@@ -83,7 +86,7 @@ impl<'a> Fixer<'a> {
         before: Option<&Analysis>,
     ) -> Option<Analysis> {
         let is_printable = fixes.iter().all(|fix| self.is_printable(fix));
-        let additions = is_printable.then(|| self.with(type_name, fixes))?;
+        let additions = is_printable.then(|| self.additions_with(type_name, fixes))?;
         self.draft(type_name, &additions, before)
     }
 
@@ -91,11 +94,11 @@ impl<'a> Fixer<'a> {
     pub fn accept(&mut self, type_name: &str, fixes: &[Fix]) {
         if !fixes.is_empty() || self.is_assumed(type_name) {
             let is_local = fixes.iter().all(Fix::is_local) && !self.is_assumed(type_name);
-            self.replace(type_name, self.with(type_name, fixes), is_local);
+            self.replace(type_name, self.additions_with(type_name, fixes), is_local);
         }
     }
 
-    /// Takes back the resource's entries whose first key is accepted by `is_meant`.
+    /// Takes back the resource's entries whose first key satisfies `is_meant`.
     pub fn withdraw(&mut self, type_name: &str, is_meant: fn(&str) -> bool) {
         let (short, mut kept) = (self.analysis.short(type_name), self.additions.clone());
         kept.retain(
@@ -126,12 +129,13 @@ impl<'a> Fixer<'a> {
         (self.rebuild.as_ref()).is_some_and(|one| one.files(additions).is_some())
     }
 
-    /// Whether the user's mapping has left these keys to the test.
-    pub fn is_open(&self, type_name: &str, fix: &Fix) -> bool {
-        self.is_printable(fix) && self.can_write(&self.with(type_name, std::slice::from_ref(fix)))
+    /// Whether the fix can be written: it has no secret, and the user's mapping does not set its keys.
+    pub fn can_add(&self, type_name: &str, fix: &Fix) -> bool {
+        self.is_printable(fix)
+            && self.can_write(&self.additions_with(type_name, std::slice::from_ref(fix)))
     }
 
-    /// A run that is killed later keeps these entries. A file that cannot be written stops the run.
+    /// Writes the files now, so that a run that is killed later keeps the entries. A write error stops the run.
     fn save(&mut self) {
         let Some(rebuild) = &self.rebuild else { return };
         if let Some((save, files)) = rebuild.save.zip(rebuild.files(&self.additions)) {
@@ -145,8 +149,9 @@ impl<'a> Fixer<'a> {
         }
     }
 
-    /// The entries of a fix as additions to the whole mapping, which knows attributes by their names before `rename`.
-    pub fn located(&self, type_name: &str, fix: &Fix) -> Vec<Addition> {
+    /// Converts a fix to additions with keys from the mapping's root. The mapping names attributes as before their
+    /// `rename`.
+    pub fn additions_for(&self, type_name: &str, fix: &Fix) -> Vec<Addition> {
         let short = self.analysis.short(type_name);
         let mapping = self
             .rebuild
@@ -178,9 +183,12 @@ impl<'a> Fixer<'a> {
     }
 
     /// The additions so far, and those of `fixes`.
-    fn with(&self, type_name: &str, fixes: &[Fix]) -> Vec<Addition> {
+    fn additions_with(&self, type_name: &str, fixes: &[Fix]) -> Vec<Addition> {
         let mut all = self.additions.clone();
-        for addition in fixes.iter().flat_map(|fix| self.located(type_name, fix)) {
+        for addition in fixes
+            .iter()
+            .flat_map(|fix| self.additions_for(type_name, fix))
+        {
             if all
                 .iter()
                 .all(|known| (&known.keys, &known.value) != (&addition.keys, &addition.value))
@@ -191,7 +199,7 @@ impl<'a> Fixer<'a> {
         all
     }
 
-    /// Without the assumed entries of the resource. `before` differs only in that resource.
+    /// Analyses the document with `additions`, and with the assumed entries of all other resources.
     fn draft(
         &self,
         type_name: &str,
@@ -231,7 +239,7 @@ struct ResourceDrafts<'a> {
     fixer: &'a Fixer<'a>,
     type_name: &'a str,
     given: &'a [Fix],
-    /// With `given`.
+    /// The analysis that includes `given`.
     before: &'a Analysis,
 }
 
@@ -240,10 +248,13 @@ impl Drafts for ResourceDrafts<'_> {
         let all = [self.given, fixes].concat();
         let own = Vec::from_iter(
             all.iter()
-                .filter(|fix| fixes.contains(fix) || self.fixer.is_open(self.type_name, fix))
+                .filter(|fix| fixes.contains(fix) || self.fixer.can_add(self.type_name, fix))
                 .cloned(),
         );
-        if !self.fixer.can_write(&self.fixer.with(self.type_name, &own)) {
+        if !self
+            .fixer
+            .can_write(&self.fixer.additions_with(self.type_name, &own))
+        {
             return Err(Refusal::Taken);
         }
         let before = Some(self.before).filter(|_| fixes.iter().all(Fix::is_local));

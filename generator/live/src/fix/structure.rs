@@ -1,4 +1,5 @@
-//! Entries that may add a resource, or give it other operations.
+//! Finds the fewest mapping entries that give a resource the operations which the live test's search found. Such
+//! entries may also add the resource.
 
 use super::Fixer;
 use crate::derive::Fix;
@@ -10,7 +11,7 @@ const MOST_ROUNDS: usize = 3;
 const STEPS: [&str; 4] = ["create", "read", "update", "delete"];
 
 impl Fixer<'_> {
-    /// Whether the resource has its create only by an entry that is not written.
+    /// Whether the resource exists only through a temporary entry, which is never written.
     pub fn is_assumed(&self, type_name: &str) -> bool {
         let short = self.analysis.short(type_name);
         self.assumed.iter().any(|one| one.keys[1] == short)
@@ -24,7 +25,7 @@ impl Fixer<'_> {
         all.iter().any(|one| one.keys[1] == short)
     }
 
-    /// The analysis with the resource as the mapping has it, if at all.
+    /// The analysis without the resource's temporary entry. It may lack the resource.
     pub fn without_assumption(&self, type_name: &str) -> Rc<Analysis> {
         let own = self
             .is_assumed(type_name)
@@ -32,10 +33,11 @@ impl Fixer<'_> {
         own.flatten().map_or_else(|| self.analysis.clone(), Rc::new)
     }
 
-    /// What `needed` asks of a model until it asks for nothing: first the least, and else all operations.
+    /// Adds the entries that `needed` returns for a model until it returns none. It first tries only the differences,
+    /// and then entries for all operations (`needed`'s second argument).
     ///
     /// # Errors
-    /// The entries for all operations, which give no valid model.
+    /// The entries for all operations, if even they give no valid model.
     pub fn structure(
         &self,
         type_name: &str,
@@ -52,7 +54,10 @@ impl Fixer<'_> {
             self.converge(type_name, needed(&self.analysis, is_whole), &needed)
         });
         let (fixes, analysis) = found.ok_or_else(|| needed(&self.analysis, true))?;
-        Ok(self.joined(type_name, self.shortened(type_name, fixes, &analysis)))
+        Ok(self.merged_by_operation(
+            type_name,
+            self.without_redundant(type_name, fixes, &analysis),
+        ))
     }
 
     fn converge(
@@ -61,14 +66,14 @@ impl Fixer<'_> {
         mut fixes: Vec<Fix>,
         needed: &impl Fn(&Analysis, bool) -> Vec<Fix>,
     ) -> Option<(Vec<Fix>, Analysis)> {
-        fixes.retain(|fix| self.is_open(type_name, fix));
+        fixes.retain(|fix| self.can_add(type_name, fix));
         for _ in 0..MOST_ROUNDS {
-            self.can_write(&self.with(type_name, &fixes))
+            self.can_write(&self.additions_with(type_name, &fixes))
                 .then_some(())?;
             let analysis = self.trial(type_name, &fixes, None)?;
             analysis.model.resources.get(type_name)?;
             let mut more = needed(&analysis, false);
-            more.retain(|fix| self.is_open(type_name, fix));
+            more.retain(|fix| self.can_add(type_name, fix));
             if more.is_empty() {
                 return Some((fixes, analysis));
             }
@@ -79,8 +84,13 @@ impl Fixer<'_> {
         None
     }
 
-    /// Without the entries that the resource is the same without.
-    fn shortened(&self, type_name: &str, mut fixes: Vec<Fix>, analysis: &Analysis) -> Vec<Fix> {
+    /// Drops each entry that does not change the resource.
+    fn without_redundant(
+        &self,
+        type_name: &str,
+        mut fixes: Vec<Fix>,
+        analysis: &Analysis,
+    ) -> Vec<Fix> {
         let essence = |analysis: &Analysis| {
             let resource = analysis.model.resources.get(type_name)?;
             let kinds = resource.attributes.iter();
@@ -109,8 +119,8 @@ impl Fixer<'_> {
         fixes
     }
 
-    /// With one entry for each operation that the mapping does not have yet.
-    fn joined(&self, type_name: &str, fixes: Vec<Fix>) -> Vec<Fix> {
+    /// Merges the entries of each operation into one, if the mapping does not have that operation yet.
+    fn merged_by_operation(&self, type_name: &str, fixes: Vec<Fix>) -> Vec<Fix> {
         let step = |fix: &Fix| match &fix.entries[0].0[..] {
             [step, _] if STEPS.contains(&step.as_str()) => Some(step.clone()),
             _ => None,
@@ -130,7 +140,7 @@ impl Fixer<'_> {
             match entries.len() > 1
                 && step(&parts[0]).is_some()
                 && is_first
-                && self.is_open(type_name, &whole)
+                && self.can_add(type_name, &whole)
             {
                 true => all.push(whole),
                 false => all.extend_from_slice(parts),

@@ -1,4 +1,4 @@
-//! The end of a run, and `--cleanup`.
+//! Deletes the objects that are left at the end of a live test, and for `--cleanup`.
 
 use crate::context::Context;
 use crate::fixture::Terraform;

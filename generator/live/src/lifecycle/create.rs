@@ -1,16 +1,18 @@
-//! Creating objects: the first with the smallest configuration, and the last with all other arguments.
+//! Checks creates through the provider in the live test. The first object (the *subject*) has the smallest
+//! configuration, and later ones have groups of the other arguments.
 
 use super::Lifecycle;
 use super::groups::Groups;
 use super::samples::{Sample, Source};
 use super::update::with_advice;
 use crate::body;
+use crate::fixture::{Applied, Planned};
 use crate::outcome::{Cause, Cell, Checked, Step};
 use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
-/// For the groups of arguments. Creates are costly on some servers.
+/// The limit for creates with groups of arguments. Creates are costly on some servers.
 const MOST_CREATES: usize = 24;
 
 impl Lifecycle<'_> {
@@ -18,7 +20,7 @@ impl Lifecycle<'_> {
     pub(super) async fn create_first(&mut self) -> bool {
         self.begin(Step::Create);
         let warning = match self.create_subject().await {
-            Ok(warning) => warning,
+            Ok(applied) => applied.warning,
             Err(failure) => {
                 self.record(Step::Create, "", Err(failure));
                 return false;
@@ -29,12 +31,12 @@ impl Lifecycle<'_> {
         for row in self.configured_rows("") {
             let read = self.initial.clone();
             match self.expect_stored(Step::Create, &row, &Json::Null, [&Json::Null, &read]) {
-                Ok(()) => self.prove(Step::Create, &row),
+                Ok(()) => self.record_pass(Step::Create, &row),
                 failure => self.record(Step::Create, &row, failure),
             }
         }
         if let Err(failure) = warning {
-            let path = self.known_path(&failure.attribute).to_owned();
+            let path = self.attribute_prefix(&failure.attribute).to_owned();
             let step = if path.is_empty() {
                 Step::Create
             } else {
@@ -42,28 +44,28 @@ impl Lifecycle<'_> {
             };
             self.record(step, &path, Err(failure));
         }
-        if self.applies(Step::Plan) {
+        if self.try_begin(Step::Plan) {
             let result = self.first_plan().await;
             self.record(Step::Plan, "", result);
         }
         true
     }
 
-    /// Records each attribute that the plan changes.
+    /// Checks that the plan after the first create is empty, and records a failure for each attribute that it changes.
     async fn first_plan(&mut self) -> Checked {
-        let (plan, warning) = self
+        let Planned { plan, warning } = self
             .fixture
             .terraform
             .plan(&self.subject.address, &self.subject.config)
             .await?;
         if plan.action != Action::NoOp && plan.changes.is_empty() {
-            return Err(self.unexpected(&plan, "after the create"));
+            return Err(self.unexpected_plan(&plan, "after the create"));
         }
         for change in &plan.changes {
             let mut own = plan.clone();
             own.changes = vec![change.clone()];
             let failure = self
-                .unexpected(&own, "after the create")
+                .unexpected_plan(&own, "after the create")
                 .with_values(&change.2, &change.1);
             self.record(Step::Plan, &failure.attribute.clone(), Err(failure));
         }
@@ -71,7 +73,7 @@ impl Lifecycle<'_> {
             Err(failure) if !failure.attribute.is_empty() => {
                 self.record(
                     Step::Plan,
-                    self.known_path(&failure.attribute.clone()),
+                    self.attribute_prefix(&failure.attribute.clone()),
                     Err(failure),
                 );
                 Ok(())
@@ -80,8 +82,8 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// The inner result is the provider's warning.
-    async fn create_subject(&mut self) -> Checked<Checked> {
+    /// Creates a new subject with the smallest configuration.
+    async fn create_subject(&mut self) -> Checked<Applied> {
         self.current = None;
         let mut subject = self.fixture.instance(self.test_plan);
         if self.test_plan.is_singleton() {
@@ -90,24 +92,26 @@ impl Lifecycle<'_> {
         }
         let result = self.fixture.create(self.test_plan, &mut subject).await;
         (self.base, self.subject) = (subject.config.clone(), subject);
-        let warning = result?;
+        let applied = result?;
         // An object cannot be read before its task has ended.
         let awaited = self.expect_awaited().await;
         self.fixture
             .expect_identified(self.test_plan, &self.subject)
             .await?;
-        Ok(awaited.and(warning))
+        let warning = awaited.and(applied.warning);
+        Ok(Applied { warning })
     }
 
-    pub(super) fn can_renew(&self) -> bool {
+    /// Whether the subject may be deleted and another one created.
+    pub(super) fn can_recreate(&self) -> bool {
         self.original.is_none()
             && self.test_plan.can_delete()
             && self.context.may_create(&self.test_plan.type_name)
     }
 
-    /// Replaces the subject after a failure, whose traces would make later steps fail too.
-    pub(super) async fn renew(&mut self) -> bool {
-        if !self.make_room().await || self.create_subject().await.is_err() {
+    /// Replaces the subject after a failure, whose effects would make later steps fail too.
+    pub(super) async fn recreate(&mut self) -> bool {
+        if !self.delete_subject().await || self.create_subject().await.is_err() {
             return false;
         }
         self.initial = self.read().await;
@@ -115,15 +119,15 @@ impl Lifecycle<'_> {
     }
 
     /// Deletes the subject, because the next object may have the same name.
-    async fn make_room(&mut self) -> bool {
-        if self.is_over() || !self.can_renew() {
+    async fn delete_subject(&mut self) -> bool {
+        if self.is_over() || !self.can_recreate() {
             return false;
         }
         self.fixture.discard(&self.subject.clone()).await;
         if self.test_plan.is_singleton() {
             self.fixture.parents.clear();
         }
-        self.can_renew()
+        self.can_recreate()
     }
 
     /// Creates objects with the arguments that the first one lacked, and imports them.
@@ -140,9 +144,9 @@ impl Lifecycle<'_> {
             !paths.contains(row) && body::get(&self.base, row).is_null() && self.is_in_scope(row)
         });
         let unchanged = Vec::from_iter(unchanged.filter(|row| self.initial_sample(row).is_some()));
-        let mut suspects = self.suspects(&paths);
+        let mut suspects = self.doubtful_arguments(&paths);
         suspects.retain(|path| {
-            !self.can_renew()
+            !self.can_recreate()
                 || !self.outcome.is_proven(Step::Import, path)
                 || self.has_failed_before(path)
         });
@@ -167,7 +171,7 @@ impl Lifecycle<'_> {
             else {
                 return;
             };
-            if !self.make_room().await || !self.configure_another().await {
+            if !self.delete_subject().await || !self.configure_another().await {
                 return;
             }
             let mut samples = self.samples(&group).await;
@@ -180,11 +184,11 @@ impl Lifecycle<'_> {
                 continue;
             }
             let result = self.create_with(&samples).await;
-            let mut result = self.judge(Step::Create, &samples, result);
+            let mut result = self.record_failure(Step::Create, &samples, result);
             if result.is_ok() {
                 self.import().await;
                 self.data_sources().await;
-                // The provider has not seen what this object would have had without them.
+                // The provider has not seen the values that this object would have had without these arguments.
                 samples.retain(|one| self.outcome.is_proven(Step::Remove, &one.path));
                 result = self.remove(&samples, false).await;
             }
@@ -196,7 +200,8 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Samples have what the document requires only of an update, but users may leave it out.
+    /// Checks an update without the arguments that the document requires only in updates. The samples have them, but
+    /// users may leave them out.
     pub(super) async fn update_without_needed(&mut self) -> Option<()> {
         let mut needed = self.rows();
         needed.retain(|row| {
@@ -211,7 +216,7 @@ impl Lifecycle<'_> {
             .chain(self.test_plan.name.clone());
         let path = paths
             .find(|path| !needed.contains(path) && self.outcome.is_proven(Step::Update, path))?;
-        (!needed.is_empty() && self.make_room().await && self.configure_another().await)
+        (!needed.is_empty() && self.delete_subject().await && self.configure_another().await)
             .then_some(())?;
         for row in &needed {
             body::set(&mut self.subject.config, row, Json::Null);
@@ -219,7 +224,7 @@ impl Lifecycle<'_> {
         self.create_with(&[]).await.ok()?;
         let samples = self.samples(&[path]).await;
         let result = self.update(&samples).await;
-        self.judge(Step::Update, &samples, result).ok()
+        self.record_failure(Step::Update, &samples, result).ok()
     }
 
     async fn configure_another(&mut self) -> bool {
@@ -254,7 +259,7 @@ impl Lifecycle<'_> {
         self.note_changes(samples);
         let applied = applied.map_err(|failure| self.with_evidence(failure));
         self.fixture.is_rejected(&self.subject).await;
-        let warning = self.unless_known(applied?);
+        let warning = self.unless_reported(applied?.warning);
         self.fixture.settle(&self.subject).await;
         self.fixture
             .expect_identified(self.test_plan, &self.subject)
@@ -264,10 +269,10 @@ impl Lifecycle<'_> {
             self.expect_stored(Step::Create, &one.path, &Json::Null, [&initial, &read])
         });
         with_advice(stored.and_then(|()| self.expect_read(samples)), warning)?;
-        self.expect_stable("after the create").await?;
-        // The server would have its initial value without the request.
+        self.expect_empty_plan("after the create").await?;
+        // An initial value proves nothing: the server would have it without the request.
         for sample in samples.iter().filter(|one| one.source != Source::Initial) {
-            self.prove(Step::Create, &sample.path);
+            self.record_pass(Step::Create, &sample.path);
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! The last steps: the destroy, and a deletion outside Terraform.
+//! Checks in the live test that a destroy deletes the object, and that a plan notices a deletion outside Terraform.
 
 use super::Lifecycle;
 use crate::body;
@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_testing::Action;
 
-/// How long an object may outlive its delete before that counts as a failure of another kind.
+/// How long to wait for an object to disappear after its destroy, before it counts as not deleted at all.
 const SLOW_DELETE: Duration = Duration::from_secs(10);
 
 impl Lifecycle<'_> {
@@ -24,13 +24,13 @@ impl Lifecycle<'_> {
             }
             return;
         }
-        if !self.applies(Step::Destroy) {
+        if !self.try_begin(Step::Destroy) {
             return;
         }
         let address = self.subject.address.clone();
         let state = self.fixture.terraform.state(&address);
         let before = self.look().await.found();
-        // The raw read says more than a warning that the object can still be read.
+        // The raw read is better evidence than the provider's warning that the object can still be read.
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {
             Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),
             warning => (self.expect_destroyed(before.as_ref()).await, warning),
@@ -58,11 +58,11 @@ impl Lifecycle<'_> {
             );
         }
         // To an older state, this delete is one that happened outside Terraform.
-        if is_destroyed && self.applies(Step::Disappears) {
+        if is_destroyed && self.try_begin(Step::Disappears) {
             self.fixture.terraform.set_state(&address, state);
             let result = self.plan().await.and_then(|plan| match plan.action {
                 Action::Create => Ok(()),
-                _ => Err(self.unexpected(&plan, "after a deletion on the server")),
+                _ => Err(self.unexpected_plan(&plan, "after a deletion on the server")),
             });
             self.fixture.terraform.forget(&address);
             self.record(Step::Disappears, "", result.map_err(with_reads));
@@ -90,13 +90,13 @@ impl Lifecycle<'_> {
             Lookup::Unknown => has_deleted,
         };
         let now = self.look().await;
-        if is_gone(&now) || has_deleted && server.is_phantom(&object, &now).await {
+        if is_gone(&now) || has_deleted && server.is_empty_remnant(&object, &now).await {
             server.mark_gone(index).await;
             return Ok(());
         }
         let patience = self
             .context
-            .patience(&object.type_name, Step::Destroy, SLOW_DELETE);
+            .wait_limit(&object.type_name, Step::Destroy, SLOW_DELETE);
         let mut pauses = Pauses::within(patience.min(self.context.options.timeout));
         while has_deleted && !self.is_over() && pauses.next().await {
             if is_gone(&self.look().await) {
@@ -104,8 +104,7 @@ impl Lifecycle<'_> {
                 return Err(Failure::new(Cause::NotAwaited, message));
             }
         }
-        self.context
-            .note_vain_wait(&object.type_name, Step::Destroy);
+        self.context.note_timeout(&object.type_name, Step::Destroy);
         Err(Failure::new(
             Cause::NotDestroyed,
             "the object is still there after the destroy",

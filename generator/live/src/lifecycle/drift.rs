@@ -1,8 +1,8 @@
-//! Changes outside Terraform, which a plan must show and an apply must take back.
+//! Checks in the live test that a plan shows changes made outside Terraform, and that an apply reverts them.
 
 use super::Lifecycle;
+use super::raw_reads::Seen;
 use super::samples::Sample;
-use super::witness::Seen;
 use crate::body;
 use crate::fixture::State;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
@@ -10,12 +10,12 @@ use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
 impl Lifecycle<'_> {
-    /// Somebody else, with a copy of the state, gives each argument its other value.
+    /// Applies each sample's second value, restores the earlier state, and checks the plan and the apply that follow.
     pub(super) async fn drift(&mut self, samples: &[Sample]) -> Checked {
         let (mut own, mut outside) = (Vec::new(), Vec::new());
         for sample in samples {
             match sample.other.clone() {
-                _ if !self.is_visible(&sample.path) => self.prove(Step::Drift, &sample.path),
+                _ if !self.is_visible(&sample.path) => self.record_pass(Step::Drift, &sample.path),
                 Some((value, source)) => {
                     own.push(sample.clone());
                     outside.push(Sample {
@@ -27,14 +27,14 @@ impl Lifecycle<'_> {
                 None => {}
             }
         }
-        if own.is_empty() || !self.applies(Step::Drift) {
+        if own.is_empty() || !self.try_begin(Step::Drift) {
             return Ok(());
         }
         let (config, id) = (self.subject.config.clone(), self.id());
         let state = self.fixture.terraform.state(&self.subject.address);
         let blamed = if samples.len() > 1 { samples } else { &outside };
         let changed = self.update(&outside).await;
-        self.judge(Step::Drift, blamed, changed)?;
+        self.record_failure(Step::Drift, blamed, changed)?;
         if self.id() != id {
             for sample in &own {
                 self.record(
@@ -44,13 +44,13 @@ impl Lifecycle<'_> {
                 );
             }
             let changed = self.update(&own).await;
-            return self.judge(Step::Update, samples, changed);
+            return self.record_failure(Step::Update, samples, changed);
         }
         let changed = Vec::from_iter(own.iter().filter(|one| self.is_visible(&one.path)).cloned());
-        let noticed = self.expect_noticed(&changed, state, config).await;
-        self.judge(Step::Drift, samples, noticed)?;
+        let noticed = self.expect_drift_in_plan(&changed, state, config).await;
+        self.record_failure(Step::Drift, samples, noticed)?;
         let repaired = self.update(&own).await;
-        self.judge(Step::Drift, samples, repaired)
+        self.record_failure(Step::Drift, samples, repaired)
     }
 
     pub(super) fn is_visible(&self, path: &str) -> bool {
@@ -62,8 +62,9 @@ impl Lifecycle<'_> {
         names.map(|name| body::get(&state, name).clone()).collect()
     }
 
-    /// Plans from the `state` and the `config` before a change. That state stays if the plan has shown all of it.
-    pub(super) async fn expect_noticed(
+    /// Plans from the `state` and `config` of before a change, and checks that the plan shows each sample. That state
+    /// stays in place if it does.
+    pub(super) async fn expect_drift_in_plan(
         &mut self,
         samples: &[Sample],
         state: State,
@@ -76,7 +77,7 @@ impl Lifecycle<'_> {
         let changed = std::mem::replace(&mut self.subject.config, config);
         let plan = self.plan().await?;
         if !matches!(plan.action, Action::NoOp | Action::Update) {
-            return Err(self.unexpected(&plan, "after a change on the server"));
+            return Err(self.unexpected_plan(&plan, "after a change on the server"));
         }
         for Sample { path, .. } in samples {
             if plan
@@ -84,12 +85,12 @@ impl Lifecycle<'_> {
                 .iter()
                 .any(|(own, ..)| body::is_related(own, path))
             {
-                self.prove(Step::Drift, path);
+                self.record_pass(Step::Drift, path);
                 continue;
             }
             let message =
                 format!("`{path}` was changed on the server, and the plan does not show it");
-            let cell = self.unread(path, "the plan does not show a change on the server");
+            let cell = self.unread_cell(path, "the plan does not show a change on the server");
             let cell = cell
                 .unwrap_or_else(|| Cell::Failed(Failure::new(Cause::NotRead, message).of(path)));
             self.record(Step::Drift, path, cell);

@@ -1,9 +1,10 @@
-//! Takes many arguments through their checks at once, and splits a group that fails.
+//! Takes many arguments at once through the live test's checks (update, import, drift, removal), and splits a group
+//! that fails until the failing argument is alone. The result of one check of one argument is a *cell*.
 
 use super::Lifecycle;
+use super::raw_reads::Seen;
 use super::remove::KEEPS_NAME;
 use super::samples::{Sample, Source};
-use super::witness::Seen;
 use crate::body;
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
@@ -11,18 +12,24 @@ use crate::table::blame::named_arguments;
 use serde_json::Value as Json;
 use std::collections::VecDeque;
 
-/// The paths of the arguments that are tried together, in the order of their turns.
+/// A queue of groups. Each has the paths of arguments that are tried together.
 pub(super) type Groups = VecDeque<Vec<String>>;
 
 impl Lifecycle<'_> {
-    /// Returns whether a sound object is left.
+    /// Checks all arguments that can be updated in place. Returns whether a usable object is left.
     pub(super) async fn change_arguments(&mut self) -> bool {
         let mut paths = self.sampled_paths();
         paths.retain(|path| self.is_updated_in_place(path));
-        let suspects = self.suspects(&paths);
-        // Those that pass alone join the others, which an update must not erase.
+        let doubtful_arguments = self.doubtful_arguments(&paths);
+        // Doubtful arguments are tried alone first. Those that pass join the others, to check that no update erases
+        // them.
         if !self
-            .change_groups(suspects.iter().map(|path| vec![path.clone()]).collect())
+            .change_groups(
+                doubtful_arguments
+                    .iter()
+                    .map(|path| vec![path.clone()])
+                    .collect(),
+            )
             .await
         {
             return false;
@@ -34,10 +41,15 @@ impl Lifecycle<'_> {
             self.outcome.is_proven(Step::Update, path)
                 && cells.all(|one| !matches!(one, Cell::Failed(_)))
         };
-        let is_needed = paths.len() > suspects.len()
-            || self.can_renew() && suspects.iter().filter(|one| is_sound(one)).count() > 1;
-        paths.retain(|path| is_needed && (!suspects.contains(path) || is_sound(path)));
-        // Last, because the object may move.
+        let is_needed = paths.len() > doubtful_arguments.len()
+            || self.can_recreate()
+                && doubtful_arguments
+                    .iter()
+                    .filter(|one| is_sound(one))
+                    .count()
+                    > 1;
+        paths.retain(|path| is_needed && (!doubtful_arguments.contains(path) || is_sound(path)));
+        // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
             .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
         let groups = [paths]
@@ -62,7 +74,7 @@ impl Lifecycle<'_> {
 
     fn is_updated_in_place(&self, path: &str) -> bool {
         let step = self.outcome.reported_step(&(Step::Update, path.to_owned()));
-        !self.test_plan.replaces(path) && self.waiver(step).is_none()
+        !self.test_plan.replaces(path) && self.ruled_out(step).is_none()
     }
 
     /// Whether a change of the argument has failed in this lifecycle or the last, and would make any group fail.
@@ -72,11 +84,11 @@ impl Lifecycle<'_> {
             .any(|one| one.has_failed(Step::Update, path) || one.has_failed(Step::Drift, path))
     }
 
-    /// The arguments that are tried alone: those that the experiment or a failure has left in doubt, or all if the
-    /// traces of a failed group could not be removed.
-    pub(super) fn suspects(&self, paths: &[String]) -> Vec<String> {
+    /// The arguments to try alone: those that the experiment or a failure has left in doubt, or all if the object
+    /// cannot be recreated after a failed group.
+    pub(super) fn doubtful_arguments(&self, paths: &[String]) -> Vec<String> {
         let is_suspect = |path: &&String| {
-            !self.can_renew()
+            !self.can_recreate()
                 || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
                 || self.has_failed_before(path)
         };
@@ -86,21 +98,21 @@ impl Lifecycle<'_> {
     async fn change_groups(&mut self, mut groups: Groups) -> bool {
         while let Some(group) = groups.pop_front().filter(|_| !self.is_over()) {
             let (config, samples) = (self.subject.config.clone(), self.samples(&group).await);
-            let result = self.exercise(&samples, &config).await;
+            let result = self.check_group(&samples, &config).await;
             if let Err(failure) = &result {
                 self.split(&samples, failure, &mut groups);
             }
             let is_hung = result
                 .as_ref()
                 .is_err_and(|one| one.cause == Cause::Timeout);
-            if is_hung || !self.return_to(config, result.err()).await {
+            if is_hung || !self.restore_config(config, result.err()).await {
                 return false;
             }
         }
         true
     }
 
-    /// Puts the parts of a failed group first: the argument that the failure names and the others, or else halves.
+    /// Queues the parts of a failed group first: the arguments that the failure names and the others, or else halves.
     pub(super) fn split(&self, samples: &[Sample], failure: &Failure, groups: &mut Groups) {
         let mut paths = Vec::from_iter(samples.iter().map(|one| one.path.clone()));
         if failure.cause == Cause::NotRemoved
@@ -110,7 +122,7 @@ impl Lifecycle<'_> {
             let count = paths.len();
             paths.retain(|path| {
                 !self.outcome.has_failed(Step::Remove, path)
-                    || !self.is_decided_but_for_removal(path)
+                    || !self.has_update_and_drift_result(path)
             });
             if paths.len() < count {
                 return groups.push_front(paths);
@@ -129,7 +141,7 @@ impl Lifecycle<'_> {
         paths.sort_by_key(|path| !is_blamed(path));
         let size = match paths.iter().filter(|path| is_blamed(path)).count() {
             _ if paths.len() < 2 => return,
-            // It takes two arguments to show that, and has been recorded.
+            // This failure needs two arguments to occur, and is recorded already.
             _ if failure.cause == Cause::Overwritten => 1,
             count if count == 0 || count == paths.len() => paths.len().div_ceil(2),
             count => {
@@ -142,16 +154,17 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Whether no further turn of the argument would fill a cell.
-    fn is_decided_but_for_removal(&self, path: &str) -> bool {
+    /// Whether the update and drift checks of the argument have a result.
+    fn has_update_and_drift_result(&self, path: &str) -> bool {
         let steps = [Step::Update, Step::Drift];
         steps
             .iter()
             .all(|step| self.outcome.cell(*step, path).is_some())
     }
 
-    /// The first argument changes alone, so that one update has the smallest configuration and the next must keep it.
-    async fn exercise(&mut self, samples: &[Sample], config: &Json) -> Checked {
+    /// Runs all checks on one group. The first argument changes alone, so that one update has the smallest
+    /// configuration and the next must keep it.
+    async fn check_group(&mut self, samples: &[Sample], config: &Json) -> Checked {
         let mut changed = samples.to_vec();
         changed.retain(|one| one.source != Source::Configured);
         if samples.is_empty() {
@@ -159,20 +172,22 @@ impl Lifecycle<'_> {
         }
         for part in <[_; 2]>::from(changed.split_at(changed.len().min(1))) {
             let result = self.update(part).await;
-            self.judge(
+            self.record_failure(
                 Step::Update,
                 samples,
                 result.and_then(|()| self.expect_read(samples)),
             )?;
         }
         for sample in &changed {
-            self.prove(Step::Update, &sample.path);
+            self.record_pass(Step::Update, &sample.path);
         }
         self.import().await;
         match self.drift(samples).await {
             // The removal can still be tried.
             Err(failure) if samples.len() == 1 => {
-                let is_ready = self.return_to(config.clone(), Some(failure.clone())).await;
+                let is_ready = self
+                    .restore_config(config.clone(), Some(failure.clone()))
+                    .await;
                 let samples = self.samples(std::slice::from_ref(&samples[0].path)).await;
                 if !is_ready || samples.is_empty() || self.update(&samples).await.is_err() {
                     return Err(failure);
@@ -184,7 +199,8 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Where several values have changed, a place that the provider does not read may be that of any.
+    /// Fails a group in which a value appears where the provider does not read. Only single trials show whose value it
+    /// is.
     pub(super) fn expect_read(&self, samples: &[Sample]) -> Checked {
         let is_unread = |one: &&Sample| matches!(self.seen.get(&one.path), Some(Seen::Unread(_)));
         let unread = samples.iter().find(is_unread).filter(|_| samples.len() > 1);
@@ -193,8 +209,13 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// Records a failure of an argument that was tried alone. That of a group waits for its parts.
-    pub(super) fn judge(&mut self, step: Step, samples: &[Sample], result: Checked) -> Checked {
+    /// Records a failure if its argument was tried alone. The failure of a group is recorded when its parts are tried.
+    pub(super) fn record_failure(
+        &mut self,
+        step: Step,
+        samples: &[Sample],
+        result: Checked,
+    ) -> Checked {
         let Err(failure) = result else { return Ok(()) };
         let failure = self.with_evidence(failure);
         match (samples, failure.cause) {
@@ -204,7 +225,7 @@ impl Lifecycle<'_> {
             ([sample], _) | ([sample, ..], Cause::Timeout) => {
                 let failure = failure.clone().of(&sample.path);
                 let cell = self
-                    .excuse(step, sample, &failure)
+                    .excused_cell(step, sample, &failure)
                     .unwrap_or(Cell::Failed(failure));
                 self.record(step, &sample.path, cell);
             }
@@ -213,8 +234,8 @@ impl Lifecycle<'_> {
         Err(failure)
     }
 
-    /// The cell of a failure for which the provider is not to blame, or a made-up value may be.
-    fn excuse(&mut self, step: Step, sample: &Sample, failure: &Failure) -> Option<Cell> {
+    /// The cell for a failure that is not the provider's fault, or that a generated value may have caused.
+    fn excused_cell(&mut self, step: Step, sample: &Sample, failure: &Failure) -> Option<Cell> {
         let write = failure.traffic.iter().rfind(|one| one.is_write());
         let is_refused = (matches!(failure.cause, Cause::ProviderError | Cause::Rejected)
             || step == Step::Remove)
@@ -239,7 +260,7 @@ impl Lifecycle<'_> {
                 return Some(Cell::NotTried(reason));
             }
             (Cause::InvalidConfiguration, ..) => !self.test_plan.is_overridden(&sample.path),
-            // No new object has shown that it can be without.
+            // No new object has shown that the name is optional.
             (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {
                 return Some(Cell::not_applicable(KEEPS_NAME));
             }
@@ -265,8 +286,8 @@ impl Lifecycle<'_> {
             .then(|| Cell::NotTried(format!("its sample was not accepted: {}", failure.message)))
     }
 
-    /// Gives the subject `config` again. A failure other than a rejection leaves traces, so it takes a new object.
-    async fn return_to(&mut self, config: Json, failure: Option<Box<Failure>>) -> bool {
+    /// Restores `config`. A failure other than a rejection may have changed the object, so a new one is created.
+    async fn restore_config(&mut self, config: Json, failure: Option<Box<Failure>>) -> bool {
         let is_traceless = failure.as_ref().is_none_or(|one| {
             matches!(
                 one.cause,
@@ -277,12 +298,13 @@ impl Lifecycle<'_> {
             return true;
         }
         self.subject.config = config;
-        if is_traceless || !self.can_renew() {
-            let is_back = matches!(self.apply_in_place().await, Ok(Ok(())));
-            if is_back || !self.can_renew() {
+        if is_traceless || !self.can_recreate() {
+            let applied = self.apply_in_place().await;
+            let is_back = applied.is_ok_and(|one| one.warning.is_ok());
+            if is_back || !self.can_recreate() {
                 return is_back;
             }
         }
-        self.renew().await
+        self.recreate().await
     }
 }

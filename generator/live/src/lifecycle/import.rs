@@ -1,8 +1,9 @@
-//! Importing the object, after which the plan must be empty.
+//! Checks in the live test that the object can be imported, and that the plan after the import is empty.
 
 use super::Lifecycle;
-use super::witness::Seen;
+use super::raw_reads::Seen;
 use crate::body;
+use crate::fixture::Planned;
 use crate::outcome::{Cause, Cell, Checked, Step};
 use crate::plan::import_id;
 use gen_model::model::Equality;
@@ -13,7 +14,7 @@ use tfsdk_testing::changes::{Change, Summary};
 impl Lifecycle<'_> {
     /// Checks all arguments at once, because the plan names those that differ.
     pub(super) async fn import(&mut self) {
-        if self.applies(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
+        if self.try_begin(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
             let address = format!("{}.imported", self.test_plan.type_name);
             let result = self.import_as(&address).await;
             self.fixture.terraform.forget(&address);
@@ -24,17 +25,17 @@ impl Lifecycle<'_> {
     async fn import_as(&mut self, address: &str) -> Checked {
         let id = import_id(&self.test_plan.resource, &self.state());
         self.fixture.terraform.import(address, &id).await?;
-        let (plan, warning) = self
+        let Planned { plan, warning } = self
             .fixture
             .terraform
             .plan(address, &self.subject.config)
             .await?;
         if plan.action != Action::NoOp && plan.changes.is_empty() {
-            return Err(self.unexpected(&plan, "after an import"));
+            return Err(self.unexpected_plan(&plan, "after an import"));
         }
         let mut has_fault = false;
         for change in &plan.changes {
-            let path = self.known_path(&change.0);
+            let path = self.attribute_prefix(&change.0);
             if let Some(cell) = self.import_fault(&plan, change) {
                 has_fault = true;
                 self.record(Step::Import, path, cell);
@@ -49,11 +50,11 @@ impl Lifecycle<'_> {
                 plan.changes.iter().any(is_changed),
             );
         }
-        match self.unless_known(warning) {
+        match self.unless_reported(warning) {
             Err(failure) if !failure.attribute.is_empty() => {
                 self.record(
                     Step::Import,
-                    self.known_path(&failure.attribute.clone()),
+                    self.attribute_prefix(&failure.attribute.clone()),
                     Err(failure),
                 );
                 Ok(())
@@ -62,6 +63,7 @@ impl Lifecycle<'_> {
         }
     }
 
+    /// Records the import check of the argument `row`.
     fn note_imported(&mut self, row: &str, imported: &Json, is_changed: bool) {
         let value = body::get(&self.subject.config, row);
         let is_shown = !body::is_empty(imported) && body::covers(imported, value) && !is_changed;
@@ -74,20 +76,20 @@ impl Lifecycle<'_> {
                 }
             }
         }
-        match self.unread(row, "an import lacks the value") {
+        match self.unread_cell(row, "an import lacks the value") {
             Some(cell) if !is_shown => self.record(Step::Import, row, cell),
-            _ => self.prove(Step::Import, row),
+            _ => self.record_pass(Step::Import, row),
         }
     }
 
-    /// The cell for a change in the plan after an import; `None` if no provider could avoid it.
+    /// The result to record for a change in the plan after an import; `None` if no provider could avoid the change.
     fn import_fault(&mut self, plan: &Summary, change: &Change) -> Option<Cell> {
         let ((path, before, after), mut own) = (change, plan.clone());
         own.changes = vec![change.clone()];
         let mut failure = self
-            .unexpected(&own, "after an import")
+            .unexpected_plan(&own, "after an import")
             .with_values(after, before);
-        let name = self.known_path(path);
+        let name = self.attribute_prefix(path);
         let Some(attribute) = self.test_plan.attribute(name) else {
             return Some(Cell::Failed(failure));
         };
@@ -110,7 +112,9 @@ impl Lifecycle<'_> {
             && is_marked(before) == is_marked(after)
             || before.to_string().eq_ignore_ascii_case(&after.to_string());
         match seen {
-            Some((own, Seen::Unread(_))) => return self.unread(own, "an import lacks the value"),
+            Some((own, Seen::Unread(_))) => {
+                return self.unread_cell(own, "an import lacks the value");
+            }
             _ if plan.action == Action::Replace && attribute.replaces => {}
             _ if is_shared || attribute.equality == Equality::Subset => {
                 failure.cause = Cause::SharedCollection

@@ -1,4 +1,5 @@
-//! The data sources and the list resource, which must have the object.
+//! Checks in the live test that the resource's data sources and its list resource return the test object (the
+//! *subject*).
 
 use super::Lifecycle;
 use crate::body;
@@ -11,7 +12,7 @@ use std::time::Duration;
 const LIST_DELAY: Duration = Duration::from_secs(1);
 
 impl Lifecycle<'_> {
-    /// The resource's data sources of one kind, which use `operation`.
+    /// The resource's singular or plural data sources that use `operation`.
     fn sources_with(
         &self,
         operation: Option<&Operation>,
@@ -36,7 +37,7 @@ impl Lifecycle<'_> {
     }
 
     /// Whether the argument names the object's parent. A list may need that, although the document calls it optional.
-    fn is_scope(&self, name: &str) -> bool {
+    fn names_parent(&self, name: &str) -> bool {
         let is_reference = self.test_plan.is_reference(name)
             || self.test_plan.overrides["create"][name].is_number();
         is_reference && !self.subject.config[name].is_null()
@@ -69,7 +70,7 @@ impl Lifecycle<'_> {
                 source
                     .arguments
                     .keys()
-                    .filter(|name| source.lookup != Lookup::One && self.is_scope(name)),
+                    .filter(|name| source.lookup != Lookup::One && self.names_parent(name)),
             )
             .map(|name| (name, name))
             .chain(in_path)
@@ -107,7 +108,7 @@ impl Lifecycle<'_> {
         for (name, source) in sources {
             let Some(config) = read
                 .and_then(|read| self.arguments(&source, read))
-                .filter(|_| self.applies(Step::DataSource))
+                .filter(|_| self.try_begin(Step::DataSource))
             else {
                 continue;
             };
@@ -174,7 +175,7 @@ impl Lifecycle<'_> {
         for (name, source) in self.sources_with(Some(&collection), true) {
             if let Some(config) = self
                 .arguments(&source, &collection)
-                .filter(|_| self.applies(Step::List))
+                .filter(|_| self.try_begin(Step::List))
             {
                 let result = self.expect_listed(Some(&name), &config).await;
                 self.record_listing(&name, result).await;
@@ -187,7 +188,7 @@ impl Lifecycle<'_> {
             .schemas()
             .lists
             .contains_key(&self.test_plan.type_name)
-            && self.applies(Step::List)
+            && self.try_begin(Step::List)
         {
             let state = self.state();
             let names = self.fixture.terraform.core.schemas().lists[&self.test_plan.type_name]
@@ -196,7 +197,7 @@ impl Lifecycle<'_> {
                 .iter();
             let needed = names.filter(|(name, one)| {
                 one.required
-                    || self.is_scope(name)
+                    || self.names_parent(name)
                     || collection.path_parameters.values().any(|own| own == *name)
             });
             let config = needed
@@ -219,7 +220,7 @@ impl Lifecycle<'_> {
             .filter(|id| !id.is_null());
         let pause = self
             .context
-            .patience(&self.test_plan.type_name, Step::List, LIST_DELAY);
+            .wait_limit(&self.test_plan.type_name, Step::List, LIST_DELAY);
         for delay in [Duration::ZERO, pause, 2 * pause] {
             tokio::time::sleep(delay).await;
             self.context.server.take_traffic();
@@ -258,7 +259,7 @@ impl Lifecycle<'_> {
             }
         }
         self.context
-            .note_vain_wait(&self.test_plan.type_name, Step::List);
+            .note_timeout(&self.test_plan.type_name, Step::List);
         let list = data_source.map_or_else(
             || "the list resource".to_owned(),
             |name| format!("`data.{name}`"),

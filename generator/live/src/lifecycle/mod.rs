@@ -1,10 +1,10 @@
-//! One run of the provider through all checks, with raw reads as the witness.
+//! Runs the provider once through all checks of the live test, and verifies each with raw reads that bypass it. The
+//! result of one check of one argument is a *cell*.
 //!
-//! An object with the smallest configuration is created, imported and listed. `groups` then takes its arguments through
-//! `update`, `import`, `drift` and `remove`, many at a time. After its destroy, `create` tries them in new objects.
-//! `account` gives a reason for each cell that is left.
+//! An object with the smallest configuration, the *subject*, is created, imported and listed. `groups` then takes its
+//! arguments through `update`, `import`, `drift` and `remove`, many at a time. After its destroy, `create` tries them
+//! in new objects. `untried` gives a reason for each cell that is left empty.
 
-mod account;
 mod cleanup;
 mod create;
 mod destroy;
@@ -12,36 +12,37 @@ mod drift;
 mod groups;
 mod import;
 mod lists;
+mod raw_reads;
 mod remove;
 mod samples;
 mod singleton;
+mod untried;
 mod update;
 mod wait;
-mod witness;
 
 use crate::body;
 use crate::context::Context;
 use crate::derive::{self, ArgumentStatus};
-use crate::fixture::{Fixture, Instance};
+use crate::fixture::{Fixture, Instance, Planned};
 use crate::outcome::{Cause, Cell, Checked, Failure, Key, Outcome, Step};
 use crate::plan::TestPlan;
 use crate::server::{Lookup, MASK};
 use crate::table::Table;
 use gen_lower::report::Analysis;
+use raw_reads::Seen;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
-use witness::Seen;
 
 pub use cleanup::clean_up;
 
 /// How much of a lifecycle is run.
 pub enum Scope {
     Whole,
-    /// Until a cell fails that the earlier lifecycle has proven.
+    /// Stop when a cell fails that the earlier lifecycle has proven.
     UntilWorse,
-    /// Only these arguments. With any, the lists and data sources are not tried.
+    /// Only these arguments. Unless the set is empty, the lists and data sources are not tried.
     Arguments(BTreeSet<String>),
 }
 
@@ -59,22 +60,23 @@ struct Lifecycle<'a> {
     /// What the experiment has shown of each argument.
     statuses: BTreeMap<String, ArgumentStatus>,
     subject: Instance,
-    /// The smallest configuration, and the raw read of a new object with it.
+    /// The smallest configuration.
     base: Json,
+    /// The raw read of a new object with `base`.
     initial: Json,
     /// The subject's raw read since the last write.
     current: Option<Json>,
-    /// The values of references, each for an object of its own.
+    /// The values of references. Each points to an object created for it.
     targets: BTreeMap<String, Json>,
     /// How the raw read showed each argument's latest value.
     seen: BTreeMap<String, Seen>,
-    /// The checks that went well, but whose result no raw read shows.
+    /// The checks that passed, but whose result no raw read shows.
     unseen: BTreeSet<Key>,
     /// The state of a singleton before the test changed it.
     original: Option<Json>,
     /// The first made-up value that the server rejected.
     rejection: Option<Box<Failure>>,
-    /// That of the best lifecycle so far.
+    /// The outcome of the best lifecycle so far.
     earlier: &'a Outcome,
     ends_if_worse: bool,
     outcome: Outcome,
@@ -124,9 +126,9 @@ pub async fn run(
         },
     };
     let exists = lifecycle.steps().await;
-    // The cells that it has not reached say nothing about a line.
+    // After an early end, empty cells get no reason: they say nothing about the mapping line on trial.
     if !lifecycle.is_worse() {
-        lifecycle.account(exists);
+        lifecycle.explain_empty_cells(exists);
     }
     context.server.set_cleaning(true);
     lifecycle.restore_original().await;
@@ -167,8 +169,8 @@ impl Lifecycle<'_> {
         self.fixture.report(step);
     }
 
-    /// The cell of a step that the resource or the overrides rule out.
-    fn waiver(&self, step: Step) -> Option<Cell> {
+    /// The cell for a step that the resource or the overrides rule out.
+    fn ruled_out(&self, step: Step) -> Option<Cell> {
         let needs_read = matches!(
             step,
             Step::Plan | Step::Import | Step::Drift | Step::Disappears
@@ -180,9 +182,9 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Begins the step, unless it is ruled out.
-    fn applies(&self, step: Step) -> bool {
-        let applies = self.waiver(step).is_none()
+    /// Begins the step, unless it is ruled out. Returns whether it has begun.
+    fn try_begin(&self, step: Step) -> bool {
+        let applies = self.ruled_out(step).is_none()
             && self.outcome.includes(&(step, String::new()))
             && !self.is_over();
         if applies {
@@ -191,6 +193,7 @@ impl Lifecycle<'_> {
         applies
     }
 
+    /// Adds the configuration and the requests to a failure, and masks secrets in its message.
     fn with_evidence(&self, mut failure: Box<Failure>) -> Box<Failure> {
         if failure.config.is_null() {
             failure.config = self.subject.config.clone();
@@ -222,7 +225,7 @@ impl Lifecycle<'_> {
     fn record(&mut self, step: Step, subject: &str, cell: impl Into<Cell>) {
         let cell = match cell.into() {
             Cell::Proven => Cell::Proven,
-            // What fails after the run has stopped says nothing about the provider.
+            // A failure after the run has stopped says nothing about the provider.
             _ if self.is_over() => return,
             Cell::Failed(failure) => Cell::Failed(self.with_evidence(failure)),
             Cell::Limited(failure) => Cell::Limited(self.with_evidence(failure)),
@@ -233,7 +236,7 @@ impl Lifecycle<'_> {
 
     async fn look(&self) -> Lookup {
         match self.context.server.latest(&self.subject.marker) {
-            Some(index) => self.context.server.look(index).await,
+            Some(index) => self.context.server.look_up(index).await,
             None => Lookup::Unknown,
         }
     }
@@ -254,34 +257,38 @@ impl Lifecycle<'_> {
         let Instance {
             address, config, ..
         } = &self.subject;
-        let (plan, warning) = self.fixture.terraform.plan(address, config).await?;
-        self.unless_known(warning).map(|()| plan)
+        let Planned { plan, warning } = self.fixture.terraform.plan(address, config).await?;
+        self.unless_reported(warning).map(|()| plan)
     }
 
-    /// A fault of the first object is reported once, and not by every later step.
-    fn is_known(&self, path: &str) -> bool {
-        !path.is_empty() && self.outcome.has_failed(Step::Plan, self.known_path(path))
+    /// Whether the first plan already failed for this attribute. That is reported once, and not by every later step.
+    fn is_reported(&self, path: &str) -> bool {
+        !path.is_empty()
+            && self
+                .outcome
+                .has_failed(Step::Plan, self.attribute_prefix(path))
     }
 
-    fn unless_known(&self, warning: Checked) -> Checked {
-        warning.or_else(|one| self.is_known(&one.attribute).then_some(()).ok_or(one))
+    fn unless_reported(&self, warning: Checked) -> Checked {
+        warning.or_else(|one| self.is_reported(&one.attribute).then_some(()).ok_or(one))
     }
 
-    async fn expect_stable(&mut self, when: &str) -> Checked {
+    /// Checks that the plan is empty.
+    async fn expect_empty_plan(&mut self, when: &str) -> Checked {
         if self.test_plan.resource.operations.read.is_none() {
             return Ok(());
         }
         let mut plan = self.plan().await?;
         let count = plan.changes.len();
-        plan.changes.retain(|(path, ..)| !self.is_known(path));
+        plan.changes.retain(|(path, ..)| !self.is_reported(path));
         match plan.action {
             Action::NoOp => Ok(()),
             Action::Update if plan.changes.is_empty() && count > 0 => Ok(()),
-            _ => Err(self.unexpected(&plan, when)),
+            _ => Err(self.unexpected_plan(&plan, when)),
         }
     }
 
-    fn unexpected(&self, plan: &Summary, when: &str) -> Box<Failure> {
+    fn unexpected_plan(&self, plan: &Summary, when: &str) -> Box<Failure> {
         let action = match plan.action {
             Action::NoOp => "is empty",
             Action::Create => "creates the object",
@@ -295,12 +302,12 @@ impl Lifecycle<'_> {
         });
         let message = format!("{when}, the plan {action}{}", changes.collect::<String>());
         let first = plan.changes.first();
-        let first = first.map_or("", |(path, ..)| self.known_path(path));
+        let first = first.map_or("", |(path, ..)| self.attribute_prefix(path));
         Failure::new(Cause::UnexpectedPlan, message).of(first)
     }
 
-    /// The longest start of `path` that is an attribute, which leaves out the keys of maps.
-    fn known_path<'p>(&self, mut path: &'p str) -> &'p str {
+    /// The longest prefix of `path` that is an attribute, which leaves out the keys of maps.
+    fn attribute_prefix<'p>(&self, mut path: &'p str) -> &'p str {
         while let (None, Some((start, _))) = (self.test_plan.attribute(path), path.rsplit_once('.'))
         {
             path = start;

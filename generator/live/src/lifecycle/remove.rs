@@ -1,9 +1,10 @@
-//! Removing arguments from the configuration, after which they must be as in a new object.
+//! Checks in the live test that an argument which is removed from the configuration gets the value that a new object
+//! has. The result of one check of one argument is a *cell*.
 
 use super::Lifecycle;
+use super::raw_reads::Seen;
 use super::samples::Sample;
 use super::update::with_advice;
-use super::witness::Seen;
 use crate::body::{self, covers};
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
@@ -14,13 +15,13 @@ use serde_json::Value as Json;
 pub(super) const KEEPS_NAME: &str = "an object keeps its name";
 
 impl Lifecycle<'_> {
-    /// The cell of an argument that is not removed.
+    /// The cell for an argument whose removal is not tried; `None` if it is tried.
     pub(super) fn why_not_removed(&self, path: &str) -> Option<Cell> {
         let attribute = self.test_plan.attribute(path)?;
         let given = body::get(&self.test_plan.overrides["create"], path);
         let is_text = self
             .fixture
-            .probe("", path)
+            .test_values("", path)
             .is_some_and(|one| one.is_text());
         let added = self.context.adjustments(&self.test_plan.type_name).added;
         Some(match () {
@@ -38,7 +39,7 @@ impl Lifecycle<'_> {
             () if (given.is_string() || given.is_object()) && !is_text => {
                 Cell::not_tried("the overrides give it to every new object")
             }
-            () => return self.waiver(Step::Remove),
+            () => return self.ruled_out(Step::Remove),
         })
     }
 
@@ -58,11 +59,12 @@ impl Lifecycle<'_> {
             && !body::mentions(&self.id().into(), &self.context.server.token)
     }
 
-    /// With `is_staged`, one argument goes first, so that one update must keep all others.
+    /// Removes the arguments. With `is_staged`, one is removed first, to check that this update keeps the others.
     pub(super) async fn remove(&mut self, samples: &[Sample], is_staged: bool) -> Checked {
         let mut removed = samples.to_vec();
         removed.retain(|one| self.why_not_removed(&one.path).is_none());
-        // The provider's second way of removing a value is the likeliest to erase others, unless that fails too.
+        // An argument that needs the provider's second way of clearing is the likeliest to erase others, so it goes
+        // first, unless a removal has failed already.
         let has_failed = self
             .outcome
             .failures()
@@ -73,9 +75,9 @@ impl Lifecycle<'_> {
         };
         let count = usize::from(is_staged && !(has_failed && self.is_unremoved(&first.path)));
         for (part, is_last) in [(&removed[..count], false), (&removed[count..], true)] {
-            if !part.is_empty() && self.applies(Step::Remove) {
+            if !part.is_empty() && self.try_begin(Step::Remove) {
                 let result = self.unset(part, is_last).await;
-                self.judge(Step::Remove, samples, result)?;
+                self.record_failure(Step::Remove, samples, result)?;
             }
         }
         self.import().await;
@@ -86,6 +88,7 @@ impl Lifecycle<'_> {
         self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
     }
 
+    /// Applies the configuration without these arguments, and records their cells.
     async fn unset(&mut self, samples: &[Sample], is_last: bool) -> Checked {
         let (config, id, before) = (self.subject.config.clone(), self.id(), self.read().await);
         let state = self.fixture.terraform.state(&self.subject.address);
@@ -97,18 +100,18 @@ impl Lifecycle<'_> {
         for path in &paths {
             body::set(&mut self.subject.config, path, Json::Null);
         }
-        let warning = self.apply_in_place().await?;
+        let warning = self.apply_in_place().await?.warning;
         let after = self.read().await;
         if is_last {
             self.note_unremoved(samples, &after, &warning);
         }
         let cells = samples
             .iter()
-            .map(|one| self.removal(one, &after, warning.is_ok()));
+            .map(|one| self.removal_cell(one, &after, warning.is_ok()));
         let cells = cells.collect::<Checked<Vec<_>>>();
         let kept = self.expect_others_kept(&paths, [&before, &after]);
         with_advice(cells.clone().and(kept), warning)?;
-        self.expect_stable("after the removal").await?;
+        self.expect_empty_plan("after the removal").await?;
         let mut drifted = Vec::new();
         for (sample, cell) in samples.iter().zip(cells?) {
             // An empty document is a subset of anything.
@@ -129,10 +132,11 @@ impl Lifecycle<'_> {
             drifted
                 .extend((has_drifted && known.is_none_or(Cell::is_open)).then(|| sample.clone()));
         }
-        // To the earlier state, the removal is a change outside Terraform. It serves where there is no second value.
-        if !drifted.is_empty() && self.id() == id && self.waiver(Step::Drift).is_none() {
+        // To the earlier state, the removal is a change outside Terraform. That checks drift for arguments without a
+        // second value.
+        if !drifted.is_empty() && self.id() == id && self.ruled_out(Step::Drift).is_none() {
             let current = self.fixture.terraform.state(&self.subject.address);
-            self.expect_noticed(&drifted, state, config).await?;
+            self.expect_drift_in_plan(&drifted, state, config).await?;
             self.fixture
                 .terraform
                 .set_state(&self.subject.address, current);
@@ -140,8 +144,8 @@ impl Lifecycle<'_> {
         Ok(())
     }
 
-    /// A value that remains is at fault itself if no request has it, or if raw requests could not remove it alone either.
-    /// Its group then need not be split to find out.
+    /// Records a failure for each remaining value that no request mentioned, or that raw requests could not remove
+    /// either. Its group then need not be split to find the cause.
     fn note_unremoved(&mut self, samples: &[Sample], read: &Json, warning: &Checked) {
         let traffic = self.context.server.traffic();
         let is_expected = |one: &&Sample| {
@@ -158,8 +162,8 @@ impl Lifecycle<'_> {
                     false => Ok(()),
                 }
             });
-            if let Err(failure) = self.removal(sample, read, own.is_ok()) {
-                let _ = self.judge(
+            if let Err(failure) = self.removal_cell(sample, read, own.is_ok()) {
+                let _ = self.record_failure(
                     Step::Remove,
                     std::slice::from_ref(sample),
                     with_advice(Err(failure), own),
@@ -168,8 +172,9 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Compares the argument in `read` with that of a new object.
-    fn removal(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
+    /// Compares the argument in `read` with its value in a new object. `is_silent` means that the provider did not
+    /// warn.
+    fn removal_cell(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
         let Sample { path, value, .. } = sample;
         let [now, initial] = [read, &self.initial].map(|read| match self.seen.get(path) {
             Some(Seen::Unread(keys)) => select(read, keys),
@@ -180,7 +185,7 @@ impl Lifecycle<'_> {
         let is_generated = !is_unknown
             && !body::is_blank(&initial)
             && self.table.first_read().is_some()
-            && self.constant(path).is_none();
+            && self.constant_value(path).is_none();
         let is_restored = covers(&now, &initial) && covers(&initial, &now)
             || now.is_null()
             || !covers(&now, value)

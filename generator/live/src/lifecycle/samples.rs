@@ -1,7 +1,8 @@
-//! The rows of the table, and the values with which the lifecycle tries them.
+//! Chooses the arguments that the live test's lifecycle checks (the *rows* of its report), and a sample value for each.
+//! The *subject* is the object under test, and its *marker* a unique text in its values.
 
 use super::Lifecycle;
-use super::witness::Seen;
+use super::raw_reads::Seen;
 use crate::body;
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cell, Step};
@@ -9,22 +10,24 @@ use crate::plan::{DEEPEST, Reference, arguments, candidates, renamed, unsorted};
 use gen_model::model::{Kind, Sent};
 use serde_json::Value as Json;
 
+/// Where a sample comes from, which decides whether its rejection is the provider's fault.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Source {
     /// The overrides, or free text: the server has no reason to reject it.
     Valid,
-    /// Made up, and stored by a raw request.
+    /// Generated, and a raw request has stored it.
     Confirmed,
+    /// Generated, and not known to be valid.
     Guess,
-    /// What a new object has, for an argument that must not be changed.
+    /// The value of a new object, for an argument that must not be changed.
     Initial,
-    /// What the smallest configuration has, for an argument that can only be removed.
+    /// The value in the smallest configuration, for an argument that can only be removed.
     Configured,
 }
 
 #[derive(Clone)]
 pub(super) struct Sample {
-    /// A row, or an object that the overrides give as a whole.
+    /// The path of an argument, or of an object that the overrides give as a whole.
     pub path: String,
     pub value: Json,
     pub source: Source,
@@ -33,7 +36,7 @@ pub(super) struct Sample {
 }
 
 impl Lifecycle<'_> {
-    /// The arguments that reach the server, with the members of objects in place of those.
+    /// The paths of the arguments that are sent to the server. A nested object is replaced by its members.
     pub(super) fn rows(&self) -> Vec<String> {
         let resource = &self.test_plan.resource;
         let (create, then) = (&resource.operations.create, &resource.operations.then);
@@ -75,8 +78,8 @@ impl Lifecycle<'_> {
         rows
     }
 
-    /// Records that a check has gone well for the argument. That proves it only if a read shows the value.
-    pub(super) fn prove(&mut self, step: Step, path: &str) {
+    /// Records that a check has passed for the argument. It counts as proven only if a read shows the value.
+    pub(super) fn record_pass(&mut self, step: Step, path: &str) {
         let is_shown = match self.seen.get(path) {
             Some(Seen::Hidden) => matches!(step, Step::Create | Step::Update),
             seen => seen.is_some_and(Seen::is_visible),
@@ -103,7 +106,7 @@ impl Lifecycle<'_> {
         let test_plan = self.test_plan;
         let [most, most_references] = self.context.options.limits();
         let plain = candidates(test_plan).into_iter().filter(|path| {
-            let probe = self.fixture.probe(&self.subject.marker, path);
+            let probe = self.fixture.test_values(&self.subject.marker, path);
             // Others rely on a singleton that exists.
             probe.is_some_and(|one| self.original.is_none() || one.is_text() || one.is_given)
         });
@@ -116,13 +119,13 @@ impl Lifecycle<'_> {
         all.filter(|path| self.is_in_scope(path)).collect()
     }
 
-    /// What the argument refers to, if the test may let it refer to another object.
+    /// The type that the argument refers to, if the test may point it at another object.
     fn reference(&self, path: &str) -> Option<Reference> {
         let test_plan = self.test_plan;
         let own = || {
             test_plan
                 .own_parent()
-                .filter(|(own, _)| *own == path && self.can_renew())?;
+                .filter(|(own, _)| *own == path && self.can_recreate())?;
             Some(Reference::to(
                 &test_plan.type_name,
                 test_plan.resource.import.last()?,
@@ -130,11 +133,11 @@ impl Lifecycle<'_> {
         };
         let is_skipped = test_plan.overrides["update"].get(path) == Some(&Json::Null);
         let reference = test_plan.references.get(path).cloned().or_else(own)?;
-        let is_open = !reference.is_parent && !is_skipped && !self.fixture.withholds(path);
+        let is_open = !reference.is_parent && !is_skipped && !self.fixture.is_withheld(path);
         (is_open && test_plan.attribute(path).is_some()).then_some(reference)
     }
 
-    /// Values that the subject does not have. They contain its marker.
+    /// A sample for each path that differs from the subject's current value.
     pub(super) async fn samples(&mut self, paths: &[String]) -> Vec<Sample> {
         let mut all = Vec::new();
         for path in paths {
@@ -205,7 +208,7 @@ impl Lifecycle<'_> {
 
     fn new_value(&self, path: &str) -> Option<Sample> {
         let marker = &self.subject.marker;
-        let probe = self.fixture.probe(marker, path)?;
+        let probe = self.fixture.test_values(marker, path)?;
         let (configured, stored) = (
             body::get(&self.subject.config, path),
             self.stored(&self.initial, path),
@@ -220,10 +223,10 @@ impl Lifecycle<'_> {
         let mut sample = self.sample(path, value, probe.is_given || probe.is_text());
         let is_own = |one: &Json| body::mentions(one, marker) || one.is_boolean();
         let made_up = probe.values.iter().map(|one| match is_own(one) {
-            true => (probe.beside(one, shown), sample.source),
+            true => (probe.with_server_elements(one, shown), sample.source),
             false => (one.clone(), Source::Guess),
         });
-        let initial = self.constant(path).filter(|one| !body::is_empty(one));
+        let initial = self.constant_value(path).filter(|one| !body::is_empty(one));
         let shuffled = measured
             .and_then(|one| one.unsorted.as_ref())
             .map(|_| (unsorted(marker), sample.source));
@@ -238,14 +241,15 @@ impl Lifecycle<'_> {
     }
 
     /// The value that two new objects had in common, although it was not configured.
-    pub(super) fn constant(&self, path: &str) -> Option<Json> {
+    pub(super) fn constant_value(&self, path: &str) -> Option<Json> {
         let [own, other] =
             [&self.initial, self.table.first_read()?].map(|read| self.decoded(read, path));
         let is_unmarked = !body::mentions(&own, &self.context.server.token);
         (own == other && !own.is_null() && is_unmarked).then_some(own)
     }
 
-    /// An argument that must not be changed can still be configured as it is, and imported.
+    /// A sample with the server's own value: an argument that must not be changed can still be configured so, and
+    /// imported.
     pub(super) fn initial_sample(&self, path: &str) -> Option<Sample> {
         let attribute = self.test_plan.attribute(path)?;
         let is_plain = matches!(
@@ -254,8 +258,10 @@ impl Lifecycle<'_> {
         ) && !attribute.sensitive
             && !path.contains('.')
             && !self.test_plan.is_overridden(path)
-            && !self.fixture.withholds(path);
-        let value = self.constant(path).filter(|one| is_plain && *one != "")?;
+            && !self.fixture.is_withheld(path);
+        let value = self
+            .constant_value(path)
+            .filter(|one| is_plain && *one != "")?;
         Some(Sample {
             source: Source::Initial,
             ..self.sample(path, value, false)

@@ -1,4 +1,5 @@
-//! Restoring a singleton that existed before the test.
+//! Saves the values of a singleton that existed before the live test, and restores them through the provider
+//! afterwards.
 
 use super::{Instance, Lifecycle};
 use crate::body;
@@ -41,8 +42,8 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Writes back every argument through the provider, which knows the API's steps. `Server::remove` then restores
-    /// and verifies all that the server returned.
+    /// Writes back every argument through the provider, which knows the requests that this needs. `Server::remove` then
+    /// restores and verifies all other properties.
     pub(super) async fn restore_original(&mut self) {
         let Some(state) = self.original.clone() else {
             return;

@@ -1,39 +1,43 @@
-//! Changing arguments in place.
+//! Checks in the live test that an update in place stores the new values and keeps the others.
 
 use super::Lifecycle;
 use super::samples::Sample;
 use crate::body;
-use crate::fixture::Instance;
+use crate::fixture::{Applied, Instance, Planned};
 use crate::outcome::{Cause, Checked, Failure, Step};
 use tfsdk_testing::Action;
 
 pub(super) const REPLACES: &str = "a change replaces the object";
 
 impl Lifecycle<'_> {
-    /// Applies the subject's configuration, and waits as the provider should have. The inner result is its warning.
-    pub(super) async fn apply_in_place(&mut self) -> Checked<Checked> {
+    /// Plans and applies the test object's configuration as an update in place, and checks that the provider waited for
+    /// the server.
+    pub(super) async fn apply_in_place(&mut self) -> Checked<Applied> {
         self.context.server.learn_secrets(&self.subject.config);
         let Instance {
             address, config, ..
         } = self.subject.clone();
         self.fixture.terraform.validate(&address, &config).await?;
-        let (plan, warning) = self.fixture.terraform.plan(&address, &config).await?;
+        let Planned { plan, warning } = self.fixture.terraform.plan(&address, &config).await?;
         match plan.action {
-            Action::NoOp => return Ok(self.unless_known(warning)),
+            Action::NoOp => {
+                let warning = self.unless_reported(warning);
+                return Ok(Applied { warning });
+            }
             Action::Update => {}
             Action::Replace
                 if !plan
                     .changes
                     .iter()
-                    .any(|(path, ..)| self.is_known(path) && self.test_plan.replaces(path)) =>
+                    .any(|(path, ..)| self.is_reported(path) && self.test_plan.replaces(path)) =>
             {
                 return Err(Failure::new(Cause::Replaced, REPLACES));
             }
-            _ => return Err(self.unexpected(&plan, "before the update")),
+            _ => return Err(self.unexpected_plan(&plan, "before the update")),
         }
         let id = self.id();
         self.current = None;
-        let later = self
+        let applied = self
             .fixture
             .terraform
             .apply_planned(&address, &config)
@@ -44,7 +48,10 @@ impl Lifecycle<'_> {
                 .expect_identified(self.test_plan, &self.subject)
                 .await?;
         }
-        Ok(self.unless_known(later).and(self.unless_known(warning)))
+        let warning = self
+            .unless_reported(applied.warning)
+            .and(self.unless_reported(warning));
+        Ok(Applied { warning })
     }
 
     /// Sets the values. The server must then have them and the other arguments, and the plan must be empty.
@@ -62,7 +69,7 @@ impl Lifecycle<'_> {
         }
         let applied = self.apply_in_place().await;
         self.note_changes(samples);
-        let (warning, after) = (applied?, self.read().await);
+        let (warning, after) = (applied?.warning, self.read().await);
         let paths = Vec::from_iter(samples.iter().map(|one| one.path.as_str()));
         let stored = paths.iter().try_for_each(|path| {
             self.expect_stored(
@@ -74,7 +81,7 @@ impl Lifecycle<'_> {
         });
         let kept = self.expect_others_kept(&paths, [&before, &after]);
         with_advice(stored.and(kept), warning)?;
-        self.expect_stable("after the update").await
+        self.expect_empty_plan("after the update").await
     }
 
     /// Notes the values that may have reached the server, in case the object cannot be deleted.
@@ -92,13 +99,14 @@ impl Lifecycle<'_> {
     }
 }
 
-/// The witness's failure with the lines that the provider's warning suggests, or else that warning.
-pub(super) fn with_advice(witnessed: Checked, warning: Checked) -> Checked {
-    match (witnessed, warning) {
+/// Returns the failure that raw reads found, with the mapping lines that the provider's warning suggests; or else that
+/// warning.
+pub(super) fn with_advice(checked: Checked, warning: Checked) -> Checked {
+    match (checked, warning) {
         (Err(mut failure), Err(warning)) => {
             failure.advice = warning.advice;
             Err(failure)
         }
-        (witnessed, warning) => witnessed.and(warning),
+        (checked, warning) => checked.and(warning),
     }
 }

@@ -1,4 +1,4 @@
-//! Whether the provider returned before the server had finished.
+//! Checks in the live test that the provider did not return before the server had finished a write.
 
 use super::Lifecycle;
 use crate::outcome::{Cause, Checked, Failure};

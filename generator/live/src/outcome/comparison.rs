@@ -1,4 +1,5 @@
-//! What a change of the mapping has done to the cells of a resource.
+//! Compares two lifecycles of the live test, with and without a mapping line, to decide whether the line helps. A
+//! *cell* is the result of one check of one argument.
 
 use super::{Cause, Cell, Key, Outcome, Step, attribute_of};
 use crate::body;
@@ -11,7 +12,7 @@ impl Outcome {
             (_, Some(Cell::Proven)) => true,
 
             (Cell::Failed(_) | Cell::Limited(_), Some(Cell::NotApplicable(_))) => true,
-            // The attribute is no argument now.
+            // The attribute is no longer an argument.
             (Cell::Failed(_), None) if attribute_of(key).is_some() => {
                 self.is_finished && self.is_proven(Step::Create, "")
             }
@@ -32,10 +33,11 @@ impl Outcome {
         self.losses(other).next()
     }
 
-    /// The cells that `other` has proven and this one has not, and the replacements that have become failed updates.
+    /// The cells that `other` has proven and this outcome has not, and the replacements that have become failed
+    /// updates.
     pub fn losses<'o>(&self, other: &'o Self) -> impl Iterator<Item = &'o Key> {
         let is_loss = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
-            // An attribute has a cell for the plan only if it is in that.
+            // An attribute has a `Plan` cell only if the plan changes it.
             (Cell::Proven, _) if *key == (Step::Plan, String::new()) && self.plans_change() => {
                 !other.plans_change()
             }
@@ -58,7 +60,7 @@ impl Outcome {
         self.failures().any(|((step, _), _)| *step == Step::Plan)
     }
 
-    /// These cells, with those that `later` has checked again.
+    /// This outcome, with the cells that `later` has checked again replaced.
     pub fn updated_by(&self, later: Self) -> Self {
         let mut outcome = self.clone();
         outcome.cells.retain(|key, _| !later.includes(key));
@@ -83,7 +85,7 @@ impl Outcome {
     }
 }
 
-/// Whether the provider leaves a value of the server's own alone, which a removal or an import then shows.
+/// Whether the cell only shows that the provider leaves alone a value that the server set, in a removal or an import.
 fn is_limit(step: Step, cell: &Cell) -> bool {
     match cell {
         Cell::Limited(_) | Cell::NotApplicable(_) => step == Step::Remove,

@@ -1,4 +1,4 @@
-//! Why a check has failed, and the evidence.
+//! Describes a failed check of the live test: its cause, and the requests and values that show it.
 
 use crate::server::Exchange;
 use serde::Serialize;
@@ -94,7 +94,7 @@ impl Failure {
         })
     }
 
-    /// Names the attribute, unless the failure has one.
+    /// Sets the attribute, unless the failure has one.
     pub fn of(mut self: Box<Self>, attribute: &str) -> Box<Self> {
         if self.attribute.is_empty() {
             attribute.clone_into(&mut self.attribute);
@@ -130,4 +130,5 @@ impl Failure {
     }
 }
 
+/// The result of a check.
 pub type Checked<T = ()> = Result<T, Box<Failure>>;

@@ -1,4 +1,5 @@
-//! The result of one lifecycle: a cell for each check of each argument, and for each step of the whole object.
+//! Holds the result of one lifecycle of the live test: a [`Cell`] for each check of each argument, and for each step of
+//! the whole object.
 
 mod comparison;
 mod failure;
@@ -57,11 +58,12 @@ impl std::fmt::Display for Step {
     }
 }
 
+/// The result of one check.
 #[derive(Clone, Debug)]
 pub enum Cell {
     Proven,
     Failed(Box<Failure>),
-    /// The provider does what its mapping says, and that is less than the check asks.
+    /// The provider follows its mapping, but that does less than the check requires.
     Limited(Box<Failure>),
     NotTried(String),
     /// There is nothing to check, as for the removal of a required argument.
@@ -91,7 +93,7 @@ impl Cell {
         matches!(self, Self::Limited(_) | Self::NotTried(_))
     }
 
-    /// A check may be repeated, and the weightier result stands.
+    /// If a check is repeated, the result with the higher weight is kept.
     fn weight(&self) -> u8 {
         match self {
             Self::NotTried(_) | Self::NotApplicable(_) => 0,
@@ -113,7 +115,7 @@ pub type Key = (Step, String);
 
 pub const NO_ARGUMENT: &str = "the create takes it, and the provider has no argument for it";
 
-/// A cell that is absent was not reached.
+/// The cells of one lifecycle. A missing cell was not reached.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
     pub cells: BTreeMap<Key, Cell>,
@@ -171,7 +173,7 @@ impl Outcome {
         matches!(self.cell(step, subject), Some(Cell::Failed(_)))
     }
 
-    /// The step under which the report has a cell.
+    /// The step under which the report shows a cell.
     pub fn reported_step(&self, (step, subject): &Key) -> Step {
         let own = self.own_steps.get(subject);
         *own.filter(|_| *step == Step::Update).unwrap_or(step)

@@ -1,7 +1,9 @@
-//! Whether an argument spells the address of another resource type, which a similar name does not.
+//! Finds the resource type that an argument certainly refers to, for the live test: `shelf_id` matches the collection
+//! `/shelves`, or the parameter in `/racks/{shelf_id}`. A merely similar name does not count.
 
 use super::own_parameter;
-use super::values::{choices, has_form, is_amount, is_id};
+use super::validators::{choices, has_form};
+use super::values::{is_amount, is_id};
 use gen_model::model::{Attribute, Form, Kind, Operation, Provider, Resource};
 use gen_model::naming;
 use tfsdk_conventions::id;
@@ -11,7 +13,7 @@ struct Name<'a> {
     whole: &'a str,
     /// In the singular.
     noun: String,
-    /// Empty in a bare `shelf`.
+    /// `id` in `shelf_id`; empty in a bare `shelf`.
     key: &'a str,
 }
 
@@ -26,8 +28,9 @@ impl<'a> Name<'a> {
         Self { whole, noun, key }
     }
 
-    /// As `shelf_id` does `/shelves`. A segment in the singular is often a kind, as in `/stages/source`.
-    fn spells_collection(&self, resource: &Resource) -> bool {
+    /// Whether it names the resource's collection, as `shelf_id` names `/shelves`. A singular segment is often a
+    /// variant, as in `/stages/source`.
+    fn names_collection(&self, resource: &Resource) -> bool {
         let mut path = segments(&resource.operations.create);
         path.retain(|(_, parameter)| parameter.is_none());
         let last = path
@@ -37,8 +40,8 @@ impl<'a> Name<'a> {
         last.is_some_and(|last| singular(&last) == self.noun && is_plural(&last))
     }
 
-    /// As `shelf_id` does that of `/racks/{shelf_id}`.
-    fn spells_parameter(&self, resource: &Resource) -> bool {
+    /// Whether it is the name of the resource's id parameter, as in `/racks/{shelf_id}`.
+    fn names_parameter(&self, resource: &Resource) -> bool {
         let urls = resource
             .operations
             .read
@@ -51,8 +54,8 @@ impl<'a> Name<'a> {
         })
     }
 
-    /// `shelf_name` is a text of its own unless shelves are addressed by their names.
-    fn spells_key(&self, resource: &Resource) -> bool {
+    /// Whether its key can identify the resource: `shelf_name` is a plain text unless shelves are addressed by name.
+    fn names_key(&self, resource: &Resource) -> bool {
         let mut keys = resource.import.iter();
         !id::NATURAL.contains(&self.key) || keys.any(|one| one == self.key || one == self.whole)
     }
@@ -74,16 +77,16 @@ pub fn target(
     if !holds_key
         || is_key(name.whole)
         || choices(attribute).is_some()
-        || !is_parent && name.spells_collection(own)
+        || !is_parent && name.names_collection(own)
     {
         return None;
     }
     let own_path = segments(&own.operations.create);
     let rank = |other: &str, resource: &Resource| {
         let is_called = other == format!("{}_{}", model.name, name.noun);
-        let is_collection = (is_called || name.spells_collection(resource))
-            && (is_parent || name.spells_key(resource));
-        let is_parameter = !is_own_key && name.spells_parameter(resource);
+        let is_collection = (is_called || name.names_collection(resource))
+            && (is_parent || name.names_key(resource));
+        let is_parameter = !is_own_key && name.names_parameter(resource);
         let path = segments(&resource.operations.create);
         let pairs = own_path.iter().zip(&path);
         let shared = pairs.take_while(|(a, b)| a.0 == b.0).count();

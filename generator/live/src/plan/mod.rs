@@ -1,26 +1,30 @@
-//! What the test of each resource creates: its parents, its values and the changes that it tries.
+//! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
+//! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
 
 mod address;
 mod names;
 mod probes;
 mod references;
 mod suspects;
+mod validators;
 mod values;
 
-pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
+pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub use probes::{DEEPEST, Probe, candidates, is_harmless, unsorted};
 pub use references::Reference;
 pub use suspects::Changes;
-pub use values::{Adjustments, Sampler, choices, fits, is_setting, rivals};
+pub use validators::{choices, conflicting_attributes, fits};
+pub use values::{Adjustments, Sampler, is_setting};
 
 use crate::body::{as_pointer, is_opaque};
 use gen_model::model::{
-    Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
+    Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
 
+/// The size of the cache `TestPlan::decoded`.
 const MOST_DECODED: usize = 8;
 
 /// How to test one resource.
@@ -44,7 +48,7 @@ pub struct TestPlan {
     nouns: BTreeMap<String, bool>,
     /// A declaration is never freed, so it is made only if it is needed.
     codec: std::cell::OnceCell<Codec>,
-    /// The latest objects with their attributes, because each argument asks for the same few.
+    /// Caches the latest decoded objects, because each argument asks for the same few.
     decoded: std::cell::RefCell<Vec<(Json, Json)>>,
 }
 
@@ -140,7 +144,7 @@ impl Planner<'_> {
             .test_plan(type_name)
             .ok_or("the provider does not have it")?;
         test_plan
-            .obstacle(self.searched.contains(type_name))
+            .why_untestable(self.searched.contains(type_name))
             .map_or(Ok(()), Err)?;
         path.push(type_name.to_owned());
         for (name, reference) in test_plan.references.clone() {
@@ -165,7 +169,7 @@ impl TestPlan {
     }
 
     /// Adds the arguments that the provider's environment variables supply.
-    pub fn provide(&self, model: &Provider, config: &mut Json) {
+    pub fn add_provider_values(&self, model: &Provider, config: &mut Json) {
         for name in &self.provided {
             let setting = self
                 .resource
@@ -191,7 +195,7 @@ impl TestPlan {
         *self.codec.get_or_init(codec)
     }
 
-    /// What the provider finds in an object without its envelope, by attribute name.
+    /// The attribute values that the provider decodes from an object without its envelope.
     pub fn decoded(&self, object: &Json) -> Json {
         let mut known = self.decoded.borrow_mut();
         if let Some((_, values)) = known.iter().find(|(one, _)| one == object) {
@@ -282,13 +286,13 @@ impl TestPlan {
             .any(|step| self.overrides[step].get(root).is_some())
     }
 
-    /// Whether its objects are of several kinds, of which the test creates one.
+    /// Whether the resource has variants, of which the test creates only one.
     pub fn has_variants(&self) -> bool {
         let attributes = &self.resource.attributes;
         attributes.iter().any(|(name, one)| {
             let is_choice =
                 one.presence == Presence::Required && choices(one).is_some_and(|all| all.len() > 1);
-            is_choice || !rivals(attributes, name).is_empty()
+            is_choice || !conflicting_attributes(attributes, name).is_empty()
         })
     }
 
@@ -308,7 +312,8 @@ impl TestPlan {
         self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
     }
 
-    fn obstacle(&self, is_searched: bool) -> Option<String> {
+    /// Why the resource is not tested, if so.
+    fn why_untestable(&self, is_searched: bool) -> Option<String> {
         let resource = &self.resource;
         let by_name = |what: &str| {
             Some(format!(
@@ -360,7 +365,7 @@ impl TestPlan {
             let is_fixed = self.attribute(name).is_none_or(|one| {
                 one.default.is_some()
                     || one.presence == Presence::Constant
-                    || values::choices(one).is_some()
+                    || choices(one).is_some()
             });
             !is_fixed
                 && Some(*name) != self.name.as_ref()
@@ -372,7 +377,7 @@ impl TestPlan {
     }
 }
 
-/// A resource with import formats of its own has the attributes of its id only in those.
+/// Fills `import` for a resource with custom import formats, which names the attributes of its id only in those.
 fn with_identity(resource: &Resource) -> Resource {
     let mut resource = resource.clone();
     if let Some(format) = resource
@@ -441,4 +446,9 @@ pub fn import_id(resource: &Resource, state: &Json) -> String {
         ..Default::default()
     }
     .import_id(state)
+}
+
+/// `POST /pets`, as a mapping names the operation.
+pub fn method_and_path(operation: &Operation) -> String {
+    format!("{} {}", operation.method.as_str(), operation.path)
 }

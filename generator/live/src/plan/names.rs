@@ -1,6 +1,7 @@
-//! Unique names that pass the document's checks.
+//! Generates unique object names for the live test that pass the attribute's validators. Each contains a *marker*, the
+//! random text by which the test recognises its own object.
 
-use super::values::{choices, fits};
+use super::validators::{choices, fits};
 use super::{Reference, arguments, own_parameter};
 use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use std::collections::BTreeMap;
@@ -34,12 +35,12 @@ pub fn renamed(marker: &str) -> String {
     format!("{marker}r")
 }
 
-/// The attribute that names an object, whatever it refers to.
+/// The attribute that names an object, without excluding references.
 pub fn name_attribute(resource: &Resource) -> Option<String> {
     attribute(resource, &BTreeMap::new())
 }
 
-/// The attribute that names an object: its own path parameter, or else one with a usual name.
+/// The attribute that names an object: its own path parameter, or else one with a usual name such as `name`.
 pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) -> Option<String> {
     let own = own_parameter(resource);
     let mut all = arguments(&resource.attributes, 1);
@@ -81,7 +82,8 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
         .map(|(_, path)| path)
 }
 
-/// A name with `marker`, in the first style from `style` on that fits, or else woven into `sample`.
+/// A valid name with `marker`: in the first of [`STYLES`] from index `style` on that fits, or else inserted into
+/// `sample`.
 pub fn unique(attribute: &Attribute, marker: &str, style: usize, sample: &str) -> Option<String> {
     let styled = STYLES
         .iter()
@@ -97,12 +99,14 @@ pub fn unique(attribute: &Attribute, marker: &str, style: usize, sample: &str) -
             }
         });
     let plain = [marker.to_owned(), marker.to_uppercase()];
-    let mut names = styled.chain(plain).chain(woven(marker, sample));
+    let mut names = styled
+        .chain(plain)
+        .chain(with_marker_inserted(marker, sample));
     names.find(|name| fits(attribute, name))
 }
 
-/// `sample` with `marker` in the place of one of its words, or after it; the last word first.
-pub fn woven(marker: &str, sample: &str) -> Vec<String> {
+/// Variants of `sample` with `marker` in place of one of its words, or after it; the last word first.
+pub fn with_marker_inserted(marker: &str, sample: &str) -> Vec<String> {
     let words = sample.split(|c: char| !c.is_alphanumeric());
     let words = words.filter(|word| !word.is_empty()).rev();
     let with = |marker: String| {
@@ -122,7 +126,7 @@ pub fn woven(marker: &str, sample: &str) -> Vec<String> {
         .collect()
 }
 
-/// `sample` with random letters and digits wherever the checks allow, for names too strict for a marker.
+/// `sample` with random letters and digits wherever the validators allow, for names too strict for a marker.
 pub fn scrambled(attribute: &Attribute, sample: &str) -> String {
     let mut text: Vec<char> = sample.chars().collect();
     for (index, letter) in random_letters(text.len()).chars().enumerate() {
@@ -138,10 +142,4 @@ pub fn scrambled(attribute: &Attribute, sample: &str) -> String {
         }
     }
     text.into_iter().collect()
-}
-
-/// The attribute for a top-level property.
-pub fn named(property: &str, noun: &str) -> String {
-    gen_model::naming::root_property(property, noun)
-        .map_or_else(|_| "id".to_owned(), |one| one.name)
 }

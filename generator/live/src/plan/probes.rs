@@ -1,15 +1,17 @@
-//! The changes that a test tries: those of the overrides, and a made-up value where that is safe.
+//! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
+//! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
-use super::values::{choices, has_form, in_days, is_deadline};
+use super::validators::{choices, has_form};
+use super::values::{in_days, is_deadline};
 use super::{Sampler, TestPlan, arguments};
 use crate::body::{self, normalised};
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
 
-/// How many objects may lie around an argument that is changed.
+/// The deepest nesting of an argument that is changed.
 pub const DEEPEST: usize = 2;
 
-/// The key of each sample of a map, and the end of its value. An update must remove the other key.
+/// The two samples of a map, as a key and the value's suffix. An update from one to the other must remove a key.
 const KEYS: [(&str, &str); 2] = [("tfacc", "a"), ("tfaccb", "b")];
 
 const TEXTS: [&str; 11] = [
@@ -81,13 +83,14 @@ const OTHER_OBJECTS: [&str; 14] = [
     "user",
 ];
 
-/// One argument to set, to change outside Terraform, and to remove.
+/// The values with which one argument is set, changed outside Terraform, and removed.
 #[derive(Clone, Debug)]
 pub struct Probe {
     pub path: String,
     /// In order of preference. The test takes one that the object does not have, and another for drift.
     pub values: Vec<Json>,
     pub class: Class,
+    /// Whether the overrides give a value.
     pub is_given: bool,
     /// Whether a create can set it.
     pub in_create: bool,
@@ -106,7 +109,7 @@ impl Probe {
         stored: Option<&Json>,
         marker: &str,
     ) -> Option<Json> {
-        // A string that the server or the document has chosen is one of few, or generated.
+        // If the server or the document chose the current string, it is probably from a fixed set, or generated.
         let is_chosen = self.class == Class::Word
             && stored.is_some_and(|one| !body::is_empty(one) && !body::mentions(one, marker))
             && !body::mentions(configured, marker);
@@ -123,11 +126,11 @@ impl Probe {
             .clone()
             .find(|value| is_new(value) && (self.is_given || !is_chosen));
         let value = new.or(others.next().filter(|_| self.is_given))?;
-        Some(self.beside(value, stored.filter(|_| configured.is_null())))
+        Some(self.with_server_elements(value, stored.filter(|_| configured.is_null())))
     }
 
-    /// A made-up list keeps the elements that the server has put there, such as the creator among the writers.
-    pub fn beside(&self, value: &Json, initial: Option<&Json>) -> Json {
+    /// Adds to a generated list the elements that the server put there, such as the creator among the writers.
+    pub fn with_server_elements(&self, value: &Json, initial: Option<&Json>) -> Json {
         match (value, initial) {
             (Json::Array(own), Some(Json::Array(theirs)))
                 if !self.is_given
@@ -144,6 +147,7 @@ impl Probe {
     }
 }
 
+/// The kind of an argument's values. Arguments are tried in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Class {
     Text,
@@ -169,7 +173,7 @@ impl Class {
             .next()
             .unwrap_or(path)
             .trim_end_matches('s');
-        // A create has sent a made-up value for what is required anyway.
+        // The create has sent a generated value for a required argument anyway.
         let is_sent = attribute.presence == Presence::Required && attribute.kind == Kind::String;
         let is_plain = (is_sent || !OTHER_OBJECTS.contains(&last)) && !attribute.sensitive;
         match &attribute.kind {
@@ -283,7 +287,7 @@ impl Sampler<'_> {
         })
     }
 
-    /// Whether it is the name of something that is no object of the API, as `dns_name` is.
+    /// Whether the argument names something that is not an object of the API, such as `dns_name`.
     fn is_plain_name(&self, path: &str) -> bool {
         let owner = path
             .strip_suffix("_name")
@@ -313,6 +317,7 @@ pub fn is_harmless(name: &str) -> bool {
     !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
 }
 
+/// Whether a generated value may be sent for the argument.
 fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     // A member alone would make its object incomplete, unless the first configuration has that.
     let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
@@ -328,7 +333,7 @@ fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
             is_configured || all.values().all(|one| one.presence != Presence::Required)
         })
     });
-    // The overrides have decided on it, or on a whole value around it.
+    // The overrides give its value, or that of an enclosing object.
     let is_given = !body::get(&test_plan.overrides["create"], path).is_null()
         || path
             .split_once('.')
@@ -352,7 +357,8 @@ fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
         && path != test_plan.resource.protected_by
 }
 
-/// A list of made-up words. A server that keeps a hash set returns two elements in their order half of the time.
+/// An unsorted list of five words. With only two, a server that keeps a hash set would keep their order half of the
+/// time.
 pub fn unsorted(marker: &str) -> Json {
     json!(["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}")))
 }

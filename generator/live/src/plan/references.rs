@@ -1,4 +1,5 @@
-//! Which arguments refer to other resources.
+//! Finds the arguments that refer to other resources, by paths, names and the `--overrides` file, so that the live test
+//! can create those objects first.
 
 use super::address::{self, is_key, is_opaque, segments, target_attribute};
 use super::{arguments, own_parameter};
@@ -6,7 +7,7 @@ use gen_model::model::{Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-/// An attribute of another resource.
+/// The attribute of another resource that an argument refers to.
 #[derive(Clone, Debug)]
 pub struct Reference {
     pub type_name: String,
@@ -20,7 +21,7 @@ pub struct Reference {
 }
 
 impl Reference {
-    /// An optional one, which only a name suggests.
+    /// An optional reference that only a name suggests.
     pub fn to(type_name: &str, attribute: &str) -> Self {
         Self {
             type_name: type_name.to_owned(),
@@ -32,6 +33,7 @@ impl Reference {
     }
 }
 
+/// The resource's references, by argument path.
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
     let operations = &resource.operations;
     let mut found = by_path(model, type_name, &operations.create);
@@ -63,7 +65,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
                 .iter()
                 .any(|stem| other == format!("{}_{stem}", model.name))
         };
-        // A server may create what an unknown name refers to, but not what an id does.
+        // A server may create an object for an unknown name, but not for an unknown id.
         let has_assigned_id = |other: &Resource| {
             let id = own_parameter(other).and_then(|name| other.attributes.get(name));
             id.is_some_and(|one| one.presence == Presence::Computed) && !last.ends_with("_name")
@@ -139,7 +141,7 @@ fn is_association(resource: &Resource, own: &str) -> bool {
     is_nested && !stem.is_empty() && !has_body
 }
 
-/// The parameters of the longest start of the path that is another resource's URL.
+/// References to the parent: the resource whose URL is the longest prefix of the create's path.
 fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<String, Reference> {
     let own = segments(create);
     let is_element = model.resources[type_name].element.is_some();
@@ -184,7 +186,8 @@ fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<St
         .collect()
 }
 
-/// `project_id`, `project_ids`, `project_name`, or a bare `project` that the create needs.
+/// The type and attribute that a name suggests: `project_id`, `project_ids`, `project_name`, or a bare `project` that
+/// the create needs.
 fn by_name(
     model: &Provider,
     type_name: &str,
@@ -220,7 +223,8 @@ fn by_name(
     Some((other.clone(), target_attribute(resource, name, key)?))
 }
 
-/// Placeholders such as `{acme_project.id}`: by attribute if one is a whole value of `create`, else by their text.
+/// References in placeholders such as `{acme_project.id}`. The key is the attribute if the placeholder is its whole
+/// value under `create`, and else the placeholder.
 pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Reference> {
     let reference = |text: &str| {
         let (type_name, attribute) = text.split_once('.')?;
@@ -252,7 +256,7 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
     whole.chain(embedded).collect()
 }
 
-/// What stands between the innermost braces.
+/// The texts between innermost braces.
 pub fn placeholders(text: &str) -> impl Iterator<Item = &str> {
     text.split('{')
         .skip(1)

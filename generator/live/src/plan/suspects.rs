@@ -1,4 +1,5 @@
-//! The values that may have made an object undeletable, and are not sent to another.
+//! Records the values that the live test sends to each object. If one then cannot be deleted, the arguments that may
+//! have caused that are not sent to further objects.
 
 use super::TestPlan;
 use super::probes::is_text;
@@ -6,7 +7,7 @@ use crate::body;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The arguments that each object was sent beyond its first configuration, by marker and path.
+/// The arguments that each object was sent after its first configuration, by the object's marker and the path.
 #[derive(Default)]
 pub struct Changes(BTreeMap<String, BTreeMap<String, Sample>>);
 
@@ -33,9 +34,9 @@ impl Changes {
         *known = sample.max(*known);
     }
 
-    /// The arguments of `type_name` that get no value. `stuck` has the type and the marker of each undeletable object.
+    /// The arguments of `type_name` to leave out. `stuck` has the type and the marker of each undeletable object.
     ///
-    /// Nothing shows which change was the cause, and one that was taken back may have been.
+    /// Nothing shows which change was the cause; even a reverted one may be.
     pub fn suspects(&self, type_name: &str, stuck: &[(String, String)]) -> BTreeSet<String> {
         // If an unchanged object cannot be deleted either, no change is to blame.
         let is_general = |name: &String| {

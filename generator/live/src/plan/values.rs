@@ -1,4 +1,5 @@
-//! The first configuration of a test object: the smallest valid one, made unique and harmless.
+//! Builds the first configuration of a live test's object: the smallest valid one that cannot affect existing objects.
+//! It contains a *marker*, the unique text by which the test recognises the object.
 
 mod meaning;
 mod overrides;
@@ -9,12 +10,11 @@ pub(super) use overrides::for_resource;
 
 use super::names;
 use super::references::placeholders;
+use super::validators::{choices, conflicting_attributes, fits, has_form};
 use super::{TestPlan, candidates, is_argument};
 use crate::body;
 use gen_emit::view;
-use gen_model::model::{
-    Attribute, AttributeMap, Fact, Form, Kind, Literal, Presence, Sent, Validator,
-};
+use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
@@ -22,7 +22,7 @@ use std::time::SystemTime;
 /// In an override, stands for the object's unique name.
 const UNIQUE: &str = "{unique}";
 
-/// What the server's rejections have taught about a resource's values.
+/// Changes to a resource's sample values, made after the server rejected some.
 #[derive(Clone, Debug, Default)]
 pub struct Adjustments {
     /// The index in [`names::STYLES`].
@@ -51,53 +51,10 @@ pub struct Sampler<'a> {
     /// The arguments whose values may have made an object undeletable.
     pub suspects: &'a BTreeSet<String>,
     pub marker: &'a str,
-    /// Where sample URLs point.
+    /// The URL that sample URLs point to, in case the server calls them.
     pub sink: &'a str,
     /// The states of the objects that it may refer to, by type name.
     pub parents: &'a BTreeMap<String, Json>,
-}
-
-pub fn choices(attribute: &Attribute) -> Option<&[String]> {
-    attribute.validators.iter().find_map(|check| match check {
-        Validator::OneOf(values) => Some(&values[..]),
-        _ => None,
-    })
-}
-
-/// The attributes that cannot be set together with `name`. Only one attribute of such a group has the check.
-pub fn rivals(attributes: &AttributeMap, name: &str) -> Vec<String> {
-    let mut all = Vec::new();
-    for (owner, attribute) in attributes {
-        for check in &attribute.validators {
-            match check {
-                Validator::ConflictsWith(others) | Validator::ExactlyOneOf(others)
-                    if owner == name =>
-                {
-                    all.extend(others)
-                }
-                Validator::ConflictsWith(others) if others.iter().any(|one| one == name) => {
-                    all.push(owner)
-                }
-                Validator::ExactlyOneOf(others) if others.iter().any(|one| one == name) => {
-                    all.extend(others.iter().chain([owner]))
-                }
-                _ => {}
-            }
-        }
-    }
-    all.into_iter()
-        .filter(|one| *one != name)
-        .cloned()
-        .collect()
-}
-
-pub fn fits(attribute: &Attribute, text: &str) -> bool {
-    let value = Literal::String(text.to_owned());
-    let accepts = |check: &Validator| {
-        !matches!(check, Validator::Form(form) if *form != Form::Url || !text.contains("://"))
-            && check.refuses(&value).is_none()
-    };
-    attribute.validators.iter().all(accepts)
 }
 
 impl Sampler<'_> {
@@ -124,7 +81,7 @@ impl Sampler<'_> {
         if !self.adjustments.is_bare || has_literal_name {
             self.add_texts(&mut config, &given);
         }
-        // What belongs to an object of the run needs no marker.
+        // An object below another object of the run needs no marker.
         let is_inside = test_plan.references.values().any(|one| one.is_needed);
         let needs_marker = !is_inside && !test_plan.is_singleton() && !self.adjustments.is_unmarked;
         if needs_marker && !body::mentions(&config, self.marker) {
@@ -136,7 +93,7 @@ impl Sampler<'_> {
         Ok(config)
     }
 
-    /// Samples of what the create needs, and neither `given` nor a reference supplies.
+    /// Sample values for the required arguments that neither `given` nor a reference supplies.
     fn required_values(&self, given: &Json) -> Result<Json, String> {
         let (test_plan, resource) = (self.test_plan, &self.test_plan.resource);
         let mut attributes = AttributeMap::clone(&resource.attributes);
@@ -148,7 +105,7 @@ impl Sampler<'_> {
                 && !test_plan.provided.contains(name)
                 && !is_defaulted
         });
-        overrides::leave_open(&mut attributes, given);
+        overrides::remove_given(&mut attributes, given);
         let in_path = resource.operations.create.path_parameters.values();
         for path in in_path
             .chain(&test_plan.name)
@@ -158,7 +115,7 @@ impl Sampler<'_> {
         }
         let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
-        self.personalise(&attributes, &mut config, given);
+        self.make_unique(&attributes, &mut config, given);
         Ok(config)
     }
 
@@ -178,7 +135,8 @@ impl Sampler<'_> {
         }
     }
 
-    /// Marks an object without a name or a text, by any optional argument of the create that takes the marker.
+    /// For an object without a name or a text, puts the marker into any optional argument of the create that accepts
+    /// it.
     fn add_marker(&self, config: &mut Json, given: &Json) {
         let is_open = |path: &String| {
             let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
@@ -248,7 +206,7 @@ impl Sampler<'_> {
         }
     }
 
-    /// A text that no other attribute has.
+    /// A unique text for the attribute, with `word` and the marker.
     pub fn text(&self, path: &str, word: &str) -> Option<Json> {
         let attribute = self.test_plan.attribute(path)?;
         let own = body::normalised(path);
@@ -272,14 +230,9 @@ impl Sampler<'_> {
         required.validators.retain(|check| !check.is_relation());
         let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
         let mut config = view::configuration(&alone)?;
-        self.personalise(&alone, &mut config, &Json::Null);
+        self.make_unique(&alone, &mut config, &Json::Null);
         config.get(name).cloned()
     }
-}
-
-pub fn has_form(attribute: &Attribute, form: Form) -> bool {
-    attribute.validators.contains(&Validator::Form(form))
-        || attribute.equality == gen_model::model::Equality::Form(form)
 }
 
 pub fn is_deadline(name: &str) -> bool {
@@ -287,7 +240,7 @@ pub fn is_deadline(name: &str) -> bool {
         .any(|word| word.starts_with("expir") || ["end", "ends", "until", "due"].contains(&word))
 }
 
-/// Midnight in UTC, so many days after today.
+/// Midnight in UTC, `days` days from today.
 pub fn in_days(days: u64) -> String {
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
     timestamp(now.as_secs() / 86_400 + days)

@@ -1,19 +1,19 @@
-//! Tries the candidate lines for each cell that is not proven, one at a time.
+//! Tries candidate mapping lines one at a time for each check of the live test (a *cell*) that is not proven, and keeps
+//! those that help.
 
-use super::conclusion::{describe, describe_loss};
+use super::conclusion::{describe, describe_loss, is_about};
 use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
-use crate::body;
 use crate::derive::Fix;
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
 use crate::searches::uses;
 
-/// For one resource. Each takes a short lifecycle.
+/// The limit for one resource. Each trial takes a short lifecycle.
 const MOST_TRIALS: usize = 30;
 
 impl Repair<'_, '_> {
-    /// Returns whether a line for the whole object has helped.
+    /// Tries the candidates. Returns whether a line for the whole object has helped.
     pub(super) async fn try_candidates(&mut self) -> bool {
         let (mut seen, mut trials, mut is_restructured) = (Vec::new(), 0, false);
         // The best attempt that a whole lifecycle has checked, if there is a better one since.
@@ -32,16 +32,16 @@ impl Repair<'_, '_> {
                 checked.get_or_insert(earlier);
                 // One lifecycle checks the lines of many arguments, but any other line may change all cells.
                 if line.fix.attribute_path().is_none() || attribute_of(&key).is_none() {
-                    is_restructured |= self.check(checked.take()).await;
+                    is_restructured |= self.recheck_all(checked.take()).await;
                 }
             }
         }
-        self.check(checked).await;
+        self.recheck_all(checked).await;
         is_restructured
     }
 
     /// Repeats all cells, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
-    async fn check(&mut self, earlier: Option<Attempt>) -> bool {
+    async fn recheck_all(&mut self, earlier: Option<Attempt>) -> bool {
         let Some(earlier) = earlier else { return false };
         let attempt = self
             .attempt(self.best.lines.clone(), Scope::Whole, "with the new lines")
@@ -67,6 +67,7 @@ impl Repair<'_, '_> {
         stays
     }
 
+    /// The next untried line, with the cell that it should repair. Failed cells come first.
     fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
         let test_plan = self
             .context
@@ -91,7 +92,7 @@ impl Repair<'_, '_> {
                 .of(key, cell)
                 .into_iter()
                 .map(|fix| Line::new(fix, Kind::Remedy));
-            // Only a failure calls the user's own lines into question.
+            // Only a failure justifies a line that overrides the user's own.
             let line = spare.cloned().chain(proposed).find(|Line { fix, .. }| {
                 let is_same = |other: &Fix| other.entries == fix.entries;
                 !seen
@@ -99,8 +100,8 @@ impl Repair<'_, '_> {
                     .chain(self.tried.iter().map(|one| &one.fix))
                     .any(is_same)
                     && !self.best.lines.iter().any(|one| is_same(&one.fix))
-                    && !self.may_bar_variants(fix)
-                    && (is_failed || self.fixer.borrow().is_open(self.type_name, fix))
+                    && !self.may_break_variants(fix)
+                    && (is_failed || self.fixer.borrow().can_add(self.type_name, fix))
             })?;
             Some((key.clone(), line))
         })
@@ -128,7 +129,7 @@ impl Repair<'_, '_> {
         } else {
             Scope::of(own)
         };
-        let purpose = format!("with `{}`", self.spelled(&line.fix));
+        let purpose = format!("with `{}`", self.line_text(&line.fix));
         let mut attempt = self.attempt(lines, scope, &purpose).await?;
         self.note_update(&line.fix, &attempt.outcome);
         let gains = attempt.outcome.gains(&self.best.outcome);
@@ -177,15 +178,5 @@ impl Repair<'_, '_> {
         searches.may_search(self.type_name)
             && (outcome.failures().any(is_structural)
                 || has_unused && (!test_plan.can_delete() || outcome.cells.keys().any(is_replaced)))
-    }
-}
-
-/// Whether the line may concern the cell.
-pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
-    match (fix.attribute_path(), attribute_of(key)) {
-        (Some(own), Some(path)) => body::is_related(own, path),
-        (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
-        (None, Some(_)) => !fix.is_about_finding(),
-        (None, None) => true,
     }
 }

@@ -1,7 +1,8 @@
-//! Writes the lines that have been tried, or attaches them to the failures that they repair.
+//! Ends the live test of one resource: writes the mapping lines that have helped, or attaches them as suggestions to
+//! the failed checks (*cells*) that they repair.
 
-use super::candidates::is_about;
 use super::{Attempt, Kind, Line, Repair};
+use crate::body;
 use crate::derive::{self, Fix};
 use crate::draft::Addition;
 use crate::lifecycle::Scope;
@@ -9,6 +10,7 @@ use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
 use std::collections::BTreeMap;
 
+/// The result for one resource.
 pub struct Tested {
     /// With the mapping as it is now.
     pub outcome: Outcome,
@@ -21,6 +23,7 @@ pub struct Tested {
     pub requests: u32,
 }
 
+/// A line that did not help, and what happened with it.
 pub struct Tried {
     pub(super) fix: Fix,
     pub line: String,
@@ -34,7 +37,7 @@ impl Tried {
 }
 
 impl Line {
-    /// With its proof in the evidence.
+    /// The fix, with the failure that occurred without it added to the evidence.
     fn proven(&self) -> Fix {
         let mut fix = self.fix.clone();
         if let Some(proof) = self.proof.as_ref().filter(|one| !one.is_empty()) {
@@ -44,7 +47,7 @@ impl Line {
     }
 }
 
-/// What has happened in a cell, without any value of the run.
+/// Describes the result of a cell, without any value of the run.
 pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
     let step = outcome.reported_step(key);
     let check = match attribute_of(key) {
@@ -58,7 +61,8 @@ pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
     }
 }
 
-/// Why a line is not kept although `with` it some cells may be better than `without`, so that a person can weigh that.
+/// Adds to `loss`, the reason why a line is dropped, how many cells were better with it, so that a person can weigh
+/// that.
 pub(super) fn describe_loss(loss: String, with: &Outcome, without: &Outcome) -> String {
     match with.gains(without).len() {
         0 => loss,
@@ -75,7 +79,7 @@ impl Repair<'_, '_> {
         let is_written = |line: &Line| {
             may_write
                 && line.kind != Kind::Advice
-                && self.fixer.borrow().is_open(self.type_name, &line.fix)
+                && self.fixer.borrow().can_add(self.type_name, &line.fix)
         };
         let (written, others): (Vec<_>, Vec<_>) = best.lines.iter().cloned().partition(is_written);
         if !others.is_empty() {
@@ -90,12 +94,12 @@ impl Repair<'_, '_> {
         });
         let fixes = Vec::from_iter(lines.map(Line::proven));
         self.context
-            .note(self.type_name, || Observed::written(&fixes));
+            .add_to_log(self.type_name, || Observed::written(&fixes));
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
         let mut outcome = self.best.outcome.clone();
         let remedies = self.remedies(&best, &mut outcome);
-        self.doubt_replacements(&mut outcome);
-        self.doubt_missing_delete(&mut outcome);
+        self.flag_unproven_replacements(&mut outcome);
+        self.flag_missing_delete(&mut outcome);
         let analysis = &self.best.analysis;
         if let Some(test_plan) = self
             .context
@@ -119,7 +123,8 @@ impl Repair<'_, '_> {
         }
     }
 
-    /// The lines of a search were not left out, so the provider must find and delete its objects with them.
+    /// A search's lines were never tried by leaving them out, so this drops them unless the provider finds and deletes
+    /// its objects with them.
     async fn check_routes(&mut self) {
         let outcome = &self.best.outcome;
         if self.baseline.is_some() || self.best.lines.is_empty() || self.is_stopped() {
@@ -155,7 +160,7 @@ impl Repair<'_, '_> {
         self.prune(false).await
     }
 
-    /// The lines of `best` that were not written, by the cells that they repair. Such a cell is a failure.
+    /// Groups the unwritten lines of `best` by the cells that they repair, and marks those cells as failed.
     fn remedies(&self, best: &Attempt, outcome: &mut Outcome) -> BTreeMap<Key, Vec<Addition>> {
         let is_written = |line: &Line| self.best.lines.iter().any(|one| one.fix == line.fix);
         let mut lines = Vec::from_iter(
@@ -185,15 +190,19 @@ impl Repair<'_, '_> {
                 {
                     continue;
                 }
-                let failure = shortfall(&key, &outcome.cells[&key]);
+                let failure = failure_for(&key, &outcome.cells[&key]);
                 outcome.record(key.0, &key.1, Cell::Failed(failure));
             }
             let own = lines.iter().copied().filter(|one| is_about(&one.fix, &key));
             remedies.insert(key.clone(), own.collect());
         }
-        // These repair what the failures have hidden.
+        // The remaining lines repair faults that the failures have hidden.
         lines.retain(|line| !remedies.values().flatten().any(|one| one.fix == line.fix));
-        let located = |line: &&Line| self.fixer.borrow().located(self.type_name, &line.proven());
+        let located = |line: &&Line| {
+            self.fixer
+                .borrow()
+                .additions_for(self.type_name, &line.proven())
+        };
         match remedies.values_mut().next() {
             Some(first) => first.extend(lines),
             None => outcome
@@ -212,8 +221,8 @@ impl Repair<'_, '_> {
     }
 }
 
-/// The failure for a cell that did not fail, but that a line has proven.
-fn shortfall((step, path): &Key, cell: &Cell) -> Box<Failure> {
+/// Builds a failure for a cell that did not fail, but that is proven only with a further line.
+fn failure_for((step, path): &Key, cell: &Cell) -> Box<Failure> {
     let reason = cell.reason().unwrap_or_default();
     match (cell, step) {
         (Cell::Limited(failure), _) => {
@@ -238,5 +247,15 @@ fn shortfall((step, path): &Key, cell: &Cell) -> Box<Failure> {
             format!("`{path}` could not be checked: {reason}"),
         )
         .of(path),
+    }
+}
+
+/// Whether the line may concern the cell.
+pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
+    match (fix.attribute_path(), attribute_of(key)) {
+        (Some(own), Some(path)) => body::is_related(own, path),
+        (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
+        (None, Some(_)) => !fix.is_about_finding(),
+        (None, None) => true,
     }
 }

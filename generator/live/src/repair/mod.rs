@@ -1,7 +1,11 @@
-//! The test of one resource, and the loop that finds its mapping lines.
+//! Runs the live test of one resource, and the loop that finds the mapping lines which repair it.
 //!
-//! The search, the experiment and the failed cells only propose lines. `prune` and `candidates` rebuild the provider
-//! with and without each, and keep one if a cell is better with it and no proven cell is lost.
+//! The search, the experiment and the failed checks only propose lines. `prune` and `candidates` rebuild the provider
+//! with and without each, and run its lifecycle. A line stays if some *cell* (one check of one argument) is better with
+//! it and no proven cell is lost; `outcome/comparison.rs` decides that. So a new kind of remedy is only a new proposal.
+//!
+//! The exception is a line from a search before the first lifecycle. Without it the provider would lose objects, so it
+//! must only pass the create and the destroy.
 
 mod candidates;
 mod conclusion;
@@ -25,7 +29,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A line for the whole object may let the experiment see more.
+/// How often the experiment is run. A line for the whole object may let it see more.
 const MOST_ROUNDS: usize = 3;
 /// Each trial of a type that cannot be deleted leaves one more object.
 const MOST_STUCK: usize = 6;
@@ -39,11 +43,12 @@ enum Kind {
     Optimisation,
 }
 
+/// A proposed mapping line.
 #[derive(Clone)]
 struct Line {
     fix: Fix,
     kind: Kind,
-    /// What happened without it.
+    /// The failure that occurred without the line; `None` until it has been tried so.
     proof: Option<String>,
 }
 
@@ -57,7 +62,7 @@ impl Line {
     }
 }
 
-/// A lifecycle with further lines.
+/// One lifecycle, run with further lines.
 #[derive(Clone)]
 struct Attempt {
     lines: Vec<Line>,
@@ -70,9 +75,10 @@ struct Repair<'a, 'f> {
     fixer: &'a RefCell<Fixer<'f>>,
     type_name: &'a str,
     table: Table,
-    /// With the user's mapping. Under `--fix`, the search may come first, so that no provider loses objects.
+    /// The attempt with only the user's mapping. Under `--fix`, a search may come first instead, so that no provider
+    /// loses objects.
     baseline: Option<Attempt>,
-    /// Before the lines of the latest experiment.
+    /// The best attempt before the lines of the latest experiment.
     known: Option<Attempt>,
     best: Attempt,
     /// Lines that were proposed, and are not among the best.
@@ -85,6 +91,8 @@ struct Repair<'a, 'f> {
     timeouts: std::cell::Cell<usize>,
 }
 
+/// Tests the resource, and hands its accepted lines to `fixer`.
+///
 /// # Errors
 /// Why the resource cannot be tested.
 pub async fn run(
@@ -130,15 +138,17 @@ impl Repair<'_, '_> {
             false => self.context.options.searches.is_pending(self.type_name),
         };
         let has_structure = is_first && self.search().await?;
-        self.measure().await?;
+        self.run_experiment().await?;
         if !has_structure {
-            self.best.outcome = self.prove(&self.best.analysis, Scope::Whole).await?;
+            self.best.outcome = self
+                .run_lifecycle(&self.best.analysis, Scope::Whole)
+                .await?;
             self.baseline = Some(self.best.clone());
             if !self.may_improve() {
                 return Ok(());
             }
             if !is_first && self.may_lack_operations() && self.search().await? {
-                self.measure().await?;
+                self.run_experiment().await?;
             }
         }
         for round in 1..=MOST_ROUNDS {
@@ -149,7 +159,7 @@ impl Repair<'_, '_> {
             {
                 break;
             }
-            self.measure().await?;
+            self.run_experiment().await?;
         }
         Ok(())
     }
@@ -190,7 +200,8 @@ impl Repair<'_, '_> {
         Ok(has_added)
     }
 
-    /// Takes these lines for the best ones, until a lifecycle has tried them.
+    /// Adds these lines to the best attempt, and clears its outcome until a lifecycle has tried them. Returns whether
+    /// it has changed.
     fn add(&mut self, fixes: Vec<Fix>) -> bool {
         let mut lines = self.best.lines.clone();
         lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Remedy)));
@@ -216,7 +227,8 @@ impl Repair<'_, '_> {
         }
     }
 
-    async fn measure(&mut self) -> Result<(), String> {
+    /// Runs the experiment, which replaces `table`.
+    async fn run_experiment(&mut self) -> Result<(), String> {
         let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
         let is_searched = self.table.is_searched;
@@ -228,7 +240,7 @@ impl Repair<'_, '_> {
         ))
         .await?;
         self.table.is_searched = is_searched;
-        self.context.note(self.type_name, || {
+        self.context.add_to_log(self.type_name, || {
             Observed::Experiment(self.table.clone().into())
         });
         self.fixer
@@ -247,17 +259,18 @@ impl Repair<'_, '_> {
         )
     }
 
-    /// Tries all lines that the experiment calls for together, because many work only so, and then without each.
+    /// Tries all lines that follow from the experiment together, because many work only in combination, and then
+    /// without each.
     async fn try_derived(&mut self) -> Result<(), String> {
         let earlier = self.best.clone();
-        // All that the experiment shows of a `PATCH` is void if the resource needs the `PUT`.
+        // If the resource needs the `PUT`, the observations with `PATCH` are useless.
         if self.table.needs_put.is_some() && !self.table.has_children {
             let put = Table {
                 needs_put: self.table.needs_put.clone(),
                 ..Table::default()
             };
             if self.add(self.derive(&put).fixes) {
-                self.measure().await?;
+                self.run_experiment().await?;
             }
         }
         if self.is_stopped()
@@ -267,7 +280,7 @@ impl Repair<'_, '_> {
             return Ok(());
         }
         let mut derived = self.derive(&self.table);
-        derived.fixes.retain(|fix| !self.may_bar_variants(fix));
+        derived.fixes.retain(|fix| !self.may_break_variants(fix));
         let advice = derived
             .refused
             .into_iter()
@@ -291,7 +304,9 @@ impl Repair<'_, '_> {
         if !self.best.outcome.cells.is_empty() {
             return Ok(());
         }
-        self.best.outcome = self.prove(&self.best.analysis, Scope::Whole).await?;
+        self.best.outcome = self
+            .run_lifecycle(&self.best.analysis, Scope::Whole)
+            .await?;
         if self.best.outcome.is_finished {
             self.learn_routes().await;
         }
@@ -318,8 +333,8 @@ impl Repair<'_, '_> {
         Ok(())
     }
 
-    /// Whether the line only makes an argument required, which variants that no trial has had may not need.
-    fn may_bar_variants(&self, fix: &Fix) -> bool {
+    /// Whether the line only makes an argument required, which untested variants of the resource may not need.
+    fn may_break_variants(&self, fix: &Fix) -> bool {
         let mut keys = fix.entries.iter().filter_map(|(keys, _)| keys.last());
         let test_plan = || {
             self.context
@@ -344,7 +359,7 @@ impl Repair<'_, '_> {
         false
     }
 
-    /// `None` if the mapping with these lines is invalid, or lacks the resource.
+    /// Rebuilds the model with these lines; `None` if the mapping is then invalid, or lacks the resource.
     fn draft(&self, lines: &[Line]) -> Option<Rc<Analysis>> {
         let (new, old) = (fixes(lines), fixes(&self.best.lines));
         let mut changed = (new.iter().filter(|one| !old.contains(one)))
@@ -358,7 +373,7 @@ impl Repair<'_, '_> {
             .then(|| analysis.into())
     }
 
-    async fn prove(&self, analysis: &Analysis, scope: Scope) -> Result<Outcome, String> {
+    async fn run_lifecycle(&self, analysis: &Analysis, scope: Scope) -> Result<Outcome, String> {
         let test_plans = self.context.test_plans(analysis, self.type_name)?;
         let run = lifecycle::run(
             self.context,
@@ -374,9 +389,9 @@ impl Repair<'_, '_> {
         Ok(outcome)
     }
 
-    /// A lifecycle with these lines; `None` if there can be none. `purpose` is for the progress.
+    /// Runs a lifecycle with these lines; `None` if that is impossible. `purpose` is shown in the progress line.
     async fn attempt(&self, lines: Vec<Line>, scope: Scope, purpose: &str) -> Option<Attempt> {
-        if let Some(known) = self.known_with(&lines) {
+        if let Some(known) = self.earlier_attempt_with(&lines) {
             return Some(Attempt {
                 lines,
                 ..known.clone()
@@ -386,7 +401,7 @@ impl Repair<'_, '_> {
             .draft(&lines)
             .filter(|_| !self.is_stopped() && self.may_try())?;
         self.context.set_purpose(purpose);
-        let outcome = self.prove(&analysis, scope).await;
+        let outcome = self.run_lifecycle(&analysis, scope).await;
         self.context.set_purpose("");
         let outcome = outcome.ok().filter(|_| !self.is_stopped())?;
         Some(Attempt {
@@ -396,20 +411,21 @@ impl Repair<'_, '_> {
         })
     }
 
-    /// A whole lifecycle that has had these lines.
-    fn known_with(&self, lines: &[Line]) -> Option<&Attempt> {
+    /// An earlier whole lifecycle with exactly these lines.
+    fn earlier_attempt_with(&self, lines: &[Line]) -> Option<&Attempt> {
         let mut all = self.baseline.iter().chain(&self.known);
         all.find(|one| fixes(&one.lines) == fixes(lines))
     }
 
     /// The line as the report prints it.
-    fn spelled(&self, fix: &Fix) -> String {
-        edit::line(&self.fixer.borrow().located(self.type_name, fix))
+    fn line_text(&self, fix: &Fix) -> String {
+        edit::line(&self.fixer.borrow().additions_for(self.type_name, fix))
     }
 
+    /// Records for the report that the line did not help.
     fn discard(&mut self, line: &Line, result: String) {
         if line.kind != Kind::Optimisation && self.tried.iter().all(|one| one.fix != line.fix) {
-            let (fix, line) = (line.fix.clone(), self.spelled(&line.fix));
+            let (fix, line) = (line.fix.clone(), self.line_text(&line.fix));
             self.tried.push(Tried { fix, line, result });
         }
     }

@@ -1,10 +1,11 @@
-//! The candidate lines for a cell, from the values in its requests and responses. None is trusted before its trial.
+//! Proposes mapping lines for a check of the live test (a *cell*) that is not proven, from the values in its requests
+//! and responses. Each line is tried on the server before it is kept.
 
 use crate::body;
 use crate::derive::{self, Fix};
 use crate::fixture::unknown_properties;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
-use crate::plan::{TestPlan, arguments};
+use crate::plan::{TestPlan, arguments, method_and_path};
 use crate::searches::uses;
 use crate::table::Table;
 use crate::table::blame::named_arguments;
@@ -22,7 +23,7 @@ pub struct Proposals<'a> {
 }
 
 impl Proposals<'_> {
-    /// The likeliest first.
+    /// The lines for one cell, the likeliest first.
     pub fn of(&self, (step, path): &Key, cell: &Cell) -> Vec<Fix> {
         let failure = match (cell, step) {
             (Cell::Limited(failure), _)
@@ -58,11 +59,11 @@ impl Proposals<'_> {
             Step::Plan | Step::Import | Step::Remove if is_unconfigured => {
                 all.extend(self.removals(*step, path))
             }
-            Step::Update if failure.cause == Cause::Overwritten => all.extend(bodies()),
+            Step::Update if failure.cause == Cause::Overwritten => all.extend(update_body_fixes()),
             Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
-        all.extend(failure.advice.iter().map(advised));
+        all.extend(failure.advice.iter().map(fix_from_advice));
         all
     }
 
@@ -72,7 +73,7 @@ impl Proposals<'_> {
         unused.map(Operation::call).collect()
     }
 
-    /// For an argument whose change replaces an object that has no update.
+    /// Proposes unused update operations, for an argument whose change replaces a resource that has no update.
     fn unused_updates(&self, path: &str) -> Vec<Fix> {
         let (resource, create) = (
             &self.test_plan.resource,
@@ -92,7 +93,7 @@ impl Proposals<'_> {
             .name
             .as_ref()
             .is_some_and(|name| resource.import.last() == Some(name));
-        let upsert = is_named.then(|| format!("{} {}", create.method.as_str(), create.path));
+        let upsert = is_named.then(|| method_and_path(create));
         let fix = |call: String| {
             Fix::new(
                 &["update"],
@@ -122,7 +123,8 @@ impl Proposals<'_> {
             .collect()
     }
 
-    /// The properties that the error of the first create names: null for an optional one, or a new argument.
+    /// For each property that the error of the first create names, proposes a null default if it is optional, or else a
+    /// new argument.
     fn demanded_by_create(&self, failure: &Failure) -> Vec<Fix> {
         let Some(rejection) = failure.rejection() else {
             return Vec::new();
@@ -142,7 +144,7 @@ impl Proposals<'_> {
         optional.into_iter().map(null).chain(unknown).collect()
     }
 
-    /// The arguments that the error of an update names, and that its request lacked.
+    /// Proposes to send the arguments that the error of an update names, and that its request lacked.
     fn named_by_error(&self, path: &str, failure: &Failure) -> Vec<Fix> {
         let (mut all, mut last) = (Vec::new(), Vec::new());
         let Some(rejection) = failure.rejection() else {
@@ -166,16 +168,16 @@ impl Proposals<'_> {
                 _ => {}
             }
         }
-        all.extend(bodies().filter(|_| !last.is_empty()));
+        all.extend(update_body_fixes().filter(|_| !last.is_empty()));
         [all, last].concat()
     }
 
-    /// What every new object has, unless that may be a reference or a time.
+    /// The value that every new object has, unless that may be a reference or a time.
     fn initial(&self, path: &str) -> Option<Json> {
         derive::setting(self.table, self.analysis, self.test_plan, path)
     }
 
-    /// The ways of making an argument that is not configured what it is in a new object.
+    /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
     fn removals(&self, step: Step, path: &str) -> Vec<Fix> {
         let is_optional = |path: &str| {
             let presence = self.test_plan.attribute(path).map(|one| one.presence);
@@ -244,7 +246,7 @@ impl Proposals<'_> {
         all
     }
 
-    /// The values that a delete has changed in the read of an object, which the list then lacks.
+    /// Proposes `gone` for values that changed in the read of a deleted object, if the list no longer has the object.
     fn signs_of_absence(&self, failure: &Failure) -> Vec<Fix> {
         let deletion = self
             .table
@@ -297,7 +299,7 @@ pub fn lacks_delete(analysis: &Analysis, test_plan: &TestPlan) -> bool {
         && entry.is_none_or(|one| one.on_destroy.is_none())
 }
 
-fn bodies() -> impl Iterator<Item = Fix> {
+fn update_body_fixes() -> impl Iterator<Item = Fix> {
     let all = [
         ("full", "all arguments"),
         ("echo", "the whole object as it was read"),
@@ -321,8 +323,9 @@ fn empty(kind: &Kind) -> Option<Json> {
     }
 }
 
-/// The line of a diagnostic, with one entry for each key of an attribute or an operation.
-fn advised(entry: &Json) -> Fix {
+/// Converts the line that a provider's diagnostic suggests to a fix, with one entry for each key of an attribute or an
+/// operation.
+fn fix_from_advice(entry: &Json) -> Fix {
     fn add(keys: Vec<String>, value: &Json, fix: &mut Fix) {
         let is_section = match &keys[..] {
             [] => true,

@@ -1,6 +1,7 @@
-//! Leaves out the lines that have no proof yet, and drops each one unless a cell is then worse.
+//! Drops the proposed mapping lines that the live test does not need. It runs the lifecycle without each line, and
+//! keeps the line only if some check (a *cell*) is then worse. That failure is the line's *proof*.
 //!
-//! A lifecycle is costly, so the lines of unrelated arguments are left out together: each shows in its own cells.
+//! A lifecycle is costly, so the lines of unrelated arguments are left out together: each affects its own cells.
 
 use super::conclusion::{describe, describe_loss};
 use super::{Attempt, Kind, Line, Repair};
@@ -11,11 +12,13 @@ use crate::outcome::{Cell, Key, Outcome, attribute_of};
 use crate::server::Object;
 use std::slice;
 
-/// Each takes a whole lifecycle. If still a cell is lost, all new lines go.
+/// Each search for a harmful line takes a whole lifecycle. If a cell is still lost after this many, all new lines are
+/// dropped.
 const MOST_HARMFUL: usize = 4;
 
 impl Repair<'_, '_> {
-    /// Without a baseline or `is_thorough`, a line stays if a provider without it would lose its objects.
+    /// Gives each line a proof or drops it. Without a baseline or `is_thorough`, lines that the provider needs to find
+    /// its objects stay untried.
     pub(super) async fn prune(&mut self, is_thorough: bool) {
         let mut doubtful = Vec::new();
         loop {
@@ -27,7 +30,7 @@ impl Repair<'_, '_> {
         }
         self.drop_needless(doubtful).await;
         for fix in self.unproven(is_thorough).iter().rev() {
-            self.decide(fix).await;
+            self.keep_or_drop(fix).await;
         }
     }
 
@@ -36,7 +39,7 @@ impl Repair<'_, '_> {
         for _ in 0..MOST_HARMFUL {
             let key = self.best.outcome.loss(&known.outcome)?;
             let is_lost = |other: &Outcome| other.losses(&known.outcome).any(|one| one == key);
-            let new = self.beyond(known);
+            let new = self.lines_added_since(known);
             let causes = self.bisect(&new, new.clone(), key, is_lost).await;
             let harmful = Vec::from_iter(causes.iter().map(|(fix, _)| fix.clone()));
             harmful.first()?;
@@ -52,9 +55,9 @@ impl Repair<'_, '_> {
         Some(())
     }
 
-    /// Spares the single trials if all lines beyond those of `known` together repair nothing.
+    /// Drops all lines that `known` lacks if together they repair nothing, which saves trying each.
     pub(super) async fn drop_if_useless(&mut self, known: &Attempt) {
-        let mut new = self.beyond(known);
+        let mut new = self.lines_added_since(known);
         new.retain(|fix| !self.is_optimisation(fix));
         if !new.is_empty()
             && self.best.outcome.is_finished
@@ -65,7 +68,7 @@ impl Repair<'_, '_> {
         }
     }
 
-    fn beyond(&self, known: &Attempt) -> Vec<Fix> {
+    fn lines_added_since(&self, known: &Attempt) -> Vec<Fix> {
         let all = self.best.lines.iter().map(|one| one.fix.clone());
         all.filter(|fix| known.lines.iter().all(|one| one.fix != *fix))
             .collect()
@@ -86,7 +89,7 @@ impl Repair<'_, '_> {
         open.map(|one| one.fix.clone()).collect()
     }
 
-    /// At most one line for each argument, and for the objects around it.
+    /// Unproven lines that can be left out together: at most one for each argument and the objects around it.
     fn next_group(&self, doubtful: &[Fix], is_thorough: bool) -> Vec<Fix> {
         let mut group = Vec::<Fix>::new();
         for fix in self.unproven(is_thorough) {
@@ -114,7 +117,7 @@ impl Repair<'_, '_> {
                     _ => doubtful.push(fix.clone()),
                 }
             }
-            // They may have hidden what the others repair.
+            // The harmful lines may have hidden what the others repair.
             if self.drop_unless_needed(&harmful).await {
                 doubtful.clear();
             }
@@ -137,17 +140,18 @@ impl Repair<'_, '_> {
         }
         let mut is_gone = false;
         for fix in fixes {
-            is_gone |= self.decide(fix).await;
+            is_gone |= self.keep_or_drop(fix).await;
         }
         is_gone
     }
 
-    /// What a line does, by a lifecycle without it. Unless it `is_alone`, that lacked the lines of other arguments too.
+    /// Judges a line by the outcome `without` it. Unless `is_alone`, that lifecycle lacked the lines of other arguments
+    /// too.
     fn effect(&self, fix: &Fix, without: &Outcome, is_alone: bool) -> Effect {
         let is_own = |key: &&Key| attribute_of(key).is_some_and(|path| concerns(fix, path));
         let mut gains = self.best.outcome.gains(without);
         gains.sort_by_key(|key| !is_own(key));
-        // A rejection may be for want of any line, and an untried cell may follow from any failure.
+        // Any missing line may cause a rejection, and any failure may leave a cell untried.
         let is_caused = |key: &Key| match &without.cells[key] {
             Cell::Failed(failure) | Cell::Limited(failure) => {
                 concerns(fix, &failure.attribute) && failure.cause.is_about_value()
@@ -175,7 +179,8 @@ impl Repair<'_, '_> {
         }
     }
 
-    /// These lines repair nothing in their own arguments. One lifecycle shows for all whether they do elsewhere.
+    /// Drops lines that repair nothing in their own arguments, unless one lifecycle without all of them shows that they
+    /// repair something else.
     async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) -> Option<()> {
         while doubtful.len() > 1 {
             let without = self.without(&doubtful, Scope::UntilWorse).await?;
@@ -194,8 +199,8 @@ impl Repair<'_, '_> {
         Some(())
     }
 
-    /// Adds those of `fixes` that are `left_out`, and leaves out the others, by halves while a short lifecycle for the
-    /// cell is fine. Returns the lines that make it `is_worse`, each with what has happened.
+    /// Finds the lines among `fixes` that make the cell `key` worse, each with what happened. Starting from `left_out`,
+    /// it toggles halves of them and runs a short lifecycle each time.
     async fn bisect(
         &self,
         fixes: &[Fix],
@@ -225,7 +230,7 @@ impl Repair<'_, '_> {
             let resource = analysis.model.resources.get(self.type_name)?;
             Some(Object::new(self.type_name, resource, ""))
         };
-        let without = || object(&*self.draft(&self.others(slice::from_ref(&line.fix)))?);
+        let without = || object(&*self.draft(&self.lines_except(slice::from_ref(&line.fix)))?);
         let is_alike = |(one, other): (Object, Object)| {
             one.has_routes_of(&other) && one.create == other.create
         };
@@ -235,7 +240,7 @@ impl Repair<'_, '_> {
                 .is_some_and(is_alike)
     }
 
-    fn others(&self, fixes: &[Fix]) -> Vec<Line> {
+    fn lines_except(&self, fixes: &[Fix]) -> Vec<Line> {
         let lines = self.best.lines.iter();
         lines
             .filter(|one| !fixes.contains(&one.fix))
@@ -243,23 +248,24 @@ impl Repair<'_, '_> {
             .collect()
     }
 
+    /// Runs a lifecycle with the best lines except `fixes`.
     async fn without(&self, fixes: &[Fix], scope: Scope) -> Option<Attempt> {
         let purpose = match fixes {
-            [fix] => format!("without `{}`", self.spelled(fix)),
+            [fix] => format!("without `{}`", self.line_text(fix)),
             _ => format!("without {} lines", fixes.len()),
         };
-        let mut lines = self.others(fixes);
-        // The lifecycle before the derived lines may then serve.
+        let mut lines = self.lines_except(fixes);
+        // Without the optimisations, the lifecycle from before the derived lines may be reused.
         let mut remedies = lines.clone();
         remedies.retain(|one| one.kind != Kind::Optimisation);
-        if matches!(scope, Scope::Arguments(_)) && self.known_with(&remedies).is_some() {
+        if matches!(scope, Scope::Arguments(_)) && self.earlier_attempt_with(&remedies).is_some() {
             lines = remedies;
         }
         self.attempt(lines, scope, &purpose).await
     }
 
-    /// Decides by a whole lifecycle without the line, and returns whether it is gone.
-    async fn decide(&mut self, fix: &Fix) -> bool {
+    /// Keeps or drops the line by a whole lifecycle without it. Returns whether it is gone.
+    async fn keep_or_drop(&mut self, fix: &Fix) -> bool {
         let (best, is_optimisation) = (&self.best.outcome, self.is_optimisation(fix));
         // Only a complete lifecycle shows what the line loses, but an earlier one may have shown that for all lines.
         let is_harmless = match &self.known {
@@ -302,7 +308,7 @@ impl Repair<'_, '_> {
     }
 
     fn drop_lines(&mut self, fixes: &[Fix], mut without: Attempt) {
-        without.lines = self.others(fixes);
+        without.lines = self.lines_except(fixes);
         let earlier = std::mem::replace(&mut self.best, without);
         for line in earlier
             .lines
@@ -325,7 +331,7 @@ impl Repair<'_, '_> {
 }
 
 enum Effect {
-    /// With what happens without it.
+    /// Holds the failure that occurs without the line.
     Repairs(String),
     Harms,
     /// Another line that was left out with it may have had the effect.
@@ -333,7 +339,7 @@ enum Effect {
     None,
 }
 
-/// The second half first, as on a stack.
+/// The two halves, the second first, for use as a stack.
 fn halves(fixes: &[Fix]) -> Vec<&[Fix]> {
     fixes.chunks(fixes.len().div_ceil(2).max(1)).rev().collect()
 }

@@ -1,4 +1,5 @@
-//! The operations near a resource that nothing uses.
+//! Finds the documented operations near a resource that nothing uses. The live test lists them in its report, and does
+//! not accept a replacement as necessary while one of them might update the argument.
 
 use super::Repair;
 use super::proposals::lacks_delete;
@@ -11,7 +12,8 @@ use gen_input::openapi::{Method, Operation};
 const MOST_SHOWN: usize = 6;
 
 impl Repair<'_, '_> {
-    /// Those of the resource's family, and those at or below its URL or its create's folder.
+    /// The unused operations among those that a search may try, and at or below the resource's URL or its create's
+    /// folder.
     fn unused(&self) -> Vec<&Operation> {
         let (analysis, family) = (
             &self.best.analysis,
@@ -54,14 +56,17 @@ impl Repair<'_, '_> {
         all.map(|(_, one)| one).collect()
     }
 
-    /// The writes first.
+    /// The first few as `METHOD /path`, writes first.
     pub(super) fn unused_calls(&self) -> Vec<String> {
         let mut all = self.unused();
         all.sort_by_key(|one| one.method == Method::Get);
-        all.into_iter().take(MOST_SHOWN).map(call).collect()
+        all.into_iter()
+            .take(MOST_SHOWN)
+            .map(Operation::call)
+            .collect()
     }
 
-    /// Notes what a line that names an update has shown of each argument.
+    /// Records, for each argument, whether the update operation that `fix` names may still be able to change it.
     pub(super) fn note_update(&mut self, fix: &Fix, outcome: &Outcome) {
         let Some(call) = update_of(fix) else {
             return;
@@ -94,8 +99,9 @@ impl Repair<'_, '_> {
         all.any(|own| own == call)
     }
 
-    /// Nothing proves that the API cannot delete an object, so the mapping has to say that a destroy leaves it.
-    pub(super) fn doubt_missing_delete(&self, outcome: &mut Outcome) -> Option<()> {
+    /// Marks the destroy as untried if the resource has no delete. Nothing proves that the API lacks one, so the
+    /// mapping must confirm it.
+    pub(super) fn flag_missing_delete(&self, outcome: &mut Outcome) -> Option<()> {
         let analysis = &self.best.analysis;
         let plan = self
             .context
@@ -112,8 +118,9 @@ impl Repair<'_, '_> {
         Some(())
     }
 
-    /// A replacement is not proven necessary while a write takes the argument, and no trial has shown what it does.
-    pub(super) fn doubt_replacements(&self, outcome: &mut Outcome) -> Option<()> {
+    /// Marks an update as untried if the argument forces replacement, although an unused write accepts it and no trial
+    /// has ruled that out.
+    pub(super) fn flag_unproven_replacements(&self, outcome: &mut Outcome) -> Option<()> {
         let (api, unused) = (&self.best.analysis.api, self.unused());
         let plan = self
             .context
@@ -135,7 +142,7 @@ impl Repair<'_, '_> {
                         .is_some()
                 })
             };
-            let mut others = unused.iter().filter(takes_it).map(|one| call(one));
+            let mut others = unused.iter().filter(takes_it).map(|one| one.call());
             let write = (self.updates.get(path).cloned().flatten())
                 .or_else(|| others.find(|call| !self.has_tried_update(call)));
 
@@ -156,8 +163,4 @@ impl Repair<'_, '_> {
 fn update_of(fix: &Fix) -> Option<&str> {
     let (_, call) = fix.entries.iter().find(|(keys, _)| *keys == ["update"])?;
     call.as_str()
-}
-
-fn call(operation: &Operation) -> String {
-    format!("{} {}", operation.method.as_str(), operation.path)
 }

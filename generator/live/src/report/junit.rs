@@ -1,4 +1,4 @@
-//! The report as JUnit XML: a suite for each resource, and a case for each step.
+//! Prints the live test's report as JUnit XML: a suite for each resource, and a case for each step.
 
 use super::{Report, ResourceReport, Verdict};
 use crate::outcome::Step;

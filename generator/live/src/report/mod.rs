@@ -1,4 +1,4 @@
-//! The result of a live run as data, free of secrets. `text` and `junit` print it.
+//! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it.
 
 mod junit;
 mod resource;
@@ -47,7 +47,7 @@ pub struct Report {
     pub log: Option<String>,
 }
 
-/// A further field would break programs that construct a report.
+/// Adds `incomplete` to the JSON. A further field in the struct would break programs that construct a report.
 impl Serialize for Report {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]
@@ -255,7 +255,8 @@ impl Report {
         report
     }
 
-    /// Lists what was only assumed to be a resource as a create without one.
+    /// Moves each resource that existed only through a temporary entry, and that the test did not confirm, to
+    /// `unresolved`.
     fn set_unresolved(&mut self, context: &Context, fixer: &Fixer) {
         let (options, resources) = (context.options, &fixer.analysis.model.resources);
         for (name, resource) in &self.resources {

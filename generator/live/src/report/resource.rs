@@ -1,4 +1,4 @@
-//! The report of one resource, from the cells of its outcome.
+//! Builds the live test's report of one resource from its *cells*, the results of each check of each argument.
 
 use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
 use crate::body;
@@ -35,7 +35,11 @@ impl Writer<'_> {
             steps: steps.collect(),
             arguments: self.arguments(),
             unused: self.tested.unused.clone(),
-            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
+            notes: outcome
+                .notes
+                .iter()
+                .map(|note| self.masked_line(note))
+                .collect(),
             unreturned: outcome.unreturned.clone(),
             requests: self.tested.requests,
             ..ResourceReport::default()
@@ -54,9 +58,9 @@ impl Writer<'_> {
                     report
                         .unverified
                         .entry(path.to_owned())
-                        .or_insert(self.clean(reason)),
+                        .or_insert(self.masked_line(reason)),
                 ),
-                None => drop(report.waived.insert(key.0, self.clean(reason))),
+                None => drop(report.waived.insert(key.0, self.masked_line(reason))),
             }
         }
 
@@ -67,7 +71,7 @@ impl Writer<'_> {
                 .map(|name| (name.clone(), NO_ARGUMENT.to_owned())),
         );
         report.skipped = self
-            .shortfall(outcome, &report)
+            .why_inconclusive(outcome, &report)
             .filter(|_| !outcome.has_failures());
         report.verdict = match () {
             () if outcome.has_failures() => Status::Failed,
@@ -85,7 +89,7 @@ impl Writer<'_> {
             let Some(path) = attribute_of(key) else {
                 continue;
             };
-            let reason = self.clean(cell.reason().unwrap_or_default());
+            let reason = self.masked_line(cell.reason().unwrap_or_default());
             let check = match cell {
                 Cell::Proven => Check::Proven,
                 Cell::Failed(failure) => Check::Failed(failure.cause.to_string()),
@@ -103,9 +107,10 @@ impl Writer<'_> {
     }
 
     /// Why a test in which nothing failed has proved too little to pass.
-    fn shortfall(&self, outcome: &Outcome, report: &ResourceReport) -> Option<String> {
+    fn why_inconclusive(&self, outcome: &Outcome, report: &ResourceReport) -> Option<String> {
         let has_run = |step: Step| {
-            matches!(report.steps.get(&step), Some(Verdict::Passed)) || self.waiver(step).is_some()
+            matches!(report.steps.get(&step), Some(Verdict::Passed))
+                || self.waiver_reason(step).is_some()
         };
         let resource = self.fixer.analysis.model.resources.get(self.type_name);
         let is_updatable = |path: &String| {
@@ -129,7 +134,7 @@ impl Writer<'_> {
         Some(reason.to_owned())
     }
 
-    fn waiver(&self, step: Step) -> Option<&str> {
+    fn waiver_reason(&self, step: Step) -> Option<&str> {
         let overrides = &self.context.options.overrides["resources"][self.type_name];
         overrides["not_applicable"][step.to_string()].as_str()
     }
@@ -152,7 +157,7 @@ impl Writer<'_> {
         };
         let reason = || {
             let first = own.clone().min_by_key(|(_, cell)| !cell.is_open());
-            self.waiver(step)
+            self.waiver_reason(step)
                 .or(first.and_then(|(_, cell)| cell.reason()))
         };
         Some(match () {
@@ -160,7 +165,7 @@ impl Writer<'_> {
             () if own.clone().any(has_run) => Verdict::Passed,
             () if !outcome.is_finished => return None,
             () => Verdict::NotApplicable(
-                self.clean(reason().unwrap_or("the resource has nothing for this step")),
+                self.masked_line(reason().unwrap_or("the resource has nothing for this step")),
             ),
         })
     }
@@ -216,7 +221,7 @@ impl Writer<'_> {
             cause: failure.cause,
             fault,
             attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
-            detail: self.clean(&failure.message),
+            detail: self.masked_line(&failure.message),
             request: exchange.map(|one| self.request(one)),
             response: exchange.map(|one| self.response(one)),
             configuration: (!failure.config.is_null())
@@ -235,7 +240,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Names the argument that the server's error does, or the name if the create was not even sent.
+    /// The entry to fill in in the overrides file. It names the argument that the server's error names, or the object's
+    /// name if the create was not sent.
     fn override_for(&self, step: Step, failure: &Failure) -> String {
         let planner = self.context.options.planner(&self.fixer.analysis);
         let mentioned = planner.test_plan(self.type_name).and_then(|test_plan| {
@@ -270,7 +276,7 @@ impl Writer<'_> {
         )
     }
 
-    fn clean(&self, text: &str) -> String {
+    fn masked_line(&self, text: &str) -> String {
         one_line(&self.context.server.mask(text))
     }
 
@@ -297,7 +303,7 @@ impl Writer<'_> {
     }
 
     fn shortened(&self, text: &str, limit: usize) -> String {
-        let text = self.clean(text.trim());
+        let text = self.masked_line(text.trim());
         match text.char_indices().nth(limit) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text,

@@ -1,4 +1,4 @@
-//! The report for a terminal.
+//! Prints the live test's report for a terminal.
 
 use super::{Check, Fault, Problem, Report, ResourceReport, Status, Verdict};
 use crate::draft::OVERLAY;
@@ -210,7 +210,7 @@ fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
     lines
 }
 
-/// One line for each reason.
+/// Lists the arguments that were not verified, in one line for each reason.
 fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
     let mut wants_value = false;

@@ -1,4 +1,5 @@
-//! The server of one search: its values come from the fixture, and its requests pass the guard.
+//! Implements `gen_search::Server` for the live test: takes the sample values of a search from the fixture, and sends
+//! its requests to the real server through the ownership check.
 
 use crate::fixture::{self, Fixture, Instance};
 use crate::plan::{Adjustments, is_harmless};
@@ -16,16 +17,17 @@ pub struct Host<'a> {
     base: Route,
     /// The headers of the sample.
     headers: Vec<(String, String)>,
-    /// The latest last.
+    /// The objects that the search has tried to create, the latest last.
     instances: Vec<Instance>,
-    /// The latest object with the model's routes.
+    /// The journal index of the latest object, and a copy of it with the model's routes.
     modelled: Option<(usize, Object)>,
     /// The indexes of the deletes that the server has accepted.
     tried_deletes: Vec<usize>,
+    /// The adjustments of the sample values before the search.
     initial: Adjustments,
-    /// Whether nothing but the search takes the create for that of a resource.
+    /// Whether the resource exists only through a temporary entry, so that its create may not be one.
     is_assumed: bool,
-    /// Why there is no sample, or the guard has refused it.
+    /// Why there is no sample, or why the ownership check refused it.
     obstacle: Option<String>,
 }
 
@@ -54,12 +56,12 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// Removes what is left, and returns why no object could be created.
+    /// Deletes the remaining objects. Returns why no object could be created, if so.
     pub async fn finish(mut self) -> Option<String> {
         let context = self.fixture.context;
         // The experiment makes its own adjustments, because some of them become entries.
         context.adjust(&self.fixture.test_plan.type_name, self.initial);
-        // The model's routes are of use only if they have another delete, and are no guess.
+        // The model's routes help the cleanup only if they have another delete, and are not guessed.
         let delete = self.fixture.test_plan.resource.operations.delete.as_ref();
         let index = delete.and_then(|one| self.fixture.analysis.index_of(one));
         let is_other =
@@ -80,7 +82,7 @@ impl<'a> Host<'a> {
         let configured = self.fixture.configure(test_plan, &mut instance).await;
         self.instances.push(instance.clone());
         configured.map_err(|failure| failure.message)?;
-        // It may join a peer or a backend to the server, which need not survive that.
+        // Such a create may register a peer or a backend, which could break the server.
         let has_address = [self.fixture.context.sink.as_str(), ".invalid"]
             .iter()
             .any(|one| body::mentions(&instance.config, one));
@@ -90,7 +92,7 @@ impl<'a> Host<'a> {
                 "it needs an address that the server may call, so it is tried only when you name `{name}` on the command line"
             ));
         }
-        test_plan.provide(&self.fixture.analysis.model, &mut instance.config);
+        test_plan.add_provider_values(&self.fixture.analysis.model, &mut instance.config);
         let request = test_plan.codec().create(&instance.config.to_string())?;
         let mut sample =
             json!({BODY: serde_json::from_slice::<Json>(&request.body).unwrap_or_default()});
@@ -145,7 +147,7 @@ impl<'a> Host<'a> {
         )
     }
 
-    /// Notes the values of the latest object that are not those of its sample.
+    /// Records the values in `call` that differ from the sample, in case they make the object undeletable.
     fn note_changes(&self, call: &Call) {
         let Some(instance) = self.instances.last() else {
             return;
@@ -168,7 +170,7 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// Tells the guard how to prove that the call's key is the object's, and sends it.
+    /// Tells the ownership check which read proves that the call's key is the object's, and sends the call.
     async fn write(&self, call: &Call, proof: &Proof, deletes: bool) -> Response {
         let (route, id) = self.route(call);
         let is_by_key = proof.call.key() == call.key();
@@ -225,7 +227,7 @@ impl gen_search::Server for Host<'_> {
             is_harmless(&name)
                 && !is_excluded
                 && !self.fixture.test_plan.is_reference(&name)
-                && !self.fixture.withholds(&name)
+                && !self.fixture.is_withheld(&name)
         })
     }
 
@@ -285,7 +287,7 @@ impl gen_search::Server for Host<'_> {
 
     async fn delete(&mut self, call: &Call, proof: &Proof) -> Response {
         let response = self.write(call, proof, true).await;
-        // The model may have what a rejected delete has lacked.
+        // The model's delete may have what a rejected delete lacked.
         self.tried_deletes
             .extend(response.is_success().then_some(call.operation.index));
         response

@@ -1,7 +1,8 @@
-//! Runs `gen-search` for a create, and proposes the structure that it finds.
+//! Runs `gen-search` against the real server, to find the read, update and delete that belong to a create, with their
+//! key and envelopes. The result is proposed as mapping entries.
 //!
-//! `host` gives a search its values and its guarded requests, and `lines` turns a structure into the mapping entries
-//! that the model lacks.
+//! `host` supplies the search's values and sends its requests, and `lines` converts its result to the entries that the
+//! model lacks.
 
 mod host;
 mod lines;
@@ -16,10 +17,10 @@ use gen_search::{Entry, Family, Log, Miss};
 use host::Host;
 use std::cell::RefCell;
 
-/// The entries for the structure that a search finds, or why it finds none.
+/// Returns the entries for the operations that a search finds, or why it finds none.
 ///
 /// # Errors
-/// It is no resource without a search, and has none.
+/// The resource's create cannot be searched.
 pub async fn run(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
@@ -30,7 +31,7 @@ pub async fn run(
     let (log, obstacle) = probe(context, fixer, type_name, &family)
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
-    context.note(type_name, || Observed::Search(log.entries()));
+    context.add_to_log(type_name, || Observed::Search(log.entries()));
     Ok(conclude(
         context,
         &fixer.borrow(),
@@ -40,10 +41,10 @@ pub async fn run(
     ))
 }
 
-/// The entries that follow from a saved search.
+/// Returns the entries that follow from a saved search.
 ///
 /// # Errors
-/// It is not that of this resource.
+/// The search belongs to another resource.
 pub fn replay(
     context: &Context,
     fixer: &Fixer,
@@ -58,7 +59,7 @@ pub fn replay(
     Ok(conclude(context, fixer, type_name, (&family, &log), None).unwrap_or_default())
 }
 
-/// Also returns why no object could be created.
+/// Sends the search's requests. Returns their log, and why no object could be created, if so.
 async fn probe(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
@@ -74,6 +75,7 @@ async fn probe(
     Ok((log, host.finish().await))
 }
 
+/// Converts the log of a search to entries. `obstacle` is reported if the search found nothing.
 fn conclude(
     context: &Context,
     fixer: &Fixer,
@@ -91,7 +93,9 @@ fn conclude(
             lines.needed(analysis, is_whole)
         });
         fixes.map_err(|fixes| {
-            let additions = fixes.iter().flat_map(|fix| fixer.located(type_name, fix));
+            let additions = fixes
+                .iter()
+                .flat_map(|fix| fixer.additions_for(type_name, fix));
             let lines = edit::line(&Vec::from_iter(additions));
             format!("these operations have worked, but the mapping does not take them: {lines}")
         })

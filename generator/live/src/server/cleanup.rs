@@ -1,37 +1,18 @@
-//! Deleting the run's objects by raw requests, whatever the provider made of them.
+//! Deletes the live test's objects by raw requests and waits until they are gone, independently of the provider's
+//! state.
 
-use super::guard::is_below;
+use super::history::deletion_mark;
+use super::route::is_below;
 use super::{Lookup, Object, Server, Stage};
-use crate::body::{self, Member, members};
+use crate::body::{self, members};
 use serde_json::Value as Json;
 use std::time::Duration;
-use tfsdk_conventions::status::marks_deletion;
 use tokio::time::{Instant, sleep};
 
 const POLL: Duration = Duration::from_millis(200);
 const LONGEST_POLL: Duration = Duration::from_secs(2);
 /// How long an object whose create was not confirmed may take to appear.
 const APPEARANCE: Duration = Duration::from_secs(10);
-
-/// The property that marks an object as deleted although it can still be read.
-pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
-    members(object)
-        .into_iter()
-        .filter(|one| one.keys.len() <= 2)
-        .find(|one| {
-            let is_status = one.key().ends_with("status") || one.key().ends_with("state");
-            match one.value.as_str().filter(|_| is_status) {
-                Some(status) => marks_deletion(&status.to_lowercase()),
-                None => {
-                    marks_deletion(&one.key())
-                        && !body::is_empty(one.value)
-                        && !one.value.as_str().is_some_and(|time| {
-                            time.starts_with("0001-") || time.starts_with("1970-")
-                        })
-                }
-            }
-        })
-}
 
 fn is_deleting(object: &Json) -> bool {
     [
@@ -46,8 +27,8 @@ fn is_deleting(object: &Json) -> bool {
 }
 
 impl Object {
-    /// Why it is not deleted although it may exist.
-    fn doubt(&self) -> &'static str {
+    /// Why the object is not deleted although it may exist.
+    fn why_not_deleted(&self) -> &'static str {
         match &self.creation {
             Some(creation) if self.existed(&creation.body) => {
                 "its create returned an object that existed before, and may have changed that object"
@@ -106,7 +87,7 @@ impl Server {
             let child = self.object(other);
             let is_child = child.type_name != object.type_name
                 && paths.iter().any(|path| is_below(&child.created_at, path));
-            if is_child && self.look(other).await.found().is_none() {
+            if is_child && self.look_up(other).await.found().is_none() {
                 self.update(other, |child| child.stage = Stage::Gone);
             }
         }
@@ -152,7 +133,7 @@ impl Server {
                 return Err("an update has moved it, so that it remains in the list but cannot be addressed".to_owned());
             }
             Lookup::Missing if self.may_be_listed(&object).await => {
-                return Err(object.doubt().to_owned());
+                return Err(object.why_not_deleted().to_owned());
             }
             Lookup::Missing if !was_never_found => {}
             Lookup::Unknown if object.history.deletion.is_some() => {}
@@ -161,7 +142,7 @@ impl Server {
                 self.delete(index, &created.unwrap_or_default(), patience)
                     .await?;
             }
-            _ => return Err(object.doubt().to_owned()),
+            _ => return Err(object.why_not_deleted().to_owned()),
         }
         self.mark_gone(index).await;
         Ok(())
@@ -204,14 +185,14 @@ impl Server {
     /// Also finds an object that appears late, or that an unconfirmed rename has moved.
     async fn look_everywhere(&self, index: usize) -> Lookup {
         let object = self.object(index);
-        let mut found = self.look(index).await;
+        let mut found = self.look_up(index).await;
         let deadline = Instant::now() + APPEARANCE;
         while object.stage == Stage::Uncertain
             && !matches!(found, Lookup::Found(_))
             && Instant::now() < deadline
         {
             sleep(LONGEST_POLL).await;
-            found = self.look(index).await;
+            found = self.look_up(index).await;
         }
         if matches!(found, Lookup::Found(_)) || object.ids.is_empty() {
             return found;
@@ -244,7 +225,7 @@ impl Server {
         let route = object.delete.as_ref().ok_or("it has no delete operation")?;
         // Without a read, only a property of the parameter's own name or the marker is certain enough.
         let guessed = self
-            .guesses(&object, route, found)
+            .guess_ids(&object, route, found)
             .into_iter()
             .next()
             .filter(|id| {
@@ -263,7 +244,7 @@ impl Server {
             .or_else(|| object.delete_request(&object.listed_id(found)?))
             .or_else(|| object.delete_request(&guessed?));
         let mut request = request.ok_or("its delete request needs more than its URL")?;
-        // The first delete stands if the guard no longer allows a second.
+        // If the ownership check refuses a second delete, the response to the first one counts.
         let mut deleted = match self.send(&request).await {
             Err(why) => object.history.deletion.clone().ok_or(why)?,
             Ok(deleted) => deleted,
@@ -284,7 +265,7 @@ impl Server {
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
         let started = Instant::now();
-        // Only a server that says that it is at work gets the whole time, and only until that has been in vain.
+        // The full time applies only if the server says that it is deleting, and only until such a wait has timed out.
         let patience = match self.state().lingering.contains(&object.type_name) {
             true => patience.min(APPEARANCE),
             false => patience,
@@ -302,8 +283,8 @@ impl Server {
         };
         let mut pause = POLL;
         loop {
-            let found = self.look(index).await;
-            if is_accepted && self.is_phantom(&object, &found).await {
+            let found = self.look_up(index).await;
+            if is_accepted && self.is_empty_remnant(&object, &found).await {
                 return Ok(());
             }
             match found {

@@ -1,4 +1,5 @@
-//! Whether a create could overwrite an existing object, as an upsert does.
+//! Checks, before the live test sends a create, that it cannot overwrite an existing object as an upsert would. It
+//! compares the arguments that may be a key with the listed objects.
 
 use super::keys;
 use crate::body::{self, covers, members, normalised};
@@ -97,7 +98,7 @@ impl Create<'_> {
         let values = BTreeSet::from_iter(listed.iter().map(|(_, own)| own.to_string()));
         let is_theirs =
             |(one, own): &(&Json, &Json)| covers(own, value) && !body::mentions(one, self.token);
-        // One object is no sign that a value is unique, against the word of the user.
+        // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
         let is_telling = listed.len() > 1 || !key.is_given;
         !self.has_unique_name
             && is_telling
@@ -105,8 +106,10 @@ impl Create<'_> {
             && listed.iter().any(is_theirs)
     }
 
+    /// Checks the create.
+    ///
     /// # Errors
-    /// The value that an existing object has, or may have.
+    /// Names the argument whose value an existing object has, or may have.
     pub fn check(&self) -> Result<(), String> {
         let values: Vec<_> = (self.keys.iter())
             .filter_map(|key| Some((key, key.value(self.sent)?)))

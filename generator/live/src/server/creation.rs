@@ -1,12 +1,12 @@
-//! Checks that a create harms nothing and that its object can be recognised, and journals it.
+//! Checks that a create of the live test cannot harm an existing object and that the new object can be recognised
+//! later, and journals it. Objects are recognised by a *marker*, a unique text in their values.
 
 use super::collision::Create;
-use super::exchange::{self, Exchange};
+use super::exchange::{self, Exchange, decoded};
 use super::existing_objects::ExistingObjects;
-use super::guard::is_below;
 use super::locate::has_content;
 use super::restore::Original;
-use super::route::decoded;
+use super::route::is_below;
 use super::vacancy::{expect_free, proves_absence};
 use super::{Intent, Object, Parameters, Server, Stage, form};
 use crate::body;
@@ -20,6 +20,7 @@ use tfsdk_rest::observe::HttpRequest;
 const LARGE: usize = 100;
 
 impl Server {
+    /// Checks and journals a create before it is sent.
     pub(super) async fn begin_create(
         &self,
         intent: Intent,
@@ -38,7 +39,7 @@ impl Server {
         let is_inside = owner.is_some() || self.has_token(&request.path);
         match object.is_created_in_place() {
             true if is_inside || object.is_named_by(&object.parents) => {}
-            true => self.check_place(&mut object, intent.may_exist).await?,
+            true => self.check_own_url(&mut object, intent.may_exist).await?,
             false
                 if !is_inside
                     && request.method == Method::Put
@@ -92,8 +93,9 @@ impl Server {
         all
     }
 
-    /// For an object that is created at its own URL.
-    async fn check_place(&self, object: &mut Object, may_exist: bool) -> Result<(), String> {
+    /// Checks a create that goes to the object's own URL, such as `PUT /pets/rex`: nothing may exist there, unless
+    /// `may_exist`.
+    async fn check_own_url(&self, object: &mut Object, may_exist: bool) -> Result<(), String> {
         let doubt = || "an object that this run did not create may exist there".to_owned();
         let read = self.read_raw(object, &object.parents).await;
         let read = read.ok_or_else(doubt)?;
@@ -101,7 +103,9 @@ impl Server {
         let key = object.read.as_ref().and_then(|one| one.attributes().pop());
         let name = key.and_then(|key| Some((key, object.parents.get(key)?.as_str())));
         match name.filter(|_| !object.is_singleton()) {
-            _ if may_exist && has_content(&read) && !is_absent => self.borrow(object, &read).await,
+            _ if may_exist && has_content(&read) && !is_absent => {
+                self.save_original(object, &read).await
+            }
             // It has no values to restore.
             _ if may_exist && read.is_success() => Ok(()),
             _ if has_content(&read) && !is_absent => Err(doubt()),
@@ -115,8 +119,9 @@ impl Server {
         }
     }
 
-    /// Keeps the values of a singleton, unless an earlier create has kept and changed them.
-    async fn borrow(&self, object: &mut Object, found: &Exchange) -> Result<(), String> {
+    /// Saves the values of an existing singleton, to restore them later. An earlier create may have saved and changed
+    /// them already.
+    async fn save_original(&self, object: &mut Object, found: &Exchange) -> Result<(), String> {
         let is_same = |other: &&Object| {
             other.stage == Stage::Borrowed && other.created_at == object.created_at
         };
@@ -144,6 +149,7 @@ impl Server {
         Ok(())
     }
 
+    /// Checks a create that goes to a collection, such as `POST /pets`. `is_inside` means below an object of the run.
     async fn check_collection(
         &self,
         intent: &Intent,
@@ -162,7 +168,7 @@ impl Server {
             .as_ref()
             .is_some_and(|one| one.is_complete);
         let listing = (existing.as_deref().unwrap_or_default(), is_complete);
-        for (attribute, name) in plain_names(intent, object, sent) {
+        for (attribute, name) in unmarked_names(intent, object, sent) {
             self.check_name(object, (&attribute, &name), listing, is_inside)
                 .await?;
         }
@@ -191,7 +197,8 @@ impl Server {
         }
     }
 
-    /// Notes in the object which others its collection has, and returns the elements if they were listed now.
+    /// Stores in `object` which other objects its collection has. Returns the elements, unless an earlier list was
+    /// reused.
     async fn list_existing(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
         let same = |other: &&Object| {
             other.type_name == object.type_name && other.parents == object.parents
@@ -231,6 +238,7 @@ impl Server {
         Ok(())
     }
 
+    /// Records the response if the request was a create.
     pub(super) fn finish_create(&self, exchange: &Exchange) {
         let Some(index) = self.worker().creating.take() else {
             return;
@@ -273,9 +281,9 @@ fn arguments(request: &HttpRequest) -> Json {
     sent
 }
 
-/// The attributes and values without the marker by which the create may address an existing object: its name, a key
-/// from the overrides, and the end of its URL if the delete has the same.
-fn plain_names(intent: &Intent, object: &Object, sent: &Json) -> BTreeMap<String, String> {
+/// The values without the marker by which the create may address an existing object, by attribute: its name, a key from
+/// the overrides, and the end of its URL if the delete has the same.
+fn unmarked_names(intent: &Intent, object: &Object, sent: &Json) -> BTreeMap<String, String> {
     let name = intent.plain_name.as_ref().and_then(body::text);
     let name = name.map(|name| (object.name_attribute.clone().unwrap_or_default(), name));
     let mut keys = object.possible_keys.iter();

@@ -1,6 +1,6 @@
-//! One request and its response, as observed.
+//! Holds one HTTP request of the live test and its response.
 
-use super::route::decoded;
+use percent_encoding::percent_decode_str;
 use serde_json::Value as Json;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse};
@@ -61,4 +61,8 @@ pub fn parse(body: &[u8]) -> Json {
             serde_json::from_slice(body).unwrap_or_else(|_| String::from_utf8_lossy(body).into())
         }
     }
+}
+
+pub fn decoded(text: &str) -> String {
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }

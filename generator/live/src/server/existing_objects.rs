@@ -1,6 +1,7 @@
-//! The objects that a collection had before a create. None of them is ever the run's.
+//! Remembers the objects that a collection had before a create of the live test, so that the test never takes one for
+//! its own.
 
-use super::object::is_id;
+use super::keys::is_id;
 use crate::body::{Member, members, normalised};
 use crate::marks::digest;
 use serde::{Deserialize, Serialize};
@@ -15,7 +16,7 @@ type Ids = BTreeMap<String, BTreeSet<String>>;
 #[serde(from = "Ids", into = "Ids")]
 pub struct ExistingObjects {
     ids: Arc<Ids>,
-    /// Whether any other object is new.
+    /// Whether the list was complete, so that any other object is new.
     pub is_complete: bool,
 }
 
@@ -48,7 +49,7 @@ impl ExistingObjects {
     }
 
     /// Whether `found`, an element or a response, is one of them.
-    pub fn shows(&self, found: &Json) -> bool {
+    pub fn contains_object(&self, found: &Json) -> bool {
         let all = members(found);
         let is_listed = |key: &String| {
             let own = all.iter().find(|one| one.key() == *key);
@@ -58,7 +59,7 @@ impl ExistingObjects {
     }
 
     /// Whether one of them has this value of the attribute `own`.
-    pub fn shows_id(&self, own: &str, value: &str) -> bool {
+    pub fn contains_id(&self, own: &str, value: &str) -> bool {
         let key = Some(property(own)).filter(|key| self.ids.contains_key(key));
         let value = value.into();
         self.has("", &value) || self.has(key.as_deref().unwrap_or("id"), &value)

@@ -1,6 +1,7 @@
-//! Names and values in text: form bodies, queries and environment variables.
+//! Parses `name=value` pairs in text, such as form bodies and queries, so that the live test can find ids and secrets
+//! in them.
 
-use super::route::decoded;
+use super::exchange::decoded;
 use serde_json::Value as Json;
 
 /// The decoded names and the verbatim values of `name=value` pairs and of multipart fields.

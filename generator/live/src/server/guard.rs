@@ -1,4 +1,4 @@
-//! Lets a write through only if it creates a test object or addresses one.
+//! Lets a write of the live test through only if it creates a test object or addresses one.
 
 use super::exchange::{self, Exchange};
 use super::{Object, Server};
@@ -44,7 +44,7 @@ impl Server {
         })
     }
 
-    /// Spares the provider's long wait for a new object under an id that is provably not its own.
+    /// Refuses the provider's third read of a new object under a provably wrong id, which saves its long wait.
     async fn expect_findable(&self, request: &HttpRequest) -> Result<(), String> {
         let is_miss =
             |one: &&Exchange| !one.is_raw && one.status == 404 && one.request.path == request.path;
@@ -75,9 +75,4 @@ impl Server {
             false => Ok(()),
         }
     }
-}
-
-pub(super) fn is_below(path: &str, parent: &str) -> bool {
-    let rest = path.strip_prefix(parent.trim_end_matches('/'));
-    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

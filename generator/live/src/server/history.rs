@@ -1,14 +1,15 @@
-//! Whether a response without the marker still shows the object that the run saw last.
+//! Decides whether a response still shows the object that the live test created, when it lacks the *marker* (the unique
+//! text in the object's values). A server may give the id of a deleted object to somebody else's.
 
 use super::Exchange;
-use super::cleanup::deletion_mark;
-use super::object::is_id;
+use super::keys::is_id;
 use crate::body::{self, Member, covers, members};
 use crate::marks::{digest, has_mark, is_mark};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id::is_creation_time;
+use tfsdk_conventions::status::marks_deletion;
 
 /// No server assigns an id of this length twice.
 const SHORTEST_UNIQUE_ID: usize = 16;
@@ -23,6 +24,7 @@ pub struct History {
     /// The latest update that the server has accepted.
     #[serde(skip)]
     pub accepted: Option<Exchange>,
+    /// The latest response that is proven to show the object.
     #[serde(skip)]
     seen: Option<Json>,
     /// The values of `seen` that the run has chosen, by JSON pointer.
@@ -54,7 +56,7 @@ impl History {
         self.seen.is_some()
     }
 
-    /// Notes a response that is proven to show the object. `created` is the body of its create.
+    /// Records a response that is proven to show the object. `created` is the request body of its create.
     pub fn see(&mut self, found: &Json, marker: &str, created: &Json) {
         let all = members(found);
         let sent = [created, self.written.as_ref().unwrap_or(created)].map(members);
@@ -90,16 +92,17 @@ impl History {
         self.is_interrupted = true;
     }
 
+    /// Records that the object may have been deleted.
     pub fn interrupt(&mut self) {
         self.is_interrupted |= self.has_seen();
     }
 
     /// Whether `found` is certainly the same object.
     pub fn proves(&self, found: &Json) -> bool {
-        self.traits.identify(found) || !self.is_interrupted && self.explains(found)
+        self.traits.identify(found) || !self.is_interrupted && self.explains_changes(found)
     }
 
-    /// Whether `found` may be what the delete has left, which is enough to wait for it.
+    /// Whether `found` may be the remains of the deleted object, which is enough to keep waiting for it.
     pub fn is_remnant(&self, found: &Json) -> bool {
         let is_kept_or_empty = |(pointer, before): (&String, &Json)| {
             at(found, pointer).is_none_or(|now| now == before || body::is_empty(now))
@@ -109,7 +112,7 @@ impl History {
     }
 
     /// Whether the run's own write accounts for every difference from the last response.
-    fn explains(&self, found: &Json) -> bool {
+    fn explains_changes(&self, found: &Json) -> bool {
         let is_explained = |(pointer, before): (&String, &Json)| {
             let now = at(found, pointer).unwrap_or(&Json::Null);
             let key = body::normalised(pointer.rsplit('/').next().unwrap_or_default());
@@ -127,8 +130,8 @@ impl History {
                 || self.written.as_ref().is_some_and(by_write)
         };
         self.has_seen()
-            && agreement(&self.traits.unique_ids, found) != Some(false)
-            && (self.is_unread || agreement(&self.traits.creation_times, found) != Some(false))
+            && digests_match(&self.traits.unique_ids, found) != Some(false)
+            && (self.is_unread || digests_match(&self.traits.creation_times, found) != Some(false))
             && self.chosen.iter().all(is_explained)
     }
 }
@@ -156,10 +159,12 @@ impl Traits {
         self.marked.extend(marked.map(Member::pointer));
     }
 
+    /// Whether `found` has the same unique id, or else the same creation time and no other value where the marker was.
     pub fn identify(&self, found: &Json) -> bool {
         let is_blank = |pointer: &String| at(found, pointer).is_none_or(body::is_empty);
-        agreement(&self.unique_ids, found).unwrap_or_else(|| {
-            agreement(&self.creation_times, found) == Some(true) && self.marked.iter().all(is_blank)
+        digests_match(&self.unique_ids, found).unwrap_or_else(|| {
+            digests_match(&self.creation_times, found) == Some(true)
+                && self.marked.iter().all(is_blank)
         })
     }
 }
@@ -196,8 +201,8 @@ fn is_marked(member: &Member, marker: &str) -> bool {
         .is_some_and(|text| is_mark(text, marker))
 }
 
-/// `None` if `found` has none of the properties.
-fn agreement(digests: &BTreeMap<String, String>, found: &Json) -> Option<bool> {
+/// Whether all digests match the values in `found`; `None` if it has none of the properties.
+fn digests_match(digests: &BTreeMap<String, String>, found: &Json) -> Option<bool> {
     let verdicts =
         (digests.iter()).filter_map(|(pointer, own)| Some(digest(at(found, pointer)?) == *own));
     verdicts.reduce(|all, one| all && one)
@@ -205,4 +210,24 @@ fn agreement(digests: &BTreeMap<String, String>, found: &Json) -> Option<bool> {
 
 fn at<'a>(found: &'a Json, pointer: &str) -> Option<&'a Json> {
     found.pointer(pointer).or_else(|| found[0].pointer(pointer))
+}
+
+/// The property that marks an object as deleted although it can still be read.
+pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
+    members(object)
+        .into_iter()
+        .filter(|one| one.keys.len() <= 2)
+        .find(|one| {
+            let is_status = one.key().ends_with("status") || one.key().ends_with("state");
+            match one.value.as_str().filter(|_| is_status) {
+                Some(status) => marks_deletion(&status.to_lowercase()),
+                None => {
+                    marks_deletion(&one.key())
+                        && !body::is_empty(one.value)
+                        && !one.value.as_str().is_some_and(|time| {
+                            time.starts_with("0001-") || time.starts_with("1970-")
+                        })
+                }
+            }
+        })
 }

@@ -1,4 +1,4 @@
-//! The record from which a later run cleans up after this one was killed.
+//! Saves the live test's objects to a file after each change, so that `--cleanup` can delete them if the run is killed.
 
 use super::{Object, Server};
 use serde::{Deserialize, Serialize};
@@ -54,7 +54,7 @@ impl Server {
         (self.run.store)(Some(&text))
     }
 
-    /// The object without secrets. One whose id is a secret is found again by its marker.
+    /// The object as it is journaled, without secrets. If its id is a secret, it is found again by its marker.
     fn record_of(&self, index: usize) -> Object {
         let mut object = self.object(index);
         // A proven id needs no protection from the objects that existed before.

@@ -1,4 +1,5 @@
-//! The attributes that identify an object, and where a request body has them.
+//! Finds the attributes that identify an object, and where a request body has them, so that the live test can tell
+//! which object a request addresses.
 
 use crate::body;
 use gen_model::model::{Argument, Body, Kind, Method, Operation, Presence, Resource, Sent};
@@ -45,7 +46,7 @@ pub fn identity(resource: &Resource) -> Vec<String> {
     all
 }
 
-/// The attributes in the query and in a stated body.
+/// The attributes that the operation sends in its query, or in a body that the mapping specifies.
 fn inputs(operation: &Operation) -> BTreeSet<String> {
     let in_query = operation.query.values().filter_map(Argument::attribute);
     let in_body = match &operation.body {
@@ -177,4 +178,8 @@ pub fn put(target: &mut Json, pointer: &str, value: Json) {
             put(target, pointer, value);
         }
     }
+}
+
+pub(super) fn is_id(key: &str) -> bool {
+    tfsdk_conventions::id::OPAQUE.contains(&key)
 }

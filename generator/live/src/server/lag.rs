@@ -1,6 +1,6 @@
 //! Shortens the provider's waits for a read to catch up with a write, on a server whose reads do not lag.
 //!
-//! The provider waits for seconds whenever a value is not stored, and a test brings that about many times.
+//! The provider waits for seconds whenever a value is not stored, and the live test causes that many times.
 
 use super::{Exchange, Server};
 use gen_search::tree::{self, Steps};
@@ -42,7 +42,8 @@ fn differences(one: &Json, other: &Json) -> BTreeSet<Steps> {
 }
 
 impl Server {
-    /// It is short only after a whole wait of this test has been in vain, and while no wait of the run has helped.
+    /// The pause before the provider's next read. It is shortened only after a whole wait of this test has changed
+    /// nothing, and while no wait of the run has helped.
     pub(super) fn read_pause(&self, usual: Duration) -> Duration {
         let has_lagged = self.state().has_lagged;
         let worker = &mut *self.worker();
@@ -56,13 +57,13 @@ impl Server {
             is_paused: false,
         });
         wait.is_paused = true;
-        match worker.has_waited_in_vain && !has_lagged {
+        match worker.has_waited_without_change && !has_lagged {
             true => usual / SHORTENING,
             false => usual,
         }
     }
 
-    /// Adds the exchange to the current wait, or ends that.
+    /// Adds the exchange to the current wait, or ends the wait.
     pub(super) fn follow_wait(&self, exchange: &Exchange) {
         let Some(mut wait) = self.worker().wait.take() else {
             return;
@@ -78,7 +79,7 @@ impl Server {
         } else if wait.has_helped() {
             self.state().has_lagged = true;
         } else if is_whole {
-            self.worker().has_waited_in_vain = true;
+            self.worker().has_waited_without_change = true;
         }
     }
 }

@@ -1,7 +1,8 @@
-//! Finding and reading the run's objects by raw requests.
+//! Finds, reads and lists the live test's objects by raw requests, which bypass the provider. `index` is an object's
+//! position in the journal.
 
-use super::route::{decoded, split_link};
-use super::{Exchange, Object, Parameters, Route, Server, Stage};
+use super::route::split_link;
+use super::{Exchange, Object, Parameters, Route, Server, Stage, decoded};
 use crate::body::{self, elements, members};
 use crate::marks;
 use gen_model::model::Told;
@@ -17,7 +18,7 @@ const SMALLEST_PAGE: usize = 10;
 pub enum Lookup {
     Found(Json),
     Missing,
-    /// Nothing reads it, or the server did not say.
+    /// The resource has no read, or the response was inconclusive.
     Unknown,
 }
 
@@ -34,7 +35,8 @@ pub(super) fn has_content(read: &Exchange) -> bool {
     read.is_success() && (read.status == 204 || !body::is_empty(&read.body))
 }
 
-/// Whether the response says that an object of the run is gone, by its status or in words. This frees no name.
+/// Whether the response says that an object of the run is gone, by its status or in words. This is too weak to prove
+/// that a name is free.
 pub(super) fn is_absence(read: &Exchange) -> bool {
     let phrases = [
         "not found",
@@ -55,14 +57,14 @@ pub(super) fn is_absence(read: &Exchange) -> bool {
 }
 
 impl Server {
-    /// Whether `id` addresses the object, which is then remembered.
-    pub async fn prove(&self, index: usize, id: Parameters) -> bool {
+    /// Whether `id` addresses the object. If so, it is remembered.
+    pub async fn verify_id(&self, index: usize, id: Parameters) -> bool {
         let object = self.object(index);
         if object.read.is_some() {
             return self.read(index, &id).await.found().is_some();
         }
         let is_proved = object.list.is_none() && object.is_named_by(&id)
-            || self.prove_without_read(index, &id).await;
+            || self.verify_without_read(index, &id).await;
         if is_proved {
             self.remember(index, &id, None);
         }
@@ -70,7 +72,7 @@ impl Server {
     }
 
     /// Reads the object, and first searches for it if its id is not known.
-    pub async fn look(&self, index: usize) -> Lookup {
+    pub async fn look_up(&self, index: usize) -> Lookup {
         let object = self.object(index);
         if object.read.is_none() {
             return self.look_in_list(index).await;
@@ -81,7 +83,7 @@ impl Server {
         self.search(index).await
     }
 
-    /// For an object without a read, the list keeps its history.
+    /// Finds the object in its list. For an object without a read, this also updates its history.
     pub(super) async fn look_in_list(&self, index: usize) -> Lookup {
         let found = self.find_listed(&self.object(index)).await;
         let object = &mut self.state().objects[index];
@@ -100,7 +102,7 @@ impl Server {
             Some(read) if read.status == 403 && !self.explains_denial(&object).await => {
                 Lookup::Unknown
             }
-            Some(read) => self.judge(index, id, &read),
+            Some(read) => self.interpret_read(index, id, &read),
             None => Lookup::Unknown,
         }
     }
@@ -114,7 +116,7 @@ impl Server {
         }
         match (self.list(object).await, owner) {
             (Some((all, _)), _) => !all.iter().any(|one| marks::is_marked(one, &object.marker)),
-            (None, Some(owner)) => !matches!(Box::pin(self.look(owner)).await, Lookup::Unknown),
+            (None, Some(owner)) => !matches!(Box::pin(self.look_up(owner)).await, Lookup::Unknown),
             (None, None) => false,
         }
     }
@@ -163,7 +165,7 @@ impl Server {
     }
 
     /// Whether the server reads the deleted object as an empty one, and no longer lists it.
-    pub async fn is_phantom(&self, object: &Object, found: &Lookup) -> bool {
+    pub async fn is_empty_remnant(&self, object: &Object, found: &Lookup) -> bool {
         let Lookup::Found(found) = found else {
             return false;
         };
@@ -171,12 +173,13 @@ impl Server {
             && matches!(self.find_listed(object).await, Lookup::Missing)
     }
 
+    /// Reads the ids that `sources` suggest, until one shows the object.
     async fn first_proved(&self, index: usize, read: &Route, sources: Vec<Json>) -> Option<Lookup> {
         let object = self.object(index);
         let mut tried = Vec::new();
         for id in sources
             .iter()
-            .flat_map(|source| self.guesses(&object, read, source))
+            .flat_map(|source| self.guess_ids(&object, read, source))
         {
             if tried.contains(&id) || tried.len() == MOST_GUESSES {
                 continue;
@@ -190,7 +193,12 @@ impl Server {
     }
 
     /// Ids that `source` may hold: links first, then properties that are named like ids.
-    pub(super) fn guesses(&self, object: &Object, route: &Route, source: &Json) -> Vec<Parameters> {
+    pub(super) fn guess_ids(
+        &self,
+        object: &Object,
+        route: &Route,
+        source: &Json,
+    ) -> Vec<Parameters> {
         let own = object.own_attributes(route);
         let Some((last, others)) = own.split_last() else {
             return vec![object.parents.clone()];
@@ -277,7 +285,7 @@ impl Server {
         let mut alike = elements.iter().filter(|one| {
             object
                 .is_listed_as(one)
-                .unwrap_or_else(|| object.is(one) || has_parameters(one))
+                .unwrap_or_else(|| object.is_shown_by(one) || has_parameters(one))
         });
         match (marked, alike.next(), alike.next()) {
             (Some(one), ..) | (None, Some(one), None) => Lookup::Found(one.clone()),
@@ -416,6 +424,7 @@ fn is_empty_page(page: &Exchange) -> bool {
     !all.iter().any(has_error) && (all.iter().any(has_list) || !all.iter().any(has_text))
 }
 
+/// Whether the page indicates that more than `count` elements exist.
 fn has_more(page: &Exchange, count: usize) -> bool {
     let headers = page.headers.iter().filter_map(|(name, value)| {
         let name = name.as_str().trim_start_matches("x-");

@@ -1,8 +1,9 @@
-//! The only way to the real server: bounds, guards, journals and records every request.
+//! Sends all requests of the live test, the provider's and its own raw ones: limits, checks, journals and records each.
 //!
-//! `guard` sends a create to `creation`, which asks `vacancy` about its name, and any other write to `ownership`, which
-//! decides by the evidence in `object`: its marks, the `existing_objects` before it and its `history`. `locate` finds objects by
-//! raw requests, `journal` persists them, and `cleanup` deletes them.
+//! `guard` lets a write through only if it creates a test object or targets one. It passes a create to `creation`,
+//! which asks `vacancy` whether the name is free, and any other write to `ownership`. That decides by the evidence in
+//! `object`: its *marker* (a unique text in its values), the `existing_objects` before it, and its `history`. `locate`
+//! finds objects, `journal` persists them, and `cleanup` deletes them.
 
 mod cleanup;
 mod collision;
@@ -24,12 +25,12 @@ mod route;
 mod secrets;
 mod vacancy;
 
-pub use cleanup::deletion_mark;
-pub use exchange::Exchange;
+pub use exchange::{Exchange, decoded};
+pub use history::deletion_mark;
 pub use journal::{Journal, Store};
 pub use locate::Lookup;
 pub use object::{Object, Stage};
-pub use route::{Parameters, Route, decoded, split_link};
+pub use route::{Parameters, Route, split_link};
 pub use secrets::MASK;
 
 use async_trait::async_trait;
@@ -60,8 +61,9 @@ struct Run {
     most_requests: u32,
     store: Store,
     state: Mutex<State>,
-    /// A create has it alone, and other writes share it. A busy server's error would leave a create in doubt.
-    turn: Arc<RwLock<()>>,
+    /// A create holds this lock exclusively, and other writes share it: an error from a busy server would leave a
+    /// create in doubt.
+    write_lock: Arc<RwLock<()>>,
 }
 
 /// What all workers share.
@@ -100,10 +102,10 @@ struct Worker {
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
     wait: Option<lag::Wait>,
-    has_waited_in_vain: bool,
+    has_waited_without_change: bool,
     is_cleaning: bool,
-    /// The guard of `Run::turn`, while a write is in flight.
-    turn: Option<Box<dyn Send>>,
+    /// The guard of `Run::write_lock`, while a write is in flight.
+    write_lock: Option<Box<dyn Send>>,
     requests: u32,
 }
 
@@ -130,7 +132,7 @@ impl Server {
             url: journal.url,
             most_requests,
             store,
-            turn: Arc::default(),
+            write_lock: Arc::default(),
             state: Mutex::new(State {
                 objects: journal.objects,
                 ..State::default()
@@ -160,7 +162,7 @@ impl Server {
         })
     }
 
-    /// Shows a provider's requests to this worker.
+    /// The observer through which this worker checks and records a provider's requests.
     pub fn observer(self: &Arc<Self>) -> Arc<dyn Observer> {
         Arc::new(WorkerObserver(Arc::downgrade(self)))
     }
@@ -243,8 +245,8 @@ impl Server {
     /// The worker's exchanges since the last call.
     pub fn take_traffic(&self) -> Vec<Exchange> {
         let mut worker = self.worker();
-        // A request that timed out has no response to end its turn.
-        worker.turn = None;
+        // A request that timed out has no response to release the lock.
+        worker.write_lock = None;
         std::mem::take(&mut worker.traffic)
     }
 
@@ -290,8 +292,8 @@ impl Server {
     }
 
     /// The value with a pseudonym for each secret.
-    pub fn disguise(&self, mut value: Json) -> Json {
-        (self.state().secrets).disguise(&mut value, false, &self.token, &mut Vec::new());
+    pub fn pseudonymise(&self, mut value: Json) -> Json {
+        (self.state().secrets).pseudonymise(&mut value, false, &self.token, &mut Vec::new());
         value
     }
 
@@ -305,35 +307,36 @@ impl Server {
     pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
         self.admit(request).await?;
         let sent = self.send_unguarded(request).await;
-        let exchange = sent.inspect_err(|_| self.worker().turn = None)?;
+        let exchange = sent.inspect_err(|_| self.worker().write_lock = None)?;
         self.conclude(&exchange);
         Ok(exchange)
     }
 
+    /// Counts the request, takes the write lock, and checks that the request is allowed.
     async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
         // A request that timed out has no response to wait for.
         self.worker().creating = None;
         self.worker().target = None;
-        self.worker().turn = None;
+        self.worker().write_lock = None;
         self.count()?;
-        let turn = self.await_turn(request).await;
+        let write_lock = self.lock_for_write(request).await;
         Box::pin(self.authorise(request)).await?;
-        self.worker().turn = turn;
+        self.worker().write_lock = write_lock;
         Ok(())
     }
 
-    async fn await_turn(&self, request: &HttpRequest) -> Option<Box<dyn Send>> {
-        let (turn, is_create) = (self.run.turn.clone(), self.worker().intent.is_some());
+    async fn lock_for_write(&self, request: &HttpRequest) -> Option<Box<dyn Send>> {
+        let (write_lock, is_create) = (self.run.write_lock.clone(), self.worker().intent.is_some());
         match is_create {
             _ if self.is_read(request) => None,
-            true => Some(Box::new(turn.write_owned().await)),
-            false => Some(Box::new(turn.read_owned().await)),
+            true => Some(Box::new(write_lock.write_owned().await)),
+            false => Some(Box::new(write_lock.read_owned().await)),
         }
     }
 
-    /// Notes what an admitted request has done to the run's objects.
+    /// Records the effect of an admitted request on the run's objects.
     fn conclude(&self, exchange: &Exchange) {
-        self.worker().turn = None;
+        self.worker().write_lock = None;
         self.finish_create(exchange);
         let target = self.worker().target.take();
         if let Some(target) = target {
@@ -360,6 +363,7 @@ impl Server {
         Ok(exchange)
     }
 
+    /// Counts a request, and refuses it if the run has stopped or reached its limit.
     fn count(&self) -> Result<(), String> {
         let is_cleaning = self.worker().is_cleaning;
         let mut state = self.state();

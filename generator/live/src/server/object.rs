@@ -1,9 +1,11 @@
-//! An object that the run created, and the evidence by which it is recognised.
+//! Describes an object that the live test created, and decides whether a response shows that object. The evidence is
+//! its *marker* (a unique text in its values), the collection before the create, and its earlier reads.
 
 use super::collision::PossibleKey;
 use super::exchange::Exchange;
 use super::existing_objects::{self, ExistingObjects};
 use super::history::History;
+use super::keys::is_id;
 use super::restore::Original;
 use super::route::{Parameters, Route};
 use crate::body::{self, covers, members};
@@ -54,7 +56,7 @@ pub struct Object {
     /// Every operation that changes it.
     pub writes: Vec<Route>,
     pub soft_delete: Option<SoftDelete>,
-    /// Whether its routes are those that a search has found.
+    /// Whether its routes come from `gen-search` instead of the model.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_searched: bool,
     /// The responses by which the mapping knows that it is gone.
@@ -79,7 +81,7 @@ pub struct Object {
     /// The indexes of its owner, and of the run's objects whose ids its create sent.
     #[serde(skip)]
     pub references: Vec<usize>,
-    /// Whether this process has checked its create, which a journal cannot replace.
+    /// Whether this process checked its create. An object from a journal is trusted less.
     #[serde(skip)]
     pub was_checked: bool,
     /// A name without the marker that addresses it, and was free just before the create.
@@ -95,7 +97,7 @@ pub struct Object {
     pub name_attribute: Option<String>,
     #[serde(skip)]
     pub possible_keys: Vec<PossibleKey>,
-    /// Not journaled, because it may have secrets.
+    /// The values of a singleton before the test. Not journaled, because they may include secrets.
     #[serde(skip)]
     pub original: Option<Original>,
 }
@@ -249,7 +251,7 @@ impl Object {
         })
     }
 
-    /// Notes a response that is proven to show it.
+    /// Records a response that is proven to show it.
     pub fn see(&mut self, found: &Json) {
         let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
         self.history.see(found, &self.marker, created);
@@ -259,14 +261,14 @@ impl Object {
     pub fn existed(&self, found: &Json) -> bool {
         self.existing_objects
             .as_ref()
-            .is_some_and(|one| one.shows(found))
+            .is_some_and(|one| one.contains_object(found))
     }
 
     /// Whether a response to a read by `id` is this object.
     pub fn is_read_by(&self, id: &Parameters, body: &Json) -> bool {
         let key = self.own_key().and_then(|key| Some((key, id.get(key)?)));
         let is_listed = (self.existing_objects.as_ref().zip(key))
-            .is_some_and(|(all, (key, value))| all.shows_id(key, value));
+            .is_some_and(|(all, (key, value))| all.contains_id(key, value));
         let is_placed = self.is_created_in_place() && *id == self.parents;
         match () {
             () if self.is_named_by(id) => true,
@@ -282,7 +284,7 @@ impl Object {
             }
             () if is_placed && (self.owner.is_some() || self.stage == Stage::Borrowed) => true,
             () if self.ids.contains(id) && self.history.proves(body) => true,
-            // What follows holds only for the first sight after the create.
+            // The remaining rules apply only to the first read after the create.
             () if self.history.has_seen() && self.ids.contains(id) => false,
             () if !self.was_checked || self.history.deletion.is_some() => false,
             () if is_placed
@@ -290,19 +292,26 @@ impl Object {
             {
                 true
             }
-            () => self.is(body) || self.is_announced(id, body) || self.is_result_of_task(id),
+            () => {
+                self.is_shown_by(body)
+                    || self.is_at_location(id, body)
+                    || self.is_result_of_task(id)
+            }
         }
     }
 
     /// Whether `found` is this object: it has the marker, or it is new and agrees with the create.
-    pub fn is(&self, found: &Json) -> bool {
+    pub fn is_shown_by(&self, found: &Json) -> bool {
         let is_candidate = self.is_new(found) || has_mark(found, &self.marker);
         !self.existed(found)
             && (is_marked(found, &self.marker)
-                || is_candidate && self.history.deletion.is_none() && self.agrees_with(found))
+                || is_candidate
+                    && self.history.deletion.is_none()
+                    && self.agrees_with_create(found))
     }
 
-    /// Whether the element of a list is this object; `None` unless only a list has shown it, with its id.
+    /// Whether the list element is this object. `None` unless the resource has no read, and a list has shown the object
+    /// with its id.
     pub fn is_listed_as(&self, element: &Json) -> Option<bool> {
         let key = self
             .own_key()
@@ -366,7 +375,7 @@ impl Object {
     }
 
     /// Whether a create without the marker, such as the first of two steps, returned `id` as its `Location`.
-    fn is_announced(&self, id: &Parameters, found: &Json) -> bool {
+    fn is_at_location(&self, id: &Parameters, found: &Json) -> bool {
         let creation = self
             .creation
             .as_ref()
@@ -431,12 +440,15 @@ impl Object {
         })
     }
 
-    /// A 201 proves nothing: a get-or-create returns it for somebody else's object too.
+    /// Whether the complete list lacked `found` before the create. A 201 proves nothing: a get-or-create returns it for
+    /// somebody else's object too.
     fn is_new(&self, found: &Json) -> bool {
-        (self.existing_objects.as_ref()).is_some_and(|one| one.is_complete && !one.shows(found))
+        (self.existing_objects.as_ref())
+            .is_some_and(|one| one.is_complete && !one.contains_object(found))
     }
 
-    fn agrees_with(&self, found: &Json) -> bool {
+    /// Whether `found` has the id that the create returned, or else the values that it sent.
+    fn agrees_with_create(&self, found: &Json) -> bool {
         let Some(creation) = self.creation.as_ref().filter(|one| one.is_success()) else {
             return false;
         };
@@ -474,8 +486,4 @@ impl Object {
             .request_like(id, created)
             .filter(|_| is_specific && self.stage != Stage::Borrowed)
     }
-}
-
-pub(super) fn is_id(key: &str) -> bool {
-    tfsdk_conventions::id::OPAQUE.contains(&key)
 }

@@ -1,4 +1,5 @@
-//! The one check of every write and delete: that its target is, at that moment, an object of this run.
+//! Checks every update and delete of the live test before it is sent: its target must be, at that moment, an object
+//! that this run created. A name with the run's random *token* proves that; otherwise a fresh read must.
 
 use super::form;
 use super::locate::{has_content, is_absence};
@@ -21,10 +22,11 @@ pub(super) struct Target {
 }
 
 impl Server {
-    /// The run's object that the write changes; `None` for one that has a name of the run but no record.
+    /// The run's object that the write changes; `None` if the path has the run's token but the journal has no such
+    /// object.
     ///
     /// # Errors
-    /// Nothing proves it.
+    /// Nothing proves that the run created it.
     pub(super) async fn own_target(&self, request: &HttpRequest) -> Result<Option<Target>, String> {
         let targets = self.targets(request, true);
         if targets.is_empty() && self.has_token(&request.path) {
@@ -85,28 +87,28 @@ impl Server {
             Stage::Rejected => false,
             Stage::Borrowed => !has_own_id && object.was_checked,
             Stage::Gone => object.ids.contains(id) && self.is_vacant(index, id).await,
-            _ if !has_own_id && object.owner.is_some() => self.owns_owner(&object).await,
+            _ if !has_own_id && object.owner.is_some() => self.owns_parent(&object).await,
             _ if self.worker().proof.as_ref() == Some(&(index, id.clone())) => true,
             _ if !object.ids.contains(id) && !self.may_search_for(&object) => false,
-            _ => self.prove_now(index, id).await,
+            _ => self.verify_now(index, id).await,
         }
     }
 
-    async fn prove_now(&self, index: usize, id: &Parameters) -> bool {
+    async fn verify_now(&self, index: usize, id: &Parameters) -> bool {
         let had_seen = self.object(index).history.has_seen();
         match self.read(index, id).await {
             Lookup::Found(_) => self.worker().proof.as_ref() == Some(&(index, id.clone())),
-            // A read that has worked shows that nobody else's object is there.
+            // The read has worked before, so its miss shows that nobody else's object is there.
             Lookup::Missing if had_seen => self.object(index).ids.contains(id),
             _ => {
                 (!had_seen || self.object(index).read.is_none())
-                    && self.prove_without_read(index, id).await
+                    && self.verify_without_read(index, id).await
             }
         }
     }
 
-    /// For a resource whose read is missing, or does not work.
-    pub(super) async fn prove_without_read(&self, index: usize, id: &Parameters) -> bool {
+    /// Whether `id` is the object's, for a resource whose read is missing or does not work.
+    pub(super) async fn verify_without_read(&self, index: usize, id: &Parameters) -> bool {
         let object = self.object(index);
         let is_it = |found: &serde_json::Value| {
             let mut own = id
@@ -127,7 +129,7 @@ impl Server {
         let is_binding = !object.references.is_empty() && is_it(&creation.sent);
         object.read.is_none()
             && object.history.deletion.is_none()
-            && (is_binding || object.is(&creation.body) && is_it(&creation.body))
+            && (is_binding || object.is_shown_by(&creation.body) && is_it(&creation.body))
     }
 
     async fn is_vacant(&self, index: usize, id: &Parameters) -> bool {
@@ -135,7 +137,7 @@ impl Server {
             && matches!(self.read(index, id).await, Lookup::Missing)
     }
 
-    async fn owns_owner(&self, object: &Object) -> bool {
+    async fn owns_parent(&self, object: &Object) -> bool {
         let owner = object.owner.as_ref().and_then(|marker| self.latest(marker));
         let on_path =
             owner.and_then(|owner| Some((owner, self.object(owner).on_path(&object.created_at)?)));
@@ -199,14 +201,14 @@ impl Server {
             })
             .collect();
         for (index, id) in addressed {
-            if self.judge(index, &id, read).found().is_some() {
+            if self.interpret_read(index, &id, read).found().is_some() {
                 break;
             }
         }
     }
 
-    /// What the response to a read by `id` says about the object, which is remembered.
-    pub(super) fn judge(&self, index: usize, id: &Parameters, read: &Exchange) -> Lookup {
+    /// Decides whether the response to a read by `id` shows the object, and updates the object's history.
+    pub(super) fn interpret_read(&self, index: usize, id: &Parameters, read: &Exchange) -> Lookup {
         let object = self.object(index);
         let is_known = object.ids.contains(id);
         let is_gone = object.is_gone_in(read);

@@ -1,4 +1,5 @@
-//! Gives an object that a wrong mapping has created the operations that have worked, so that it can be deleted.
+//! Lets the live test delete objects that it created with a wrong mapping: gives them the operations (*routes*) that
+//! have since been found to work.
 
 use super::{Object, Server, Stage};
 use gen_model::model::Resource;
@@ -18,10 +19,10 @@ impl Object {
             && (&self.soft_delete, &self.id_source) == (&other.soft_delete, &other.id_source)
     }
 
-    /// Takes the routes of `resource`; `None` if they are the same, or its create is another.
+    /// Takes the routes of `resource`; `None` if they are the same, or it has another create.
     fn reroute(&mut self, resource: &Resource) -> Option<()> {
         let new = Self::new(&self.type_name, resource, &self.marker);
-        // A search has its own routes, but knows no sign of absence.
+        // A searched object keeps its routes, but the search does not know the `gone` responses.
         if self.is_searched && self.gone != new.gone {
             self.gone = new.gone;
             return Some(());
@@ -40,12 +41,12 @@ impl Object {
 }
 
 impl Server {
-    /// Notes operations that have worked for a type, and deletes what other ones have left behind.
+    /// Records the operations that have worked for a type, and deletes the objects that earlier ones left behind.
     pub async fn learn_routes(&self, type_name: &str, resource: &Resource) {
         (self.state().working).insert(type_name.to_owned(), resource.clone());
         for index in self.own_remaining() {
             if self.reroute(index) {
-                // What remains is tried again, and reported, at the end of the run.
+                // An object that remains is tried again, and reported, at the end of the run.
                 let _ = self.remove_by_its_routes(index, Duration::ZERO).await;
             }
         }

@@ -1,4 +1,5 @@
-//! Writing back all that a singleton returned before the test, whatever the provider knows of it.
+//! Restores a singleton after the live test: writes back by raw requests all that it returned before, including
+//! properties that the provider does not know.
 
 use super::{Exchange, Object, Server};
 use crate::body::{self, members, normalised};
@@ -20,7 +21,7 @@ pub struct Original {
 }
 
 impl Original {
-    /// From two reads in a row.
+    /// Takes two consecutive reads, whose differences are the volatile properties.
     pub fn new(first: &Json, second: Json) -> Self {
         Self {
             volatile: differences(first, &second, "").into_iter().collect(),
@@ -45,6 +46,8 @@ enum Added {
 }
 
 impl Server {
+    /// Tries several request bodies until a read shows the original values.
+    ///
     /// # Errors
     /// Which values are lost.
     pub(super) async fn restore(&self, index: usize) -> Result<(), String> {
@@ -52,13 +55,13 @@ impl Server {
         let unverified = "it existed before, and its values may not have been restored";
         let original = object.original.as_ref().ok_or(unverified)?;
         let mut now = self.current(&object).await.ok_or(unverified)?;
-        // A server may reject the properties that it owns, so the second round has only those that matter.
+        // A server may reject its read-only properties, so the second round sends only those that are needed.
         let mut wanted = BTreeSet::new();
         let ways = [true, false].map(|is_whole| {
             [Added::Null, Added::Omitted, Added::Empty].map(|added| (is_whole, added))
         });
         for (is_whole, added) in ways.into_iter().flatten() {
-            for model in object.history.accepted.iter().chain(&object.creation) {
+            for template in object.history.accepted.iter().chain(&object.creation) {
                 let lost = original.lost(&now.body);
                 if lost.is_empty() {
                     return Ok(());
@@ -66,10 +69,10 @@ impl Server {
                 wanted.extend(lost);
                 let wanted = Some(&wanted).filter(|_| !is_whole);
                 if let Some(body) =
-                    write_back(&original.body, &now.body, &model.sent, wanted, added)
+                    write_back(&original.body, &now.body, &template.sent, wanted, added)
                 {
                     now = self
-                        .write(&object, model, &body, &now)
+                        .write(&object, template, &body, &now)
                         .await
                         .ok_or(unverified)?;
                 }
@@ -101,15 +104,15 @@ impl Server {
         read.filter(Exchange::is_success)
     }
 
-    /// Sends `body` as `model` was sent, and reads the result.
+    /// Sends `body` with the method, URL and headers of `template`, and reads the result.
     async fn write(
         &self,
         object: &Object,
-        model: &Exchange,
+        template: &Exchange,
         body: &Json,
         now: &Exchange,
     ) -> Option<Exchange> {
-        let mut request = model.request.clone();
+        let mut request = template.request.clone();
         request.body = body.to_string().into();
         request
             .headers
@@ -133,12 +136,12 @@ impl Server {
     }
 }
 
-/// A body like `model`, a write that the server has seen, with the original's values: all of them, or those
-/// of `model` and at the pointers `wanted`.
+/// Builds a body in the shape of `template`, a write that the server has seen, with the original's values: all of them,
+/// or only those that `template` has and those at the pointers `wanted`.
 fn write_back(
     original: &Json,
     now: &Json,
-    model: &Json,
+    template: &Json,
     wanted: Option<&BTreeSet<String>>,
     added: Added,
 ) -> Option<Json> {
@@ -146,7 +149,7 @@ fn write_back(
         return Some(original.clone());
     }
     let (read_at, sent_at) =
-        common_object(now, model).or_else(|| common_object(original, model))?;
+        common_object(now, template).or_else(|| common_object(original, template))?;
     let mut values = restoring(
         original.pointer(&read_at).unwrap_or(&Json::Null),
         now.pointer(&read_at)?,
@@ -154,14 +157,14 @@ fn write_back(
     );
     let is_wanted = |name: &String| {
         let pointer = read_at.clone() + &gen_search::tree::pointer(&[name]);
-        let is_below = |one: &String| super::guard::is_below(one, &pointer);
-        model
+        let is_below = |one: &String| super::route::is_below(one, &pointer);
+        template
             .pointer(&sent_at)
             .is_some_and(|sent| sent.get(name).is_some())
             || wanted.is_none_or(|all| all.iter().any(is_below))
     };
     values.retain(|name, _| is_wanted(name));
-    let mut body = model.clone();
+    let mut body = template.clone();
     *body.pointer_mut(&sent_at)? = Json::Object(values);
     Some(body)
 }

@@ -1,11 +1,13 @@
-//! An operation as a template that recognises requests and builds raw ones.
+//! Represents an API operation as a template, such as `GET /pets/{id}`. The live test uses it to extract the id from
+//! the provider's requests, and to build raw requests of its own.
 
+use super::exchange::decoded;
 use super::form;
 use super::keys::{self, BodyKey};
 use crate::body::{is_name_step, is_opaque};
 use gen_model::model::{self, Argument, Operation, Presence, Resource};
 use gen_search::{BODY, Call, PATH, QUERY, tree};
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -240,7 +242,7 @@ impl Route {
         for (name, value) in &request.query {
             let value = decoded(value);
             match self.query.get(&decoded(name)) {
-                Some(Argument::Constant(own)) if is_other_word(own, &value) => return None,
+                Some(Argument::Constant(own)) if constant_differs(own, &value) => return None,
                 Some(argument) => {
                     if let Some(attribute) = argument.attribute()
                         && found
@@ -268,7 +270,7 @@ impl Route {
         let is_other = constants.any(|(name, own)| {
             let texts = own.as_str().zip(sent[name].as_str());
             keys::placeholder(own).is_none()
-                && texts.is_some_and(|(own, sent)| is_other_word(own, sent))
+                && texts.is_some_and(|(own, sent)| constant_differs(own, sent))
         });
         let found = self.body_keys.iter().filter_map(|(pointer, key)| {
             Some((key.attribute.clone(), BodyKey::read(sent, pointer)?))
@@ -285,7 +287,7 @@ impl Route {
         self.request_like(parameters, &Json::Null)
     }
 
-    /// The same, and the other attributes of a fixed body have the values of the body `example`.
+    /// Like [`Self::request`]. The other attributes of a fixed body take their values from the body `example`.
     pub fn request_like(&self, parameters: &Parameters, example: &Json) -> Option<HttpRequest> {
         if !self
             .attributes()
@@ -362,10 +364,11 @@ fn parents(resource: &Resource) -> Vec<String> {
 }
 
 /// Whether a constant such as `action=get` has another value. Pagination may change a number.
-fn is_other_word(own: &str, sent: &str) -> bool {
+fn constant_differs(own: &str, sent: &str) -> bool {
     own != sent && !own.is_empty() && own.parse::<f64>().is_err()
 }
 
+/// Matches `path` against `template`, and returns the values of its parameters.
 fn bind(template: &str, path: &str) -> Option<Parameters> {
     let Some((literal, rest)) = template.split_once('{') else {
         return (decoded(template) == decoded(path)).then(Parameters::new);
@@ -395,10 +398,6 @@ fn encoded(text: &str) -> String {
     utf8_percent_encode(text, RESERVED).to_string()
 }
 
-pub fn decoded(text: &str) -> String {
-    percent_decode_str(text).decode_utf8_lossy().into_owned()
-}
-
 /// The path and the query of a URL or an absolute path. Its host is never used.
 pub fn split_link(link: &str) -> Option<(&str, &str)> {
     let rest = match link.split_once("://") {
@@ -406,4 +405,9 @@ pub fn split_link(link: &str) -> Option<(&str, &str)> {
         None => Some(link).filter(|path| path.starts_with('/'))?,
     };
     Some(rest.split_once('?').unwrap_or((rest, "")))
+}
+
+pub(super) fn is_below(path: &str, parent: &str) -> bool {
+    let rest = path.strip_prefix(parent.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

@@ -1,4 +1,5 @@
-//! Keeps secrets out of the report, the journal and the mapping.
+//! Keeps secrets out of the live test's report, journal and log, and out of the mapping. It collects secret values from
+//! all requests and responses, and masks them by value and by property name.
 
 use super::form;
 use crate::body::normalised;
@@ -30,7 +31,7 @@ pub struct Secrets {
     /// Normalised property names of attributes that are or may be secrets.
     names: BTreeSet<String>,
     values: BTreeSet<String>,
-    /// Of every provider that the run has configured, because each obtains its own tokens.
+    /// The credentials of every provider that the run has configured, because each obtains its own tokens.
     pub credentials: CredentialMask,
 }
 
@@ -53,7 +54,7 @@ impl Secrets {
         self.names.contains(&folded) || folded.ends_with("key") || secret::is_masked(name)
     }
 
-    /// Flags, empty values and settings such as `token_ttl` are worth showing.
+    /// Whether the value is masked because of its name. Flags, empty values and settings such as `token_ttl` are shown.
     pub fn is_hidden(&self, name: &str, value: &Json) -> bool {
         match value {
             _ if value.is_boolean() || crate::body::is_empty(value) => false,
@@ -68,10 +69,10 @@ impl Secrets {
         self.learn_pairs(value, token);
     }
 
-    /// Remembers the secrets whose name is data, which errors and lists have too.
+    /// Remembers the secrets in name-value pairs, which errors and lists have too.
     pub fn learn_pairs(&mut self, value: &Json, token: &str) {
         let mut found: Vec<_> = self
-            .paired(value)
+            .paired_secrets(value)
             .filter_map(Json::as_str)
             .map(str::to_owned)
             .collect();
@@ -81,7 +82,7 @@ impl Secrets {
             Json::String(text) => match embedded(text) {
                 Some(inner) => self.learn(&inner, token),
                 None => found.extend(
-                    self.assigned(text)
+                    self.assigned_secrets(text)
                         .flat_map(|one| [one.to_owned(), form::value(one)]),
                 ),
             },
@@ -101,7 +102,7 @@ impl Secrets {
     }
 
     /// The secret values of `{"name": "DB_PASSWORD", "value": …}`, `{"secret": true, "value": …}` and `["token", …]`.
-    fn paired<'a>(&self, pair: &'a Json) -> impl Iterator<Item = &'a Json> + use<'a> {
+    fn paired_secrets<'a>(&self, pair: &'a Json) -> impl Iterator<Item = &'a Json> + use<'a> {
         let names_secret = |name: &Json| {
             name.as_str()
                 .is_some_and(|name| !name.contains(' ') && self.is_secret_name(name))
@@ -139,7 +140,7 @@ impl Secrets {
     }
 
     /// The secret values of a form, or of any `name=value` in the text.
-    fn assigned<'a>(&self, text: &'a str) -> impl Iterator<Item = &'a str> {
+    fn assigned_secrets<'a>(&self, text: &'a str) -> impl Iterator<Item = &'a str> {
         let pairs = form::pairs(text).into_iter();
         let secret =
             pairs.filter(|(name, value)| self.is_secret_name(name) && !value.starts_with(MASK));
@@ -178,10 +179,12 @@ impl Secrets {
 
     pub fn mask(&self, text: &str) -> String {
         let text = self.credentials.apply(text);
-        let text = self.assigned(&text).fold(text.clone(), |text, secret| {
-            (text.replace(&format!("={secret}"), &format!("={MASK}")))
-                .replace(&format!("\n{secret}\r"), &format!("\n{MASK}\r"))
-        });
+        let text = self
+            .assigned_secrets(&text)
+            .fold(text.clone(), |text, secret| {
+                (text.replace(&format!("={secret}"), &format!("={MASK}")))
+                    .replace(&format!("\n{secret}\r"), &format!("\n{MASK}\r"))
+            });
         let mut found: Vec<_> = self
             .values
             .iter()
@@ -197,14 +200,14 @@ impl Secrets {
     }
 
     /// Gives each secret string a pseudonym, so that equal values stay equal. `known` has the secrets so far.
-    pub fn disguise(
+    pub fn pseudonymise(
         &self,
         value: &mut Json,
         is_secret: bool,
         token: &str,
         known: &mut Vec<String>,
     ) {
-        let paired: Vec<_> = self.paired(value).cloned().collect();
+        let paired_secrets: Vec<_> = self.paired_secrets(value).cloned().collect();
         match value {
             Json::String(text) if text.to_lowercase().contains(token) => *text = self.mask(text),
             // The id at the end of a link stays recognisable as that of the object.
@@ -218,7 +221,7 @@ impl Secrets {
                 let mut parts = [start, id].map(Json::from);
                 parts
                     .iter_mut()
-                    .for_each(|part| self.disguise(part, false, token, known));
+                    .for_each(|part| self.pseudonymise(part, false, token, known));
                 *text = parts
                     .map(|part| part.as_str().unwrap_or_default().to_owned())
                     .join("/");
@@ -235,16 +238,16 @@ impl Secrets {
             }
             Json::Array(all) => {
                 for one in all {
-                    self.disguise(one, is_secret || paired.contains(one), token, known);
+                    self.pseudonymise(one, is_secret || paired_secrets.contains(one), token, known);
                 }
             }
             Json::Object(all) => {
                 for (name, one) in all {
-                    let is_hidden = self.is_hidden(name, one) || paired.contains(one);
+                    let is_hidden = self.is_hidden(name, one) || paired_secrets.contains(one);
                     if is_hidden && one.is_number() {
                         *one = 0.into();
                     }
-                    self.disguise(one, is_secret || is_hidden, token, known);
+                    self.pseudonymise(one, is_secret || is_hidden, token, known);
                 }
             }
             _ => {}
@@ -253,9 +256,9 @@ impl Secrets {
 
     /// A body without the values of secret properties, and without anything that looks like a token.
     pub fn redact(&self, value: &Json, token: &str) -> Json {
-        let paired: Vec<_> = self.paired(value).collect();
+        let paired_secrets: Vec<_> = self.paired_secrets(value).collect();
         let redacted = |one: &Json, is_hidden: bool| match is_hidden
-            || paired.iter().any(|own| std::ptr::eq(*own, one))
+            || paired_secrets.iter().any(|own| std::ptr::eq(*own, one))
         {
             true => MASK.into(),
             false => self.redact(one, token),

@@ -1,4 +1,5 @@
-//! Whether a name that the server has not assigned is free, so that a create overwrites nothing.
+//! Checks that no existing object has the name that a create of the live test sends, so that the create overwrites
+//! nothing. This is needed for names that are not unique to the run.
 
 use super::locate::has_content;
 use super::{Exchange, Object, Parameters, Server};
@@ -16,8 +17,8 @@ enum Proof {
 /// The elements of a collection, and whether they are certainly all.
 pub(super) type Listing<'a> = (&'a [Json], bool);
 
-/// Whether the response means that no object is there, and cannot mean anything else. A server returns any other
-/// error for a request that it dislikes too, and `{}` for an object without values.
+/// Whether the response can only mean that no object is there. Most errors may also mean a bad request, and `{}` an
+/// object without values.
 pub(super) fn proves_absence(object: &Object, read: &Exchange) -> bool {
     let is_filter = (object.read.as_ref()).is_some_and(|route| !route.envelope.is_empty());
     let has_no_match = is_filter && read.body.as_array().is_some_and(Vec::is_empty);
@@ -34,7 +35,7 @@ fn by_read(object: &Object, read: &Exchange) -> Proof {
     }
 }
 
-/// A list lacks a name only if it shows that of every element.
+/// A list proves a name free only if it is complete, and shows the name of every element.
 fn by_list(object: &Object, attribute: &str, name: &str, (all, is_complete): Listing) -> Proof {
     let is_equal = |value: &Json| {
         body::text(value).is_some_and(|text| {
@@ -67,7 +68,7 @@ fn by_list(object: &Object, attribute: &str, name: &str, (all, is_complete): Lis
     }
 }
 
-/// `read` is the response for the name, if it has a URL.
+/// Checks the name against a read and a list. `read` is the response for the name, if it has a URL.
 ///
 /// # Errors
 /// The name is taken, or nothing proves that it is free.
@@ -80,7 +81,7 @@ pub(super) fn expect_free(
     // A list may leave out what the credentials must not read.
     let is_hidden = read.is_some_and(|one| one.status == 403)
         && object.gone.iter().all(|one| one.status != 403);
-    // Where a missing object can be read, as an option without a value, the list has it too.
+    // If the server returns a missing object with a success status, as an option without a value, the list has it too.
     if read.is_some_and(|one| {
         one.is_success() && object.is_gone_in(one) && proves_absence(object, one)
     }) {

@@ -1,4 +1,4 @@
-//! The arguments that an error is about.
+//! Finds the arguments that a server's error response names, such as `name` in `{"error": "name is required"}`.
 
 use crate::body::{self, normalised};
 use crate::plan::TestPlan;

@@ -1,4 +1,7 @@
-//! What the experiment observed of one resource. It holds responses as they were, and no conclusions.
+//! Holds the responses that the live test's experiment recorded for one resource, from which `derive` finds mapping
+//! entries. The log stores these types under their field names.
+//!
+//! The experiment sends each argument a *tracer*: a recognisable value that it looks for in the next read.
 
 pub mod blame;
 mod removal;
@@ -20,15 +23,15 @@ pub struct Table {
     pub is_searched: bool,
     /// Optional arguments without which the server rejected the create, whatever else it had.
     pub demanded: Vec<String>,
-    /// An id that the create succeeded only without.
+    /// An id argument that had to be left out for the create to succeed.
     pub refused_id: Option<String>,
     /// The property around the object, if the create succeeded only with one.
     pub create_wrap: Option<String>,
-    /// The object with only what is required.
+    /// The first object, which has only the required arguments.
     pub created: Option<Created>,
     /// Whether that object is a singleton that existed before, so that its values are not defaults.
     pub is_borrowed: bool,
-    /// The read of a second such object. What differs from the first is generated.
+    /// The read of a second such object. Values that differ from the first are generated.
     pub twin: Option<Json>,
     pub task: Option<Task>,
     /// The object while the server was at work after a write, and when it had finished.
@@ -39,7 +42,7 @@ pub struct Table {
     /// The comparison of the list with reads was given up.
     pub is_list_incomparable: bool,
     pub dialect: Dialect,
-    /// An argument of which the `PATCH` leaves something, and the `PUT` at its URL does not.
+    /// An argument that the `PATCH` could not remove, and the `PUT` at the same URL could.
     pub needs_put: Option<String>,
     /// Whether there may be objects below that URL, which the `PUT` was not tried with.
     pub has_children: bool,
@@ -101,7 +104,7 @@ pub struct Listed {
     pub read: Json,
     /// Null if the list lacked it.
     pub element: Json,
-    /// Only then does it show that the list does not lag.
+    /// Whether it was listed after an update. Only that shows that the list does not lag.
     pub follows_update: bool,
 }
 
@@ -113,16 +116,17 @@ pub struct Dialect {
     pub mask: Option<String>,
     pub wrap: Option<String>,
     pub needs_etag: bool,
-    /// An argument of updates alone that must repeat the object's name.
+    /// An update-only argument that must repeat the object's name.
     pub name_in: Option<String>,
     /// A create-only argument without which the server rejects an update.
     pub with: Option<String>,
-    /// An argument that no response has, and with which the server takes an update for a repetition.
+    /// An argument that no response has, and that makes the server ignore an update as a repetition.
     pub without: Option<String>,
     /// What the model's own update did, as in "returns 422".
     pub because: String,
 }
 
+/// What an update's body has: all arguments, the changed ones, or the whole object as it was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Style {
@@ -131,6 +135,7 @@ pub enum Style {
     Echo,
 }
 
+/// The writes that were tried for one argument.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Argument {
@@ -142,13 +147,14 @@ pub struct Argument {
     /// A create with the tracer. Its `before` is the object with only what is required.
     pub create: Option<Write>,
     pub removals: BTreeMap<Removal, Write>,
-    /// Each of its few values with the read after it, if responses do not show the tracer as it was sent.
+    /// Each value of a boolean or enum with the read after it, if responses do not show the tracer as it was sent.
     pub series: Vec<(Json, Json)>,
-    /// A list in no order with the read after it, if the tracer could not show that the server sorts.
+    /// An unsorted list with the read after it, if the tracer could not show whether the server sorts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unsorted: Option<(Json, Json)>,
 }
 
+/// The result of a write: the reads before and after it, or the error.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum Write {

@@ -1,4 +1,5 @@
-//! The ways of removing an argument: which one the provider tries first, and whether one has worked.
+//! Tells the live test how the provider first tries to clear a removed argument, and whether a recorded update has
+//! cleared it.
 
 use crate::body;
 use crate::plan::{TestPlan, fits};

@@ -1,4 +1,5 @@
-//! The status by which an object shows whether the server is still at work.
+//! Finds the status property of an object in a raw response, which shows the live test whether the server is still at
+//! work.
 
 use crate::body::{self, Member, members};
 use serde_json::Value as Json;
@@ -15,6 +16,7 @@ pub fn status(object: &Json) -> Option<Member<'_>> {
         .find(|one| one.keys.len() <= 3 && one.value.is_string() && is_status(&one.key()))
 }
 
+/// The status's value, normalised.
 pub fn word(status: &Member) -> String {
     body::normalised(status.value.as_str().unwrap_or_default())
 }
@@ -23,8 +25,8 @@ pub fn is_busy(status: &Member) -> bool {
     is_queued(&word(status)) || is_working(&word(status))
 }
 
-/// The status of a settled object, unless it is the end of a job. How soon a job ends depends on what it was given to
-/// do, and the object is usable before.
+/// The status of a settled object, unless it marks the end of a job. A job's duration depends on its work, and the
+/// object is usable before it ends.
 pub fn readiness(settled: &Json) -> Option<Member<'_>> {
     let is_of_provisioning = |one: &Member| one.key().contains("provision");
     status(settled).filter(|one| !is_succeeded(&word(one)) || is_of_provisioning(one))

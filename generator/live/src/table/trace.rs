@@ -1,4 +1,4 @@
-//! Finds a value that was sent in a raw response, whatever the provider's schema says.
+//! Finds a value that the live test sent (a *tracer*) in a raw response, whatever the provider's schema says.
 
 use crate::body::{self, covers, members, normalised};
 use crate::plan::TestPlan;
@@ -8,7 +8,7 @@ use serde_json::Value as Json;
 /// The step of a path that stands for each element of an array.
 pub const EACH: &str = "*";
 
-/// What a response shows of a value.
+/// Where a response has a value that was sent.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Trace {
     /// The property at these keys has it.
@@ -35,7 +35,7 @@ impl Trace {
     }
 }
 
-/// A value of one argument.
+/// A value that was sent for one argument, with the names under which to look for it.
 pub struct Tracer<'a> {
     value: &'a Json,
     token: &'a str,
@@ -47,7 +47,7 @@ pub struct Tracer<'a> {
 
 /// How closely a property's path resembles the argument.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kinship {
+enum NameMatch {
     SamePath,
     SameName,
     Related,
@@ -71,28 +71,29 @@ impl<'a> Tracer<'a> {
         }
     }
 
-    /// After an update that changed nothing else, any property that has taken the value counts.
+    /// Finds the value after an update that changed nothing else, so that any property which has taken it counts.
     pub fn in_update(&self, write: &Write) -> Option<Trace> {
         let (before, after) = write.reads()?;
         Some(self.after_update(before, after))
     }
 
     pub fn after_update(&self, before: &Json, after: &Json) -> Trace {
-        self.find(before, after, Kinship::None)
+        self.find(before, after, NameMatch::None)
     }
 
-    /// A create has many values, so one that is not unique counts only under a related name.
+    /// Finds the value after a create. That has many values, so one that is not unique counts only under a related
+    /// name.
     pub fn in_create(&self, write: &Write) -> Option<Trace> {
         let (before, after) = write.reads()?;
         Some(self.in_object(before, after))
     }
 
-    /// `other` is an object without the value, or null.
+    /// Finds the value in `object`. `other` is an object without the value, or null.
     pub fn in_object(&self, other: &Json, object: &Json) -> Trace {
-        self.find(other, object, Kinship::Related)
+        self.find(other, object, NameMatch::Related)
     }
 
-    fn find(&self, before: &Json, after: &Json, farthest: Kinship) -> Trace {
+    fn find(&self, before: &Json, after: &Json, farthest: NameMatch) -> Trace {
         if self.wire.iter().all(String::is_empty) {
             return match covers(after, self.value) {
                 true => Trace::Inside,
@@ -102,11 +103,11 @@ impl<'a> Tracer<'a> {
         let is_unique = body::mentions(self.value, self.token);
         let mut all: Vec<_> = paths(after)
             .into_iter()
-            .map(|keys| (self.kinship(&keys), keys))
+            .map(|keys| (self.name_match(&keys), keys))
             .collect();
-        all.sort_by_key(|(kinship, keys)| {
+        all.sort_by_key(|(name_match, keys)| {
             (
-                *kinship,
+                *name_match,
                 keys.len(),
                 keys.last().is_none_or(|key| key != "id"),
             )
@@ -116,20 +117,20 @@ impl<'a> Tracer<'a> {
         };
         let near = all
             .iter()
-            .filter(|(kinship, _)| is_unique || *kinship <= farthest);
+            .filter(|(name_match, _)| is_unique || *name_match <= farthest);
         // A label beside the value may differ only in letter case.
         let taken = near
             .filter(|(_, keys)| has_taken(keys))
-            .min_by_key(|(kinship, keys)| (*kinship, select(after, keys) != *self.value));
+            .min_by_key(|(name_match, keys)| (*name_match, select(after, keys) != *self.value));
         let own = all
             .first()
-            .filter(|(kinship, _)| *kinship <= Kinship::SameName);
+            .filter(|(name_match, _)| *name_match <= NameMatch::SameName);
         let altered = own.filter(|(_, keys)| {
             let now = select(after, keys);
             !body::is_empty(&now) && now != select(before, keys) && !self.value.is_boolean()
         });
         match (taken, altered) {
-            (Some((Kinship::None, _)), Some((_, keys))) | (None, Some((_, keys))) => {
+            (Some((NameMatch::None, _)), Some((_, keys))) | (None, Some((_, keys))) => {
                 Trace::Altered(keys.clone())
             }
             (Some((_, keys)), _) => Trace::At(keys.clone()),
@@ -147,9 +148,9 @@ impl<'a> Tracer<'a> {
     pub fn own_keys(&self, object: &Json) -> Option<Vec<String>> {
         let all = paths(object)
             .into_iter()
-            .map(|keys| (self.kinship(&keys), keys.len(), keys));
-        let (kinship, _, keys) = all.min()?;
-        (kinship <= Kinship::SameName).then_some(keys)
+            .map(|keys| (self.name_match(&keys), keys.len(), keys));
+        let (name_match, _, keys) = all.min()?;
+        (name_match <= NameMatch::SameName).then_some(keys)
     }
 
     fn is_part_of(&self, object: &Json) -> bool {
@@ -160,7 +161,7 @@ impl<'a> Tracer<'a> {
         unique.all(|part| body::mentions(object, part))
     }
 
-    fn kinship(&self, keys: &[String]) -> Kinship {
+    fn name_match(&self, keys: &[String]) -> NameMatch {
         let stem = self.name.trim_end_matches('s').trim_end_matches("id");
         let is_related = |key: &String| {
             let key = key.trim_end_matches('s');
@@ -169,10 +170,10 @@ impl<'a> Tracer<'a> {
         let is_projected = keys.iter().any(|key| key == EACH);
         let keys: Vec<_> = keys.iter().map(|key| normalised(key)).collect();
         match () {
-            () if !is_projected && keys.ends_with(&self.wire) => Kinship::SamePath,
-            () if !is_projected && keys.last() == Some(&self.name) => Kinship::SameName,
-            () if keys.iter().any(is_related) => Kinship::Related,
-            () => Kinship::None,
+            () if !is_projected && keys.ends_with(&self.wire) => NameMatch::SamePath,
+            () if !is_projected && keys.last() == Some(&self.name) => NameMatch::SameName,
+            () if keys.iter().any(is_related) => NameMatch::Related,
+            () => NameMatch::None,
         }
     }
 }
@@ -232,7 +233,7 @@ pub fn holds(stored: &Json, sent: &Json) -> bool {
     }
 }
 
-/// The keys of the envelope around the object in `body`, by where that has the values of `config`.
+/// The keys of the envelope around the object in `body`, found by where the values of `config` appear.
 pub fn envelope(
     test_plan: &TestPlan,
     config: &Json,

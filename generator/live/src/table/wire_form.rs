@@ -1,10 +1,12 @@
-//! How responses spell an argument that has few values: the property that follows them.
+//! Finds how responses represent a boolean or enum argument, such as `"enabled": 1` for `true`, from the reads that the
+//! live test recorded after sending each value.
 
 use crate::table::Argument;
 use crate::table::trace::{Trace, Tracer, holds, select};
 use gen_search::tree;
 use serde_json::Value as Json;
 
+/// The response property that represents an argument, and its value for each value of the argument.
 pub struct WireForm {
     pub keys: Vec<String>,
     /// Each value with what the property has for it, which is null if responses omit it.
@@ -19,8 +21,8 @@ impl WireForm {
 }
 
 impl Argument {
-    /// The property that is the same after the same value, and another after each other one. The series repeats a
-    /// value, so a counter or a time is no such property.
+    /// Finds the property that is equal after equal values, and differs after different ones. The series repeats a
+    /// value, which rules out counters and times.
     pub fn wire_form(&self) -> Option<WireForm> {
         let (_, others) = self.series.split_last()?;
         let is_function = |keys: &Vec<String>| {
@@ -59,7 +61,7 @@ impl Argument {
         })
     }
 
-    /// What its update has shown of the tracer.
+    /// Where the read after its update shows the sent value.
     pub fn trace(&self, tracer: &Tracer) -> Option<Trace> {
         let own = tracer.in_update(self.update.as_ref()?)?;
         Some(self.wire_form().map_or(own, |form| Trace::At(form.keys)))

@@ -1,4 +1,5 @@
-//! Which arguments of the old provider block configure the generated provider.
+//! Decides which arguments and environment variables of an old provider (`--beside`) configure the generated one. Both
+//! share one provider block.
 
 use super::OldProvider;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
@@ -10,7 +11,7 @@ use tfsdk_beside::{Placeholder, Source};
 
 const ENDPOINT: &str = "endpoint";
 
-/// The sources of each generated argument that is not added to the old block.
+/// For each generated argument that is not added to the old block, the old arguments and variables that give its value.
 pub(super) fn sources(
     old: &OldProvider,
     model: &mut Provider,
@@ -44,7 +45,7 @@ pub(super) fn sources(
                     .keys()
                     .any(|entry| entry.starts_with(&format!("{name}.")))
             {
-                sink.push(unshared(name, &namesake.ty, &argument.ty));
+                sink.push(type_mismatch_note(name, &namesake.ty, &argument.ty));
             }
             all.insert(
                 name.clone(),
@@ -72,7 +73,7 @@ pub(super) fn used(model: &Provider) -> BTreeSet<&str> {
     names.collect()
 }
 
-/// `address` is a generated argument, or an entry of one: `headers.X-Team`.
+/// The type of a generated argument, or of an entry of one: `headers.X-Team`.
 fn wanted_type<'a>(new: &'a Members, address: &str) -> super::Result<&'a Type> {
     let (name, key) = address
         .split_once('.')
@@ -81,7 +82,7 @@ fn wanted_type<'a>(new: &'a Members, address: &str) -> super::Result<&'a Type> {
         let message = format!("the generated provider has no argument `{name}`");
         let help = format!(
             "{}; `provider.auth`, `tls` and `extra_headers` add more",
-            choice(new, name)
+            name_hint(new, name)
         );
         return Err(Diagnostic::error(Code::MappingUnmatched, message)
             .help(help)
@@ -100,7 +101,7 @@ fn wanted_type<'a>(new: &'a Members, address: &str) -> super::Result<&'a Type> {
     }
 }
 
-fn choice(known: &Members, name: &str) -> String {
+fn name_hint(known: &Members, name: &str) -> String {
     match nearest(known.keys(), name) {
         Some(near) => format!("did you mean `{near}`?"),
         None if known.is_empty() => "it has no arguments".to_owned(),
@@ -111,6 +112,7 @@ fn choice(known: &Members, name: &str) -> String {
     }
 }
 
+/// Checks that a source of the mapping exists in the old provider, and can give a value of type `wanted`.
 fn check(text: &Placed<String>, wanted: &Type, old: &Members) -> super::Result<()> {
     let wrong = |message: String| Diagnostic::error(Code::MappingValue, message);
     let source = Source::parse(&text.value).ok_or_else(|| {
@@ -143,7 +145,7 @@ fn type_at<'a>(members: &'a Members, address: &str) -> super::Result<&'a Type> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let missing = |known: &Members, name: &str| {
         let message = format!("the old provider has no argument `{name}` here");
-        Box::new(Diagnostic::error(Code::MappingUnmatched, message).help(choice(known, name)))
+        Box::new(Diagnostic::error(Code::MappingUnmatched, message).help(name_hint(known, name)))
     };
     let ty = &members.get(name).ok_or_else(|| missing(members, name))?.ty;
     match ty.object() {
@@ -153,7 +155,7 @@ fn type_at<'a>(members: &'a Members, address: &str) -> super::Result<&'a Type> {
     }
 }
 
-fn unshared(name: &str, old: &Type, new: &Type) -> Diagnostic {
+fn type_mismatch_note(name: &str, old: &Type, new: &Type) -> Diagnostic {
     let message = format!(
         "the generated types ignore the provider's `{name}`: it is a `{}`, and they need a `{}`",
         old.name(),
@@ -164,8 +166,8 @@ fn unshared(name: &str, old: &Type, new: &Type) -> Diagnostic {
     ))
 }
 
-/// A user may have pointed the old provider to another server, by an argument that we do not know. The generated types
-/// must not take the credentials for that server to the document's.
+/// Removes the host from the default endpoint. A user may have pointed the old provider to another server by an unknown
+/// argument, and the generated types must not send those credentials to the document's server.
 fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut Sink) {
     let stated = old
         .mapping
@@ -209,7 +211,7 @@ fn is_in_host(url: &str, variable: &str) -> bool {
     host.contains(&format!("{{{variable}}}"))
 }
 
-/// An environment variable that gives the old provider a part of the endpoint, while ours has none.
+/// An environment variable that is set and gives the old provider a part of the endpoint, while ours is not set.
 pub fn unread_endpoint_variable<'a>(old: &'a OldProvider, model: &Provider) -> Option<&'a str> {
     let is_set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     let own = Vec::from_iter(model.settings().into_iter().map(|one| one.environment));

@@ -1,4 +1,8 @@
-//! The old provider that `--beside` or the mapping names. No other input can make `gen` run an executable.
+//! Supports `--beside`: an existing ("old") provider that is packaged with the generated one, and keeps serving the
+//! types that the mapping has not taken over.
+//!
+//! It is run for its schema before the pipeline, and `gen-lower` leaves its types out of the model. So at run time, a
+//! type that the model lacks is the old provider's. No other input can make `gen` run an executable.
 
 mod arguments;
 mod pins;
@@ -16,14 +20,14 @@ use std::path::{Path, PathBuf};
 use tfsdk_beside::Log;
 
 pub use arguments::unread_endpoint_variable;
-pub use pins::{relative_file, relative_to, without_paths};
+pub use pins::{platform, relative_file, relative_to, without_paths};
 
 type Result<T> = std::result::Result<T, Box<Diagnostic>>;
 
 pub struct OldProvider {
     pub executable: PathBuf,
     pub schema: ProviderSchema,
-    /// The file that the mapping names.
+    /// The licence file that the mapping names.
     pub licence: Option<PathBuf>,
     mapping: BesideMapping,
     /// Whether the mapping has chosen the default endpoint.
@@ -31,7 +35,8 @@ pub struct OldProvider {
 }
 
 impl OldProvider {
-    /// Runs it for its schema. Unless something else names the provider, `inputs` gets its name.
+    /// Runs the old provider, if there is one, for its schema. Unless something else names the provider, `inputs` gets
+    /// its name.
     pub fn open(
         input: &InputArguments,
         sources: &Sources,
@@ -80,7 +85,7 @@ impl OldProvider {
         addresses.collect()
     }
 
-    /// Records it in a model from which its types have been removed.
+    /// Records the old provider in a model from which its types have been removed.
     pub fn add_to(&self, model: &mut Provider, sources: &Sources, sink: &mut Sink) {
         let mut beside = model.extensions.beside.take().unwrap_or_default();
         beside.executable = file_name(&self.executable).to_owned();
@@ -117,7 +122,7 @@ impl OldProvider {
         provider_schema::compare_beside(alone, &self.schema, model)
     }
 
-    /// What breaks in the types that have moved since `previous`.
+    /// The breaking changes in the types that have been taken over since `previous`.
     pub fn breaking_moves(&self, previous: Option<&Provider>, model: &Provider) -> Vec<Change> {
         let mut changes = self.changes(model);
         changes.retain(|one| {
@@ -126,7 +131,7 @@ impl OldProvider {
         changes
     }
 
-    /// The arguments of its block from which no generated one gets a value.
+    /// The arguments of the old provider block from which no generated argument gets a value.
     pub fn ignored_arguments(&self, model: &Provider) -> Vec<&str> {
         let used = arguments::used(model);
         let all = self.schema.arguments.keys().map(String::as_str);
@@ -135,7 +140,7 @@ impl OldProvider {
 }
 
 fn named_executable(mapping: &BesideMapping) -> Result<&Placed<String>> {
-    let platform = super::install::platform();
+    let platform = platform();
     let of_platform = mapping.platforms.get(&platform).map(|one| &one.file);
     let of_platform =
         of_platform.filter(|file| !Beside::is_url(&file.value) && !file.value.ends_with(".zip"));
@@ -148,7 +153,7 @@ fn named_executable(mapping: &BesideMapping) -> Result<&Placed<String>> {
     })
 }
 
-/// A path of the mapping, from the current folder.
+/// Resolves a path that is relative to the mapping.
 fn resolved(name: &Placed<String>, sources: &Sources) -> Result<PathBuf> {
     let file = sources.file(name.position.file);
     if file.url.is_some() {
@@ -175,7 +180,7 @@ fn file_name(executable: &Path) -> &str {
         .unwrap_or_default()
 }
 
-/// Runs the executable.
+/// Runs the executable, and returns its schema.
 pub fn schema(executable: &Path) -> Result<ProviderSchema> {
     let failed = |message: String| {
         if executable.extension().is_some_and(|one| one == "zip") {

@@ -1,7 +1,7 @@
-//! The old provider's files, and the checksums that pin them.
+//! Records the files of an old provider (`--beside`) in the model, with their SHA-256 checksums.
 
 use super::{OldProvider, Result, resolved};
-use crate::cli::{install, sdk};
+use crate::cli::sdk;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::mapping::PlatformMapping;
 use crate::model::{Beside, PinnedFile, Provider};
@@ -10,7 +10,7 @@ use ring::digest::{Context, SHA256};
 use std::io::{self, BufRead as _, BufReader};
 use std::path::Path;
 
-/// The paths are from the current folder.
+/// Adds the file for each platform, and the licence. The paths are relative to the current folder.
 pub(super) fn add(old: &OldProvider, beside: &mut Beside, sources: &Sources) -> Result<()> {
     for (platform, entry) in &old.mapping.platforms {
         beside
@@ -19,7 +19,7 @@ pub(super) fn add(old: &OldProvider, beside: &mut Beside, sources: &Sources) -> 
     }
     if beside.platforms.is_empty() {
         let file = pinned(&old.executable, sha256(&old.executable)?);
-        beside.platforms.insert(install::platform(), file);
+        beside.platforms.insert(platform(), file);
     }
     if let Some((path, named)) = old.licence.as_ref().zip(old.mapping.licence.as_ref()) {
         sha256(path).map_err(|error| error.at_value(&named.position, "named here"))?;
@@ -71,7 +71,7 @@ fn sha256(path: &Path) -> Result<String> {
         .collect())
 }
 
-/// For the crate in `folder`, whose release script starts there.
+/// Makes the paths relative to the crate in `folder`, where its release script runs.
 pub fn relative_to(model: &mut Provider, folder: &Path) {
     for path in model
         .extensions
@@ -83,14 +83,14 @@ pub fn relative_to(model: &mut Provider, folder: &Path) {
     }
 }
 
-/// The way from `folder` to `file`, which keeps its name even if it is a symbolic link.
+/// The relative path from `folder` to `file`, which keeps its name even if it is a symbolic link.
 pub fn relative_file(folder: &Path, file: &Path) -> String {
     let [from, to] = [folder, &file.with_file_name("")].map(|path| Path::new(".").join(path));
     let way = Path::new(&sdk::relative(&from, &to)).join(file.file_name().unwrap_or_default());
     way.to_string_lossy().into_owned()
 }
 
-/// For a package, whose model is the same wherever it is installed from.
+/// Clears the paths, so that an installed package's model is the same wherever it is installed from.
 pub fn without_paths(model: &mut Provider) {
     model
         .extensions
@@ -98,4 +98,16 @@ pub fn without_paths(model: &mut Provider) {
         .iter_mut()
         .flat_map(Beside::paths_mut)
         .for_each(String::clear);
+}
+
+/// Terraform's name for this machine's platform, such as `linux_amd64`.
+pub fn platform() -> String {
+    let system = std::env::consts::OS.replace("macos", "darwin");
+    let architecture = match std::env::consts::ARCH {
+        "x86_64" => "amd64",
+        "aarch64" => "arm64",
+        "x86" => "386",
+        other => other,
+    };
+    format!("{system}_{architecture}")
 }

@@ -1,4 +1,4 @@
-//! `gen explain`
+//! `gen explain`: prints why a type or an attribute is as it is, or what a mapping key or a diagnostic code means.
 
 mod codes;
 mod keys;
@@ -94,7 +94,7 @@ fn explain_type(
             return report::problem(&problem, input.format);
         }
     }
-    report::strictly(input, report::is_complete(&sink, &analysis.model), DONE)
+    report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
 }
 
 fn print(result: &(impl serde::Serialize + ToString), format: Format) {

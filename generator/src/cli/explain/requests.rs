@@ -37,7 +37,7 @@ struct Source {
     /// `None` if no response is read for it.
     step: Option<String>,
     path: Option<String>,
-    /// Its wire form.
+    /// How the response encodes the value, from the mapping's `as`.
     r#as: Option<String>,
 }
 
@@ -306,7 +306,7 @@ fn object_at(operation: &Operation, is_list: bool) -> String {
     pointer(operation.unwraps) + each
 }
 
-/// The pointer to an attribute in its object, and its wire form.
+/// The pointer to an attribute in its object, and its encoding (`as`), if any.
 fn place(attribute: &Attribute) -> (String, Option<String>) {
     let wire = attribute.wire.in_response();
     let parts = wire
@@ -331,7 +331,7 @@ fn unescaped(step: &str) -> String {
     step.replace("~1", "/").replace("~0", "~")
 }
 
-/// A pointer as a mapping would have it.
+/// A JSON pointer in the dotted form of a mapping.
 fn dotted(place: &str) -> String {
     match place.strip_prefix('/').filter(|_| !place.contains('.')) {
         Some(steps) => Vec::from_iter(steps.split('/').map(unescaped)).join("."),

@@ -1,4 +1,4 @@
-//! A provider's source address, which is a path in a mirror.
+//! Parses a provider's source address, such as `acme/pets`, and maps it to folders of a filesystem mirror.
 
 use crate::files::Problem;
 use std::fmt;
@@ -46,7 +46,7 @@ impl Address {
         hosts.into_iter().map(qualified).collect()
     }
 
-    /// Whether it is the one that a provider has until its author states another.
+    /// Whether it is the default address that a provider has until its author sets one.
     pub fn is_placeholder(&self) -> bool {
         self.to_string() == crate::naming::default_address(&self.name).to_ascii_lowercase()
     }

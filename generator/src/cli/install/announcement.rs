@@ -1,4 +1,4 @@
-//! What `gen install` prints when it is done.
+//! Prints the result of `gen install`: warnings, the installed version, and the next steps.
 
 use super::address::Address;
 use super::mirror::{Installed, Mirror};
@@ -25,7 +25,7 @@ pub struct Announcement<'a> {
     pub former_lock: Option<&'a Path>,
     /// Why no lock could be written.
     pub obstacle: Option<&'a std::io::Error>,
-    /// Whether the project had no history.
+    /// Whether the project had no earlier install.
     pub is_first: bool,
 }
 
@@ -56,7 +56,7 @@ impl Announcement<'_> {
         }
     }
 
-    /// Nothing updates a block that was copied, so it admits later versions.
+    /// The `terraform` block to copy. Nothing updates a copied block, so it admits later versions.
     fn block(&self) -> String {
         let operator = if self.installed.is_newest { ">= " } else { "" };
         let constraint = format!("{operator}{}", self.installed.version);
@@ -118,7 +118,10 @@ impl Announcement<'_> {
     }
 
     fn result(&self) -> String {
-        let mut text = report::summary(self.model, report::shown(self.arguments.input.verbose));
+        let mut text = report::summary(
+            self.model,
+            report::skipped_limit(self.arguments.input.verbose),
+        );
         if !self.changes.is_empty() {
             text += &format!(
                 "since the previous version: {}\n",

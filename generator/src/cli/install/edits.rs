@@ -1,4 +1,5 @@
-//! The changes that an install makes in the project.
+//! Computes and writes the changes that `gen install` makes in the user's project: the lock file, which records the
+//! installed model, and the entry in `required_providers`.
 
 use super::address::Address;
 use super::history::History;
@@ -13,11 +14,13 @@ use std::path::PathBuf;
 
 pub struct Edits<'a> {
     pub lock_path: PathBuf,
+    /// The lock on disk.
     present: Option<LockFile>,
+    /// The lock to write; `None` if the present one is current.
     pub lock: Option<LockFile>,
     /// The lock under a former source address, which the new one replaces.
     pub former_lock: Option<PathBuf>,
-    /// Why the project stays without a lock.
+    /// Why no lock can be written.
     pub obstacle: Option<std::io::Error>,
     requirements: Option<(&'a Requirements, String)>,
 }
@@ -59,7 +62,7 @@ impl<'a> Edits<'a> {
         })
     }
 
-    /// Why `--locked` fails.
+    /// Why `--locked` fails, if anything would change.
     pub fn refusal(&self, release: &str) -> Option<Problem> {
         let path = self.lock_path.display();
         let sentence = match (&self.present, &self.lock, &self.requirements) {

@@ -1,4 +1,5 @@
-//! The predecessor of an install, and the version that follows from it.
+//! Finds the previous install of a provider for `gen install`, and derives the next version number from it. The source
+//! is the project's lock file, which records the last installed model, or else its newest package in a mirror.
 
 use super::address::Address;
 use super::lock_file::{self, LockFile};
@@ -9,10 +10,10 @@ use super::version::Version;
 use crate::files::Problem;
 use std::path::PathBuf;
 
-/// Where earlier installs have left their traces.
+/// The places that may record earlier installs.
 #[derive(Clone)]
 pub struct History {
-    /// Those that may have the lock.
+    /// The folders that may have the lock file.
     pub folders: Vec<PathBuf>,
     pub mirror: Mirror,
     /// The file of `--out`.
@@ -30,7 +31,7 @@ impl History {
         lock_file::path(&self.folders, address)
     }
 
-    /// With or without the host that a short address implies.
+    /// Whether the address has a lock, with or without the host that a short address implies.
     pub fn has_lock(&self, address: &Address) -> bool {
         let qualified = address.qualified().into_iter();
         let mut others = qualified.filter_map(|one| Address::parse(&one).ok());
@@ -74,8 +75,11 @@ impl History {
         }
     }
 
-    /// In the home folder, a version that has a lock is another project's unless this one requires it. A project that
-    /// has left the home folder finds only that version there. One that can have no lock has only the mirror.
+    /// The newest version in a mirror that belongs to this project, with its package folders.
+    ///
+    /// The mirror in the home folder is shared: a version there that came with a lock counts only if this project
+    /// requires it, also after the project has moved to another mirror. A project that cannot write a lock takes any
+    /// version of its mirror.
     fn newest_own(&self, address: &Address) -> Option<(Version, Vec<PathBuf>)> {
         let required = self.required(address);
         let is_shared = self.mirror.is_in_home && self.obstacle(address).is_none();
@@ -111,7 +115,7 @@ impl History {
         self.requirements.as_ref()?.least_version(address)
     }
 
-    /// The version of `package`. With `is_overridden`, the user has said where its names and upgrades come from.
+    /// The version to install `package` as. `is_overridden` means that `--lock` or `--no-lock` was given.
     pub fn version(
         &self,
         address: &Address,
@@ -144,11 +148,11 @@ impl History {
             None => Ok(version),
             Some(required) if is_overridden && !required.is_of_install() => Ok(version),
             Some(required) if is_overridden => Ok(required.next(package.checksum())),
-            Some(required) => Err(self.missing(address, required)),
+            Some(required) => Err(self.missing_version_error(address, required)),
         }
     }
 
-    fn missing(&self, address: &Address, required: Version) -> Problem {
+    fn missing_version_error(&self, address: &Address, required: Version) -> Problem {
         let lock = self.lock_path(address);
         Problem {
             sentence: format!(

@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-/// The mirrors that both search without configuration, the one to install into first.
+/// The mirrors that both tools search without configuration. The first is the one to install into.
 ///
-/// OpenTofu ignores its XDG folders once `~/.terraform.d` exists, so a user who has those does not get it from us.
+/// OpenTofu ignores its XDG folders once `~/.terraform.d` exists, so `gen` does not create it for a user who has those.
 pub fn mirrors() -> Vec<PathBuf> {
     let Some(home) = home() else {
         return Vec::new();

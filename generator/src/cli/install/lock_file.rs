@@ -1,4 +1,5 @@
-//! The file in the project that records the newest version of a provider: a header, and that version's model.
+//! Reads and writes `NAMESPACE_NAME.lock.yaml`, in which `gen install` records a provider's newest version in the
+//! user's project: a header with a checksum, and that version's model.
 
 use super::address::Address;
 use super::version::Version;
@@ -13,7 +14,7 @@ const NOTICE: &str = "# Written by `gen install`. Commit it, and do not edit it.
 
 pub struct LockFile {
     pub version: Version,
-    /// As `gen --version` prints it.
+    /// The release of `gen`, as `gen --version` prints it.
     pub release: String,
     /// As YAML.
     pub model: String,
@@ -31,7 +32,7 @@ pub fn path(folders: &[PathBuf], address: &Address) -> PathBuf {
 pub fn of_other_address(folders: &[PathBuf], address: &Address) -> Option<PathBuf> {
     let ending = format!("_{}.lock.yaml", address.name);
     folders.iter().find_map(|folder| {
-        let entries = super::mirror::entries(&Path::new(".").join(folder)).into_iter();
+        let entries = super::sorted_entries(&Path::new(".").join(folder)).into_iter();
         let names = entries.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
         let mut names = names.filter(|name| name.ends_with(&ending));
         names
@@ -84,7 +85,7 @@ impl LockFile {
         (lock.header() == header).then_some(lock)
     }
 
-    /// A formatter changes the text and not the model, which has its checksum again once it is printed.
+    /// Parses a lock that a YAML formatter has changed: the model matches its checksum again once it is printed anew.
     fn reformatted(text: &str) -> Option<Self> {
         let mut comments = text
             .lines()

@@ -3,9 +3,10 @@
 //! Terraform's lock file may have recorded the checksum of any package, so an intact one is never changed.
 
 use super::address::Address;
-use super::home;
 use super::package::{self, MODEL, Package};
 use super::version::Version;
+use super::{home, sorted_entries};
+use crate::cli::beside::platform;
 use crate::files::Problem;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -69,7 +70,7 @@ impl Mirror {
         package: &Package,
         version: Version,
     ) -> Result<Installed, Problem> {
-        self.install_alone(address, package, version).map_err(|error| Problem {
+        self.install_exclusively(address, package, version).map_err(|error| Problem {
             sentence: format!("cannot install into `{}`: {error}", self.root.display()),
             help: "check that it is a writable folder with free space, or name another with `--mirror`; installed \
                 versions are unchanged"
@@ -77,7 +78,8 @@ impl Mirror {
         })
     }
 
-    fn install_alone(
+    /// Installs while holding a file lock on the mirror.
+    fn install_exclusively(
         &self,
         address: &Address,
         package: &Package,
@@ -133,7 +135,7 @@ impl Mirror {
     }
 
     fn targets(&self, address: &Address, version: Version) -> Vec<PathBuf> {
-        let below = Path::new(&version.to_string()).join(package::platform());
+        let below = Path::new(&version.to_string()).join(platform());
         Vec::from_iter(
             address
                 .folders(&self.root)
@@ -147,12 +149,12 @@ impl Mirror {
         for entry in address
             .folders(&self.root)
             .iter()
-            .flat_map(|one| entries(one))
+            .flat_map(|one| sorted_entries(one))
         {
             let name = entry.file_name().unwrap_or_default().to_string_lossy();
             // A folder, or the packed layout's `terraform-provider-NAME_VERSION_OS_ARCH.zip`.
             if let Some(version) = name.split('_').find_map(Version::parse) {
-                let packages = entries(&entry).into_iter();
+                let packages = sorted_entries(&entry).into_iter();
                 let own = packages.filter(|folder| folder.join(MODEL).is_file());
                 versions.entry(version).or_default().extend(own);
             }
@@ -171,7 +173,7 @@ impl Mirror {
     }
 }
 
-/// A version has one model, so a damaged package can be written again.
+/// Deletes a damaged package so that it is written again, which is safe because a version has only one model.
 fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io::Result<()> {
     match package.has_model_of(folder) {
         true if package::is_executable(&folder.join(executable))
@@ -185,13 +187,6 @@ fn discard_if_damaged(package: &Package, folder: &Path, executable: &str) -> io:
         ))),
         _ => fs::remove_dir_all(folder),
     }
-}
-
-pub(super) fn entries(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
-    paths.sort();
-    paths
 }
 
 /// Writes all packages, and then moves each into place in one step. If one cannot move, the others are taken back.

@@ -1,4 +1,8 @@
-//! `gen install`: a provider that Terraform can install, without a compiler.
+//! `gen install`: installs a provider into a filesystem mirror, without a compiler.
+//!
+//! The `package` is a copy of this executable with the model beside it. Started under a provider's name, `gen` serves
+//! that model (`serve`), so there is no second binary to distribute. A `lock_file` in the user's project records the
+//! last installed model, and `history` derives the next version from it.
 
 mod address;
 mod announcement;
@@ -14,7 +18,6 @@ pub mod uninstall;
 mod version;
 
 pub use address::HOSTS;
-pub use package::platform;
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
@@ -111,7 +114,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     let Some(changes) = regenerate::changes(lock, &model, old.as_ref(), input, "accept it") else {
         return Ok(WRONG);
     };
-    if report::strictly(input, complete, DONE) != DONE {
+    if report::enforce_strict(input, complete, DONE) != DONE {
         report::err(&report::summary(&model, usize::MAX));
         return Ok(WRONG);
     }
@@ -147,7 +150,7 @@ fn differs(problem: &Problem, input: &InputArguments) -> u8 {
     DIFFERS
 }
 
-/// A new lock goes beside the file of `--out`, or else into the current folder.
+/// Where to look for earlier installs. A new lock goes beside the file of `--out`, or else into the current folder.
 fn history(arguments: &Arguments) -> Result<History, Problem> {
     let out = arguments.out.as_deref();
     let input = &arguments.input;
@@ -200,4 +203,11 @@ fn refuse_hand_written(model: &Provider) -> Result<(), Problem> {
             `custom` from the mapping; nothing was installed"
             .to_owned(),
     })
+}
+
+fn sorted_entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
+    paths.sort();
+    paths
 }

@@ -1,4 +1,5 @@
-//! The files of an installed provider: a copy of this program, the model with its checksum, and any old provider.
+//! Writes and compares the files that `gen install` puts into a mirror: a copy of this program, the model with its
+//! checksum, and the old provider of `--beside`, if any.
 
 use super::lock_file::{self, LockFile};
 use super::version::Version;
@@ -48,7 +49,7 @@ impl Package {
         self.model.split_once('\n').unwrap_or_default().1
     }
 
-    /// The same on every platform.
+    /// A checksum of the model and the release of `gen`, which is the same on every platform.
     pub fn checksum(&self) -> u32 {
         lock_file::checksum(&self.release, self.yaml())
     }
@@ -89,7 +90,7 @@ impl Package {
             && are_equal(&self.program, &copy).unwrap_or(false)
     }
 
-    /// Writes it into a new folder. `twin` is one that has it already, whose executable it may share.
+    /// Writes the package into a new folder. `twin` is a folder that has it already, whose files it may hard-link.
     pub fn write(&self, folder: &Path, executable: &str, twin: Option<&Path>) -> io::Result<()> {
         let old = self.old.iter().enumerate();
         let old = old.map(|(index, original)| {
@@ -117,7 +118,7 @@ impl Package {
     }
 }
 
-/// Its executable, its licence, and its model if `gen` has installed it too.
+/// The old provider's executable, its licence, and its model if `gen` has installed it too.
 fn files_of(old: &OldProvider) -> Vec<PathBuf> {
     let is_wanted = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -128,9 +129,7 @@ fn files_of(old: &OldProvider) -> Vec<PathBuf> {
             && (is_licence && old.licence.is_none() || name == MODEL && is_installed(path))
     };
     let folder = Path::new(".").join(old.executable.with_file_name(""));
-    let neighbours = super::mirror::entries(&folder)
-        .into_iter()
-        .filter(is_wanted);
+    let neighbours = super::sorted_entries(&folder).into_iter().filter(is_wanted);
     [old.executable.clone()]
         .into_iter()
         .chain(old.licence.clone())
@@ -153,18 +152,6 @@ pub fn is_executable(path: &Path) -> bool {
 
 pub fn executable(name: &str, version: Version) -> String {
     format!("{PREFIX}{name}_v{version}")
-}
-
-/// Terraform's name for this machine.
-pub fn platform() -> String {
-    let system = std::env::consts::OS.replace("macos", "darwin");
-    let architecture = match std::env::consts::ARCH {
-        "x86_64" => "amd64",
-        "aarch64" => "arm64",
-        "x86" => "386",
-        other => other,
-    };
-    format!("{system}_{architecture}")
 }
 
 /// Whether the model in `folder` is as it was written.

@@ -1,6 +1,7 @@
-//! The provider's entry in a `required_providers` block: as text, and in the file of `--out`.
+//! Prints the provider's entry in a `required_providers` block, and adds or updates it in the file of `gen install
+//! --out`.
 //!
-//! The parser gives the places, and only the text there is replaced, so comments and layout stay.
+//! The parser gives byte ranges, and only the text there is replaced, so comments and layout stay.
 
 use super::address::{Address, HOSTS};
 use super::version::Version;
@@ -12,7 +13,7 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-/// The first line of the files of releases that wrote them whole.
+/// The first line that earlier releases of `gen` wrote, when they replaced the whole file.
 const FORMER_HEADER: &str = "# Written by `gen install`, which replaces this file.";
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
@@ -128,7 +129,7 @@ impl Requirements {
         Version::least_of(member(own, "version")?.as_str()?)
     }
 
-    /// The text with the entry; `None` if it has that already. `is_ours` tells the sources that `gen` has installed.
+    /// The text with the entry; `None` if it has that already. `is_ours` tells whether `gen` has installed a source.
     pub fn with(
         &self,
         entry: &Entry<'_>,
@@ -256,7 +257,7 @@ fn added_version(text: &str, end: usize, constraint: &str) -> Edit {
     }
 }
 
-/// Adds `lines` at the end of a block. One that is written on one line cannot take them as it is.
+/// Adds `lines` at the end of a block. A block on one line is spread over several.
 fn insertion(text: &str, block: &Block, lines: &str) -> Vec<Edit> {
     let span = block.span().unwrap_or_default();
     let close = text[..span.end].rfind('}').unwrap_or(span.end);

@@ -1,4 +1,5 @@
-//! What an installed copy of `gen` does when Terraform starts it: it serves the model beside it.
+//! Serves a provider when Terraform starts the copy of `gen` that `gen install` wrote: it loads the `model.yaml` beside
+//! the executable, and runs that.
 
 use super::package::{self, MODEL, PREFIX};
 use crate::declared;
@@ -17,7 +18,7 @@ const REINSTALL: &str = "Restore the package from a copy. Otherwise run `gen ins
 
 /// `None` unless this executable has the name of a provider.
 pub fn serve_if_installed() -> Option<ExitCode> {
-    // Linux tells the former through `/proc`, which a chroot may lack.
+    // On Linux, `current_exe` needs `/proc`, which a chroot may lack.
     let program = std::env::current_exe()
         .ok()
         .or_else(|| Some(std::env::args_os().next()?.into()))?;
@@ -43,9 +44,10 @@ pub fn serve_if_installed() -> Option<ExitCode> {
     })
 }
 
-/// Before the model is read, which takes about as long. It is the only executable in its folder.
+/// Starts the old provider of `--beside`, the only executable in its folder. This comes before reading the model, which
+/// takes about as long.
 fn start_old_provider(folder: &Path) -> Option<OldProvider> {
-    let mut files = super::mirror::entries(&folder.join(tfsdk_beside::FOLDER));
+    let mut files = super::sorted_entries(&folder.join(tfsdk_beside::FOLDER));
     files.retain(|file| package::is_executable(file));
     match &files[..] {
         [only] => only.file_name().map(OldProvider::packaged),
@@ -82,8 +84,8 @@ fn load(folder: &Path) -> Result<Provider, Diagnostics> {
     })
 }
 
-/// The model was checked when it was installed. Terraform starts a provider several times in a run, so it is streamed,
-/// without what only documentation needs.
+/// Reads the model without checks, which ran when it was installed. Terraform starts a provider several times in a run,
+/// so the file is streamed, skipping the parts that only documentation needs.
 fn read(path: &Path) -> Option<Provider> {
     let streamed = gen_stored::stream(path, &mut |owner, field, depth| match field {
         "pages" | "candidates" | "skipped" => depth == 1,

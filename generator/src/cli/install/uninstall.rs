@@ -1,4 +1,4 @@
-//! `gen uninstall`
+//! `gen uninstall`: removes the packages that `gen install` wrote from the filesystem mirrors.
 
 use super::address::Address;
 use super::mirror::Mirror;

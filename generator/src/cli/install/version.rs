@@ -1,19 +1,21 @@
-//! The versions of installed providers.
+//! Numbers the versions that `gen install` writes.
 //!
-//! The patch number is a count of the installs that changed something, followed by digits of the package's checksum. So
-//! versions rise, stay below a crate's 0.1.0, and differ between two projects or branches that have the same count.
-//! Beside an old provider they begin with its major and minor version, which the constraints of existing modules require.
+//! The patch number is a count of the installs that changed something, followed by six digits of the package's
+//! checksum. So versions rise, stay below a crate's 0.1.0, and differ between two projects or branches that have the
+//! same count. With an old provider (`--beside`) they begin with its major and minor version, which existing
+//! constraints require.
 
 use std::fmt;
 
-/// The values that the digits of the checksum have.
+/// The number of values that the checksum's digits can have.
 const FINGERPRINTS: u64 = 1_000_000;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version(u32, u32, u64);
 
 impl Version {
-    /// The first version of releases that only counted. It has no state upgrades.
+    /// The first version that earlier releases of `gen` wrote, whose patch number was only a count. It has no state
+    /// upgrades.
     pub const FIRST_COUNTED: Self = Self(0, 0, 1);
 
     pub fn parse(text: &str) -> Option<Self> {
@@ -57,17 +59,18 @@ impl Version {
         }
     }
 
-    /// That in a name such as `terraform-provider-acme_v2.7.0_x5`.
+    /// The version in a name such as `terraform-provider-acme_v2.7.0_x5`.
     pub fn of_executable(name: &str) -> Option<Self> {
         name.split('_')
             .find_map(|part| Self::parse(part.strip_prefix('v')?))
     }
 
+    /// Whether `gen install` chose it, and not the author of a crate.
     pub fn is_of_install(self) -> bool {
         (self.0, self.1) == (0, 0) || self.2 >= FINGERPRINTS
     }
 
-    /// Whether a release wrote it that kept no lock in the project.
+    /// Whether it is from an earlier release of `gen`, which only counted and kept no lock in the project.
     pub fn is_counted(self) -> bool {
         self.is_of_install() && self.2 < FINGERPRINTS
     }

@@ -1,4 +1,5 @@
-//! Mappings that contradict the document on purpose, which a mock of that document cannot judge.
+//! Turns failures of `gen test` into skips where the mapping contradicts the document on purpose. The mock follows the
+//! document, so only a live test can judge those.
 
 use super::Reports;
 use crate::model::{AttributeMap, Fact, Resource};
@@ -9,12 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_acceptance::{Cause, Failure, Report};
 
 /// The keys that the mapping sets for each resource, by type name.
-pub type Statements = BTreeMap<String, BTreeSet<String>>;
+pub type MappingKeys = BTreeMap<String, BTreeSet<String>>;
 
-/// The statement of a resource in which an entry or a rule has corrected the schema of an attribute.
+/// The pseudo-key for a resource in which an entry or a rule has corrected the schema of an attribute.
 const CORRECTIONS: &str = "attributes";
 
-pub fn of(analysis: &Analysis) -> Statements {
+pub fn of(analysis: &Analysis) -> MappingKeys {
     let sources = &analysis.api.sources;
     let mut shared = BTreeSet::new();
     for file in (0..sources.count()).map(|number| sources.file(number)) {
@@ -85,11 +86,11 @@ fn explains(key: &str, step: &str, failure: &Failure, lacks: &[Lack]) -> bool {
     }
 }
 
-/// Turns the failures that the mapping's statements explain into skips.
-pub fn excuse(reports: &mut Reports, statements: &Statements) {
+/// Turns each failure that a key of the mapping explains into a skip.
+pub fn skip_explained(reports: &mut Reports, mapping_keys: &MappingKeys) {
     for (name, report) in reports {
         let type_name = name.split('.').next().unwrap_or(name);
-        let mut keys = statements.get(type_name).into_iter().flatten();
+        let mut keys = mapping_keys.get(type_name).into_iter().flatten();
         if let Some((step, failure)) = report.failure()
             && let Some(key) = keys.find(|key| explains(key, &step, failure, &report.lacks))
         {

@@ -1,4 +1,5 @@
-//! `gen test --live`: its arguments, the confirmation and the output.
+//! The command line of `gen test --live`: checks its options, asks for confirmation, runs `gen-live`, and writes the
+//! reports.
 
 mod files;
 
@@ -100,7 +101,7 @@ fn problem(sentence: impl Into<String>, help: &str) -> Problem {
     }
 }
 
-/// No request of a replay goes anywhere.
+/// The URL for `--replay`, which sends no request.
 pub const NO_SERVER: &str = "https://replay.invalid";
 
 pub fn run(
@@ -144,7 +145,7 @@ pub fn run(
     let code = if result.is_success() { DONE } else { WRONG };
     let is_whole =
         complete && result.skipped + result.incomplete() == 0 && result.unresolved.is_empty();
-    Ok(report::strictly(input, is_whole, code))
+    Ok(report::enforce_strict(input, is_whole, code))
 }
 
 /// Cleans up, replays or tests.
@@ -328,7 +329,7 @@ fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
     Ok(())
 }
 
-/// The input with `text` as its mapping; `None` if that has errors.
+/// Analyses the input with `draft` as its mapping; `None` if that has errors.
 fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<Analysis> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
     if !draft.mapping.trim().is_empty() {

@@ -1,4 +1,5 @@
-//! Writes the `attributes` of one resource, object by object.
+//! Writes the `attributes` of one resource in a drafted mapping, so that they match those of the old provider that it
+//! replaces.
 
 use super::pairing::{Pair, Pairing};
 use super::settings::{self, Place};
@@ -21,7 +22,7 @@ pub struct Writer<'a> {
 
 #[derive(Default)]
 pub struct Outcome {
-    /// Old addresses by those of the document.
+    /// The old provider's attribute paths, by those of the document.
     pub names: BTreeMap<String, String>,
     /// Old addresses without a counterpart.
     pub missing: Vec<String>,
@@ -31,7 +32,7 @@ pub struct Outcome {
     pub ignores_arguments: bool,
 }
 
-/// The address of an object, with a dot after it unless it is the root.
+/// The path of the current object in each schema, with a trailing dot unless it is the root.
 #[derive(Default)]
 pub struct Prefixes {
     old: String,
@@ -118,7 +119,7 @@ impl Writer<'_> {
         self.outcome.names.insert(document, old);
     }
 
-    /// The attribute stays as it is, so that the suggested entry works once it is uncommented.
+    /// Writes a commented-out entry. The attribute stays as it is, so that the entry works once it is uncommented.
     fn guessed(&mut self, guess: &Pair<'_>, at: &Prefixes) {
         let (old, new) = (guess.name, guess.path[0]);
         let entry = self
@@ -138,7 +139,7 @@ impl Writer<'_> {
         settings::write(entry, guess, place);
     }
 
-    /// Ignores what the old provider did not have, unless the resource needs it.
+    /// Ignores an attribute that the old provider did not have, unless the resource needs it.
     fn unpaired(&mut self, name: &str, new: &Attribute, has_moved_members: bool, at: &Prefixes) {
         let document = format!("{}{name}", at.document);
         let is_inside = |other: &String| {

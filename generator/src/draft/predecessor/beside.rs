@@ -1,4 +1,5 @@
-//! A draft that keeps the old provider, and the generated types that resemble its own.
+//! Adapts a drafted mapping to `--beside`, where the old provider keeps serving its types, and finds the generated
+//! types that resemble them.
 
 use super::listed;
 use super::types::{self, Certainty, Profile};
@@ -8,7 +9,7 @@ use crate::report::Analysis;
 use std::collections::BTreeMap;
 
 impl Draft {
-    /// Makes the finished draft of a successor one that takes over nothing yet, and so loses nothing.
+    /// Comments out every `takes_over` of the finished draft, so that the old provider still serves all its types.
     pub(crate) fn keep_predecessor(&mut self, old: &ProviderSchema, executable: &str) {
         self.not_carried.clear();
         self.root.entry("generate").suggested();
@@ -43,7 +44,7 @@ impl Draft {
     }
 }
 
-/// The names of generated types, by the address of the old type that each is likely to be.
+/// The likely generated counterpart of each old type, by the old type's address.
 pub(crate) fn resembling(old: &ProviderSchema, analysis: &Analysis) -> BTreeMap<String, String> {
     let model = &analysis.model;
     let resources = model.resources.iter();

@@ -1,6 +1,8 @@
-//! From the schema of the provider that the generated one replaces.
+//! Drafts a mapping from the schema of an existing ("old") provider, so that the generated one can replace it: `gen
+//! init --from schema.json` and `--beside`.
 //!
-//! `types` matches resources, `pairing` their attributes, and `settings` states how each pair differs.
+//! `types` matches the old resources to inferred ones, `pairing` matches their attributes, and `settings` writes the
+//! mapping keys that remove each difference.
 
 mod attributes;
 pub(super) mod beside;
@@ -23,7 +25,7 @@ use crate::report::Analysis;
 use std::collections::BTreeSet;
 
 impl Draft {
-    /// The mapping under which every resource that might match is inferred.
+    /// Starts a draft under which every resource that might match one of `old` is inferred.
     pub(crate) fn succeeding(old: &ProviderSchema) -> Self {
         let mut draft = Self::start(Origin::Inference);
         if naming::is_provider_name(old.name()) {
@@ -71,7 +73,7 @@ impl Draft {
         }
     }
 
-    /// `model` is that of the finished draft.
+    /// Notes the breaking changes from `old` to `model`, the model of the finished draft.
     pub(crate) fn add_remaining_changes(&mut self, old: &ProviderSchema, model: &model::Provider) {
         let changes = provider_schema::compare(old, model);
         let breaking = Vec::from_iter(changes.iter().filter(|change| change.breaking));
@@ -132,8 +134,8 @@ impl<'a> Importer<'a> {
                 .entry(&type_name[self.prefix.len()..]);
             self.active.insert(type_name);
         }
-        // Of several entries for the same objects, the best gets `at`. One with the inferred name would select them
-        // even without it, so it comes first.
+        // If several entries match one inferred resource, the best gets `at`. An entry with the inferred name would
+        // select it even without `at`, so it comes first.
         likely.sort_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
         likely.sort_by_key(|(type_name, found)| **type_name != found.name);
         let mut selected = BTreeSet::new();
@@ -216,7 +218,7 @@ impl<'a> Importer<'a> {
         }
     }
 
-    /// Those that no resource of their name brings along.
+    /// Drafts the old data sources that are not generated along with a resource of the same name.
     fn data_sources(&mut self) {
         let (old, analysis) = (self.old, self.analysis);
         let inferred = &analysis.model.data_sources;
@@ -285,7 +287,7 @@ fn call(operation: &model::Operation, analysis: &Analysis) -> String {
         .map_or_else(plain, |one| one.call())
 }
 
-/// Only one entry can have a given `at`. Another one for the same objects names its operations.
+/// Makes the entry select `resource`. Only one entry can have a given `at`, so a further one names its operations.
 fn select(entry: &mut Node, resource: &model::Resource, is_taken: bool, analysis: &Analysis) {
     let calls = &resource.operations;
     let is_plain = calls

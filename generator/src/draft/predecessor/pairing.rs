@@ -1,4 +1,5 @@
-//! Pairs the members of an old object with the attributes of the document's.
+//! Matches the attributes of one object in an old provider's schema to those inferred from the document, by names,
+//! types and descriptions. `gen init --from schema.json` drafts the mapping from the pairs.
 
 use super::shape::{self, Shape};
 use super::words::{self, Likeness, Name};
@@ -23,7 +24,7 @@ pub struct Pair<'a> {
     pub doubt: Option<&'static str>,
 }
 
-/// One object in both schemas, and what is not paired yet.
+/// One object in both schemas: the pairs so far, and the attributes that are still unpaired.
 pub struct Pairing<'a> {
     pub pairs: Vec<Pair<'a>>,
     pub old: Vec<(&'a str, &'a Member)>,
@@ -48,7 +49,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// What `from` can reach inside it.
+    /// Adds the nested attributes that the mapping's `from` can reach.
     fn collect_inner(&self, all: &mut Vec<Self>) {
         let is_plain = |one: &Attribute| {
             !one.wire.starts_with('/') && one.sent_at.is_empty() && !one.inline && !one.whole
@@ -74,7 +75,7 @@ impl<'a> Target<'a> {
 }
 
 impl<'a> Pairing<'a> {
-    /// Pairs what has the same or a similar name. `noun` is what the object is called.
+    /// Pairs attributes with the same or a similar name. `noun` is the object's name.
     pub fn by_name(
         old: impl Iterator<Item = (&'a String, &'a Member)>,
         new: &'a AttributeMap,
@@ -137,10 +138,10 @@ impl<'a> Pairing<'a> {
         self.assign(&targets, |(at, old), (to, target)| {
             let ((name, key), [joined, last]) = (&names[at], &keys[to]);
             let is_unique = || keys.iter().filter(|[_, other]| other == last).count() == 1;
-            // An object that the API only returns describes another object, whose attributes are not ours.
+            // A read-only nested object describes another object of the API, so its attributes are not this one's.
             let is_own = target.attribute.presence != Presence::Computed;
             let (points, doubt) = match () {
-                // Its entry would also be that of the document's attribute.
+                // The mapping entry of this name would also apply to the document's attribute.
                 () if siblings.contains_key(*name) => return None,
                 () if key == joined => (90, None),
                 () if key == last && is_unique() && is_own => {

@@ -1,4 +1,5 @@
-//! The entry of one resource: its path parameters, `id`, timeouts and state.
+//! Writes the mapping entry with which an inferred resource takes over one of an old provider: its path parameters,
+//! `id`, timeouts and schema version.
 
 use super::attributes::{Outcome, Prefixes, Writer};
 use super::pairing::{self, Pair, Pairing};
@@ -26,7 +27,7 @@ pub struct Successor<'a> {
     pub analysis: &'a Analysis,
 }
 
-/// What the rest of the draft needs to know of an entry.
+/// The results of writing an entry that the rest of the draft needs.
 pub struct Written {
     pub outcome: Outcome,
     /// The path parameters that the provider block supplies.
@@ -187,7 +188,8 @@ impl<'a> Successor<'a> {
         all.collect()
     }
 
-    /// The parents that the old provider block had instead of the resource, as parameter and address.
+    /// Takes out the parent ids that the old provider had in its provider block, and returns them as parameter and
+    /// attribute.
     fn take_from_provider(&self, pairing: &mut Pairing<'a>) -> Vec<(String, String)> {
         let create = &self.new.operations.create;
         let supplied = create
@@ -211,7 +213,8 @@ impl<'a> Successor<'a> {
         supplied
     }
 
-    /// Pairs the old `id` with the API's. That of terraform-plugin-sdk must be enough to read the object.
+    /// Pairs the old `id` with the API's, and returns whether it could. In terraform-plugin-sdk, `id` must suffice to
+    /// read the object.
     fn keep_api_id(&self, old: &'a Member, identity: &[String], pairing: &mut Pairing<'a>) -> bool {
         let is_sdkv2 = self.old.is_sdkv2();
         let is_it = |(name, new): &(&str, &model::Attribute)| {
@@ -259,7 +262,7 @@ impl<'a> Successor<'a> {
             .find(is_free)
     }
 
-    /// A schema does not show which changes replace an object, and an empty plan does not either.
+    /// Asks the user to check the arguments that force replacement: neither a schema nor an empty plan shows those.
     fn note_replacements(&self, entry: &mut Node, outcome: &Outcome) {
         let replaces = |address: &str| {
             let mut object = Some(&self.new.attributes);
@@ -283,7 +286,7 @@ impl<'a> Successor<'a> {
         }
     }
 
-    /// A `PUT` would reset the properties that the draft ignores.
+    /// Sets `body: echo` if a `PUT` would reset the properties that the draft ignores.
     fn keep_ignored(&self, entry: &mut Node, outcome: &Outcome) {
         let calls = &self.new.operations;
         let replaces = calls.update.as_ref().is_some_and(|update| {

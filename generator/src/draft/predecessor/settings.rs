@@ -1,4 +1,5 @@
-//! The keys that make an attribute of the document look like the old one that it is paired with.
+//! Writes the mapping keys (`rename`, `type`, `default`…) that make an inferred attribute look like its counterpart in
+//! the old provider that is being replaced.
 
 use super::default::{Described, described};
 use super::pairing::Pair;
@@ -9,7 +10,7 @@ use crate::provider_schema::Presence as Old;
 use crate::source::Pointer;
 use crate::source::quote::flow;
 
-/// What the pair's place in its resource adds.
+/// The context of the attribute in its resource.
 #[derive(Clone, Copy, Default)]
 pub struct Place<'a> {
     pub is_sdkv2: bool,
@@ -23,7 +24,7 @@ pub struct Place<'a> {
 
 /// Writes the entry. Returns what still differs from the old attribute.
 pub fn write(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'static str> {
-    locate(entry, pair);
+    write_location(entry, pair);
     match &pair.shape {
         Shape::Same => {}
         Shape::Type(name) | Shape::Converted(name) => entry.entry("type").raw(name),
@@ -48,9 +49,9 @@ pub fn write(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'st
     difference
 }
 
-/// The same for what a data source returns, which has no blocks and no presence of its own.
+/// Like [`write`], for an output of a data source, which has no blocks and is always computed.
 pub fn write_output(entry: &mut Node, pair: &Pair<'_>) {
-    locate(entry, pair);
+    write_location(entry, pair);
     if let Shape::Type(name) = &pair.shape {
         entry.entry("type").raw(name);
     }
@@ -61,7 +62,7 @@ pub fn write_output(entry: &mut Node, pair: &Pair<'_>) {
     }
 }
 
-fn locate(entry: &mut Node, pair: &Pair<'_>) {
+fn write_location(entry: &mut Node, pair: &Pair<'_>) {
     match pair.path[..] {
         [same] if same == pair.name => {}
         [_] => entry.entry("rename").raw(&flow(pair.name)),
@@ -78,7 +79,7 @@ fn locate(entry: &mut Node, pair: &Pair<'_>) {
 
 fn presence(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'static str> {
     let (old, new) = (pair.old, pair.new);
-    // These keys would otherwise have inference decide again.
+    // With `from` or `sensitive`, inference decides the presence again, so it must be stated.
     let is_open = pair.path.len() > 1 || old.sensitive;
     let is_block = matches!(pair.shape, Shape::Block(_));
     let mut set = |key: &str, value: &str| entry.entry(key).raw(value);
@@ -98,7 +99,7 @@ fn presence(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'sta
         }
         (Old::Required, Presence::Required) if !is_open => {}
         (Old::Required, _) => set("required", "true"),
-        (_, _) if place.identifies => return identifying(&mut set, pair, place),
+        (_, _) if place.identifies => return write_path_default(&mut set, pair, place),
         (Old::Optional, Presence::OptionalComputed | Presence::Optional) if is_block => {}
         (Old::OptionalComputed, _) if is_block => {
             set("optional", "true");
@@ -124,8 +125,9 @@ fn is_kept(attribute: &Attribute) -> bool {
     attribute.default.is_none() && attribute.reset.is_none()
 }
 
-/// An optional argument that fills a path parameter keeps its stored value, but a new object may need one.
-fn identifying(
+/// Writes the default of an optional argument that fills a path parameter. It keeps its stored value, but a new object
+/// may need one.
+fn write_path_default(
     set: &mut impl FnMut(&str, &str),
     pair: &Pair<'_>,
     place: Place<'_>,
@@ -150,7 +152,7 @@ fn identifying(
 
 enum Fallback {
     Stated(String),
-    /// The attribute already returns to it when it is removed.
+    /// The attribute already returns to that default when it is removed.
     Inferred,
     Server,
 }

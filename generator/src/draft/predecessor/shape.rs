@@ -1,4 +1,5 @@
-//! The `type` or `block` that gives an attribute of the document the type of an old one.
+//! Finds the mapping's `type` or `block` that gives an inferred attribute the type of its counterpart in the old
+//! provider that is being replaced.
 
 use super::words;
 use crate::model::{Attribute, Kind};

@@ -1,4 +1,5 @@
-//! Matches the old provider's resources and data sources to those of the document, by names and attributes.
+//! Matches the resources and data sources of an old provider to those inferred from the document, by scoring their
+//! names and attributes. `gen init --from schema.json` drafts an entry for each match.
 
 use super::words::{self, Rarity};
 use crate::model::{self, AttributeMap, Confidence, Presence};
@@ -36,7 +37,7 @@ pub struct Match<'a> {
     pub runner_up: Option<&'a str>,
 }
 
-/// What a type is compared by.
+/// The words and attribute names by which a type is compared.
 #[derive(Debug, Default)]
 pub struct Profile {
     /// The words of its name, without versions.
@@ -220,7 +221,7 @@ struct Fit {
 }
 
 impl Fit {
-    /// The less of the name agrees, the more attributes must.
+    /// The less the names agree, the more the attributes must.
     fn is_likely(&self) -> bool {
         let needed = if self.name >= 0.6 {
             0.15
@@ -269,7 +270,7 @@ impl Scorer<'_> {
             unmet(&old.required, &[&new.attributes]),
             unmet(&new.required, &[&old.arguments, &self.provider]),
         ];
-        // As many on both sides may be the same ones under other names.
+        // Equal numbers on both sides may be the same attributes under other names.
         let unpaired = lacking[0].abs_diff(lacking[1]).min(3);
         let penalties = 0.1 * unpaired as f64
             + 0.02 * lacking[0].min(lacking[1]).min(3) as f64

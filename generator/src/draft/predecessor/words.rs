@@ -1,4 +1,4 @@
-//! How alike two names or descriptions are.
+//! Measures how alike two names or descriptions are, to match an old provider's schema to the inferred one.
 
 use crate::naming;
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,7 +121,7 @@ pub fn overlap(one: &BTreeSet<String>, other: &BTreeSet<String>) -> f64 {
     shared as f64 / (one.len() + other.len() - shared).max(1) as f64
 }
 
-/// How much a word tells about a set: the fewer sets have it, the more.
+/// Weights words by how few of the given sets have them (inverse document frequency).
 #[derive(Debug, Default)]
 pub struct Rarity {
     counts: BTreeMap<String, usize>,

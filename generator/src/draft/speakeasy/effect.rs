@@ -1,4 +1,5 @@
-//! Whether an annotation that `extensions: [x-speakeasy]` knows has its effect where it is used.
+//! Decides for each use of a Speakeasy annotation whether it has its effect under `extensions: [x-speakeasy]`, so that
+//! `gen init` can list those that are lost.
 
 use super::entity_operations;
 use crate::draft::annotations::{Annotation, Effect};

@@ -1,4 +1,4 @@
-//! The document's `x-stainless-*` annotations, as entries under `attributes`.
+//! Converts the document's `x-stainless-*` annotations to entries under `attributes` of the drafted mapping.
 
 use super::config::names_terraform;
 use crate::draft::Draft;
@@ -69,7 +69,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: usize) {
     }
     for (name, source) in &analysis.model.data_sources {
         let name = analysis.short(name);
-        // Those of a resource follow its entry.
+        // A resource's own data sources follow its entry.
         if draft.root.entry("data_sources").has(name) {
             let schemas = walker.bodies(&source.read);
             let entry = draft.root.entry("data_sources").entry(name);
@@ -170,7 +170,7 @@ impl Walker<'_> {
     }
 }
 
-/// What differs from the attribute as it is; `None` if the annotation does not apply.
+/// The keys that give the attribute the annotation's effect; `None` if the annotation does not apply.
 fn convert(key: &str, value: &Tree, attribute: &Attribute, is_resource: bool) -> Option<Settings> {
     let unless = |is_so: bool, settings: &[(&'static str, &str)]| {
         let settings = settings.iter().filter(|_| !is_so);
@@ -209,7 +209,7 @@ fn new_name(naming: &Tree) -> Option<&str> {
     naming.get("terraform")?.get("property_name")?.as_str()
 }
 
-/// Those at `places`, behind their references and in their `allOf`, nearest first.
+/// The annotations at `places`, behind their references and in their `allOf`, nearest first.
 fn annotations(api: &Api, places: &[&Position]) -> Vec<(Position, Tree)> {
     let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
     let mut open: Vec<_> = places.iter().rev().map(|place| (*place).clone()).collect();

@@ -1,4 +1,4 @@
-//! The `resources` tree of a `stainless.yml`, checked and flattened.
+//! Reads a `stainless.yml` for `gen init --from`: checks its structure, and flattens its tree of `resources`.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::naming;
@@ -96,7 +96,7 @@ impl<'a> Value<'a> {
     }
 }
 
-/// Of `true`, or a list of targets.
+/// Whether `targets` is `true`, or a list with `terraform`.
 pub fn names_terraform(targets: &Tree) -> bool {
     let mut listed = targets.elements().iter();
     targets.as_bool() == Some(true) || listed.any(|one| one.as_str() == Some("terraform"))
@@ -112,7 +112,7 @@ pub struct Service<'a> {
     /// Without the provider's prefix.
     pub name: String,
     pub value: Value<'a>,
-    /// Also if a parent is.
+    /// Whether it or a parent is skipped.
     pub is_skipped: bool,
     pub methods: Vec<Method<'a>>,
 }

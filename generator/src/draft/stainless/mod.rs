@@ -1,4 +1,5 @@
-//! From Stainless's `stainless.yml` and the document's `x-stainless-*` annotations.
+//! Converts Stainless's `stainless.yml` and the document's `x-stainless-*` annotations to a mapping, for `gen init
+//! --from`.
 
 mod attributes;
 mod config;
@@ -16,7 +17,7 @@ use crate::report::Analysis;
 use crate::source::Tree;
 
 impl Config<'_> {
-    /// The least mapping: the provider's name, and the overlay that `document` needs.
+    /// Starts the draft with the provider's name, and the overlay that `document` needs.
     pub(crate) fn start(&self, document: &Tree) -> Draft {
         let mut draft = Draft::start(Origin::Inference);
         if let Some(name) = provider::name(&self.root) {

@@ -1,4 +1,4 @@
-//! The parts of a `stainless.yml` that do not reach the draft, with their lines.
+//! Collects the parts of a `stainless.yml` that the drafted mapping does not carry over, with their line numbers.
 
 use super::config::Value;
 use crate::draft::Draft;

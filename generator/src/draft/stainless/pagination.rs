@@ -1,4 +1,4 @@
-//! Stainless's pagination schemes, as the `pagination` of a list operation.
+//! Converts Stainless's pagination schemes to the mapping's `pagination` of a list operation.
 
 use super::config::Value;
 use crate::openapi::{Api, Location, Operation};

@@ -1,4 +1,4 @@
-//! The provider block: name, server, credentials and HTTP settings.
+//! Converts the provider settings of a `stainless.yml` to the mapping: name, server, credentials and HTTP settings.
 
 use super::config::Value;
 use super::notes::Notes;
@@ -196,7 +196,7 @@ fn http(provider: &mut Node, client: &Value<'_>, notes: &mut Notes) {
     notes.others(client, &carried);
 }
 
-/// Of milliseconds, or of ISO 8601 such as `PT1M30S`.
+/// Converts milliseconds, or ISO 8601 such as `PT1M30S`, to a duration of the mapping.
 fn duration(stated: &Tree) -> Option<String> {
     match number(stated) {
         Some(milliseconds) if milliseconds % 1000 == 0 => Some(format!("{}s", milliseconds / 1000)),

@@ -1,4 +1,4 @@
-//! Resources and data sources from the methods of each Stainless resource.
+//! Converts the methods of each resource in a `stainless.yml` to resources and data sources of the mapping.
 
 use super::config::{Config, Method, Service, Value};
 use super::notes::Notes;
@@ -214,7 +214,7 @@ impl<'a> Importer<'a> {
         }
     }
 
-    /// States only what differs from the inferred resource.
+    /// Writes the resource's entry, with only the operations that differ from the inferred ones.
     fn resource(&mut self, service: &Service<'_>, steps: &Steps<'a>, inferred: Option<&Resource>) {
         let mut entry = Node::default();
         if let Some(resource) = inferred {

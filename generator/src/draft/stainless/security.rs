@@ -1,4 +1,5 @@
-//! `security` and `security_schemes`, which override those of the document, as an overlay.
+//! Converts `security` and `security_schemes` of a `stainless.yml`, which override the document's, to an OpenAPI
+//! Overlay.
 
 use super::config::Value;
 use crate::source::{Pointer, Tree, to_yaml};
@@ -77,7 +78,7 @@ fn required(node: &Tree) -> Vec<&str> {
         .collect()
 }
 
-/// An `update` alone would merge `value` into that of the document.
+/// The actions that replace the value at `keys`. An `update` alone would merge `value` into the document's.
 fn replace(document: &Tree, keys: &[&str], value: Json) -> Vec<Json> {
     let present = document.at(&keys.iter().fold(Pointer::root(), |at, key| at.child(key)));
     if present.is_some_and(|present| present.to_value() == value) {

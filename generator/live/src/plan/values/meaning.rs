@@ -1,4 +1,5 @@
-//! Whether a sample may identify an object, so that sending it could reach somebody else's.
+//! Guesses from an argument's name and description whether its sample value may identify an object. The live test
+//! replaces such samples, because they could address somebody else's object.
 
 use super::choices;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
@@ -8,7 +9,7 @@ use tfsdk_conventions::id;
 /// In seconds since 1970.
 const EARLIEST_TIME: f64 = 1e9;
 
-/// The last words of arguments that take a word of the API's own vocabulary.
+/// The last words of arguments that take a keyword of the API, which identifies nothing.
 const VOCABULARY: &str = "access action algorithm arch architecture charset cipher color colour comparator \
     condition country cron currency curve direction driver effect encoding engine event expression family filter \
     format frequency interval kind lang language level locale method mode op operator order period permission \
@@ -108,7 +109,7 @@ pub fn is_setting(name: &str, attribute: &Attribute, value: &Json) -> bool {
     }
 }
 
-/// Unlike expressions, documents, amounts such as `10GB` or `1.2`, and keywords.
+/// Whether the sample looks like a name, unlike expressions, documents, amounts such as `10GB` or `1.2`, and keywords.
 fn is_name_like(sample: &str) -> bool {
     let is_plain = sample
         .chars()

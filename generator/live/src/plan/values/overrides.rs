@@ -1,11 +1,11 @@
-//! Merging the values of the overrides file into a generated configuration.
+//! Merges the values of the live test's `--overrides` file into a generated configuration.
 
 use super::require;
 use gen_model::model::{AttributeMap, Kind, Resource};
 use serde_json::{Map, Value as Json};
 use tfsdk_conventions::fold;
 
-/// A resource's overrides under the names that its arguments have now. A line may have merged a path parameter with a
+/// Renames a resource's overrides to its current arguments. A mapping line may have merged a path parameter with a
 /// property, or taken the arguments out of their envelope.
 pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
     let mut overrides = overrides.clone();
@@ -20,7 +20,7 @@ pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
             let (root, rest) = name.split_once('.').unwrap_or((&name, ""));
             let is_envelope =
                 (resource.operations.create.wraps.split('/')).any(|key| fold(key) == fold(root));
-            match (successor(resource, &name), value) {
+            match (current_name(resource, &name), value) {
                 (None, value) if is_envelope && !rest.is_empty() => {
                     open.push((rest.to_owned(), value))
                 }
@@ -33,7 +33,7 @@ pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
 }
 
 /// The attribute of this name, or the one that has the parameter or the property of this name.
-fn successor<'a>(resource: &'a Resource, name: &'a str) -> Option<&'a str> {
+fn current_name<'a>(resource: &'a Resource, name: &'a str) -> Option<&'a str> {
     if resource.attributes.find(name).is_some() {
         return Some(name);
     }
@@ -71,14 +71,14 @@ pub fn decides(given: &Json, path: &str) -> bool {
         .is_some_and(|value| rest.is_empty() || !value.is_object() || decides(value, rest))
 }
 
-/// Leaves the attributes that still need a sample beside `given`.
-pub fn leave_open(attributes: &mut AttributeMap, given: &Json) {
+/// Removes the attributes that `given` supplies or conflicts with, so that only those which need a sample remain.
+pub fn remove_given(attributes: &mut AttributeMap, given: &Json) {
     for (name, value) in given.as_object().into_iter().flatten() {
-        let rivals = super::rivals(attributes, name);
+        let rivals = super::conflicting_attributes(attributes, name);
         attributes.retain(|other, _| value.is_null() || !rivals.contains(other));
         match attributes.get_mut(name).map(|one| &mut one.kind) {
             Some(Kind::Object(members)) if value.is_object() => {
-                leave_open(members, value);
+                remove_given(members, value);
                 require(attributes, name);
             }
             _ => attributes.retain(|other, _| other != name),

@@ -1,4 +1,5 @@
-//! Replaces the samples that may reach an existing object or another host by values of the run.
+//! Replaces sample values that may address an existing object or another host with values that are unique to the live
+//! test's run. Most are built from the *marker*, the random text that identifies one test object.
 
 use super::{Sampler, choices, fits, has_form, in_days, is_deadline, meaning};
 use crate::body;
@@ -14,24 +15,24 @@ use tfsdk_conventions::id;
 const UNUSED_IDS: u64 = 2_000_000_000;
 
 impl Sampler<'_> {
-    /// `given` is merged into `config` afterwards.
-    pub(super) fn personalise(&self, attributes: &AttributeMap, config: &mut Json, given: &Json) {
+    /// Replaces the samples in `config`. The caller merges the overrides `given` into it afterwards.
+    pub(super) fn make_unique(&self, attributes: &AttributeMap, config: &mut Json, given: &Json) {
         for (name, value) in config.as_object_mut().into_iter().flatten() {
             match attributes.get(name).map(|one| (one, &one.kind)) {
                 Some((_, Kind::Object(members))) if given[name].is_object() => {
-                    self.personalise(members, value, &given[name])
+                    self.make_unique(members, value, &given[name])
                 }
-                Some((attribute, kind)) => self.personalise_value(name, attribute, kind, value),
+                Some((attribute, kind)) => self.make_value_unique(name, attribute, kind, value),
                 None => {}
             }
         }
     }
 
-    fn personalise_value(&self, name: &str, attribute: &Attribute, kind: &Kind, value: &mut Json) {
+    fn make_value_unique(&self, name: &str, attribute: &Attribute, kind: &Kind, value: &mut Json) {
         match (kind, value) {
             (_, Json::Null) => {}
             (Kind::Object(members), value) => {
-                self.personalise(members, value, &Json::Null);
+                self.make_unique(members, value, &Json::Null);
                 self.name_target(members, value);
             }
             (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
@@ -42,23 +43,23 @@ impl Sampler<'_> {
                     } else {
                         format!("{index}_")
                     };
-                    self.personalise_value(&(prefix + name), attribute, element, one);
+                    self.make_value_unique(&(prefix + name), attribute, element, one);
                 }
                 // All addresses of one object are equal.
                 all.dedup_by(|one, other| one == other && one.is_string());
             }
             (Kind::Map(element), Json::Object(all)) => {
                 for (key, one) in all {
-                    self.personalise_value(key, attribute, element, one);
+                    self.make_value_unique(key, attribute, element, one);
                 }
             }
             _ if choices(attribute).is_some() => {}
             (Kind::Json, Json::String(text)) => {
                 let mut parsed = serde_json::from_str(text).unwrap_or_default();
-                self.personalise_json(name, attribute, &mut parsed);
+                self.make_json_unique(name, attribute, &mut parsed);
                 *text = parsed.to_string();
             }
-            (Kind::Dynamic, value) => self.personalise_json(name, attribute, value),
+            (Kind::Dynamic, value) => self.make_json_unique(name, attribute, value),
             (_, Json::Number(number)) => {
                 if let Some(own) = self.number(name, attribute) {
                     *number = own.into();
@@ -84,7 +85,7 @@ impl Sampler<'_> {
         }
     }
 
-    fn personalise_json(&self, name: &str, attribute: &Attribute, value: &mut Json) {
+    fn make_json_unique(&self, name: &str, attribute: &Attribute, value: &mut Json) {
         if value.is_null() || value.to_string().contains("://") {
             *value = json!({});
         }
@@ -122,7 +123,7 @@ impl Sampler<'_> {
         self.test_plan.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
     }
 
-    /// An id that nothing has, or a random key.
+    /// A replacement for a number that may be an id or a key; `None` if the sample can stay.
     fn number(&self, name: &str, attribute: &Attribute) -> Option<u64> {
         let is_own = self.test_plan.resource.import.iter().any(|one| one == name);
         let range = match () {
@@ -154,6 +155,7 @@ impl Sampler<'_> {
         })
     }
 
+    /// A replacement for a string that may be a URL, an address, a password or a name; `None` if the sample can stay.
     fn replacement(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
         if let Some(address) = self.address(name, attribute, sample) {
             return Some(address);
@@ -198,18 +200,20 @@ impl Sampler<'_> {
                 vec![(UNUSED_IDS + marks::number(marker, name, 100_000_000)).to_string()]
             }
             // A path or an ARN keeps its shape.
-            () if sample.contains(['/', ':']) => names::woven(marker, sample),
+            () if sample.contains(['/', ':']) => names::with_marker_inserted(marker, sample),
             () => vec![format!(
                 "{marker}{}",
                 own.chars().take(6).collect::<String>()
             )],
         };
-        let mut options = options.into_iter().chain(names::woven(marker, sample));
+        let mut options = options
+            .into_iter()
+            .chain(names::with_marker_inserted(marker, sample));
         let marked = options.find(|text| fits(attribute, text));
         Some(marked.unwrap_or_else(|| names::scrambled(attribute, sample)))
     }
 
-    /// A UUID or a network address that stands for the marker.
+    /// A UUID or a network address that is derived from the marker.
     fn address(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
         let (marker, has_lengths) = (self.marker, |separator, lengths: &[usize]| {
             sample

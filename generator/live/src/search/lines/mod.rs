@@ -1,4 +1,5 @@
-//! The mapping entries that give a model the structure that a search has found.
+//! Compares the model of a resource with the operations, key and envelopes that the live test's search found, and
+//! returns the mapping entries for the differences.
 
 mod names;
 
@@ -8,7 +9,7 @@ use gen_declared as declared;
 use gen_lower::report::Analysis;
 use gen_model::model::{Body, Operation, Presence, Resource};
 use gen_search::{Absence, BODY, Entries, Key, Origin, PATH, Step, Structure, tree};
-use names::{bound, takes_id};
+use names::{key_attribute, takes_id};
 use serde_json::{Value as Json, json};
 use tfsdk_rest::observe::Codec;
 
@@ -16,7 +17,7 @@ pub struct Lines<'a> {
     structure: &'a Structure,
     type_name: &'a str,
     noun: &'a str,
-    /// As it was before the search. Its attributes keep their names.
+    /// The resource before the search. Its attributes keep their names.
     inferred: Option<&'a Resource>,
     analysis: &'a Analysis,
     is_assumed: bool,
@@ -39,7 +40,8 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// The entries for what `analysis` has otherwise; with `is_whole`, those for all operations.
+    /// The entries for everything in which `analysis` differs from the search's result; with `is_whole`, entries for
+    /// all operations.
     pub fn needed(&self, analysis: &Analysis, is_whole: bool) -> Vec<Fix> {
         let resource = analysis.model.resources.get(self.type_name);
         let resource = resource.filter(|_| !is_whole);
@@ -75,7 +77,8 @@ impl<'a> Lines<'a> {
             let modelled = resource
                 .zip(modelled)
                 .filter(|(_, one)| analysis.index_of(one) == Some(step.call.operation.index));
-            if !modelled.is_some_and(|(resource, one)| self.is_addressed(name, step, resource, one))
+            if !modelled
+                .is_some_and(|(resource, one)| self.sends_as_found(name, step, resource, one))
             {
                 let mut fix = self.request(name, step);
                 // The mapping may name the operation, and lack its key.
@@ -89,7 +92,7 @@ impl<'a> Lines<'a> {
         if let Some(shared) = self.shared_envelope(&fixes) {
             fixes = vec![shared];
         }
-        fixes.extend(self.lacking_id(resource));
+        fixes.extend(self.id_entry(resource));
         fixes.extend(self.assigned_id(resource));
         fixes.extend(self.setters(analysis, resource));
         fixes.extend(self.replacing_key(resource));
@@ -115,7 +118,7 @@ impl<'a> Lines<'a> {
     }
 
     /// Whether the model sends the key and the object where the search did.
-    fn is_addressed(
+    fn sends_as_found(
         &self,
         name: &str,
         step: &Step,
@@ -123,10 +126,14 @@ impl<'a> Lines<'a> {
         modelled: &Operation,
     ) -> bool {
         let has_key = match step.call.key() {
-            Some(key) => bound(step, resource, modelled).is_some_and(|own| match &key.origin {
-                Origin::Sent(_) => own == self.key(key) || self.is_source_of(resource, &own, key),
-                _ => takes_id(resource, &own, key),
-            }),
+            Some(key) => {
+                key_attribute(step, resource, modelled).is_some_and(|own| match &key.origin {
+                    Origin::Sent(_) => {
+                        own == self.key(key) || self.is_source_of(resource, &own, key)
+                    }
+                    _ => takes_id(resource, &own, key),
+                })
+            }
             None if name == "read" => !modelled.among.is_empty(),
             None => {
                 let parameters = step.call.request[PATH].as_object().into_iter().flatten();
@@ -154,6 +161,7 @@ impl<'a> Lines<'a> {
             })
     }
 
+    /// The entries that name the step's operation and the place of its key.
     fn request(&self, name: &str, step: &Step) -> Fix {
         let call = step.call.operation.call();
         let entry = self.request_of(name, step);
@@ -175,6 +183,7 @@ impl<'a> Lines<'a> {
         Fix { entries, evidence }
     }
 
+    /// The `unwrap` entry for the step, unless the model already finds the object in its response.
     fn envelope(
         &self,
         name: &str,
@@ -226,7 +235,7 @@ impl<'a> Lines<'a> {
         ))
     }
 
-    /// Whether the arguments get all that the response shows of the request, if the object is taken from `envelope`.
+    /// Whether the provider decodes all sent strings that the response shows, if it takes the object from `envelope`.
     fn decodes(&self, resource: &Resource, step: &Step, envelope: &str) -> bool {
         let values = self.decoded(
             resource,
@@ -256,8 +265,8 @@ impl<'a> Lines<'a> {
         serde_json::from_str(&codec.read(&object.to_string()).values).unwrap_or_default()
     }
 
-    /// Where the provider learns a key that is not in the object that the create returns.
-    fn lacking_id(&self, resource: Option<&Resource>) -> Option<Fix> {
+    /// The `id` or `find` entry for a key that is not in the object that the create returns.
+    fn id_entry(&self, resource: Option<&Resource>) -> Option<Fix> {
         let (structure, create) = (self.structure, self.structure.create.call.operation.call());
         let is_known = |resource: &Resource| {
             let object = structure
@@ -300,6 +309,7 @@ impl<'a> Lines<'a> {
             .then(|| Fix::attribute(&name, "computed", true, "the server assigns its own"))
     }
 
+    /// A `then` entry for each *setter*: an operation besides the update that stores some arguments.
     fn setters(&self, analysis: &Analysis, resource: Option<&Resource>) -> Vec<Fix> {
         let is_used = |step: &Step| {
             let mut all = resource.iter().flat_map(|one| &one.operations.then);
@@ -321,7 +331,7 @@ impl<'a> Lines<'a> {
             .collect()
     }
 
-    /// A setter finds the object by the key in its body, so it cannot change that.
+    /// A setter finds the object by the key in its body, so a change of the key must replace the object.
     fn replacing_key(&self, resource: Option<&Resource>) -> Option<Fix> {
         let name = self.fixed_key()?;
         let is_updated = !resource?.attributes.get(&name)?.replaces;
@@ -339,7 +349,7 @@ impl<'a> Lines<'a> {
                     json!(status),
                     |body| json!({"status": status, "body": body}),
                 );
-                // To a write, these may mean anything.
+                // In the response to a write, these may mean anything.
                 let is_of_read = body.is_none() || *status < 300;
                 let keys: &[&str] = if is_of_read {
                     &["read", "gone"]

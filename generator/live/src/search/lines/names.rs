@@ -1,4 +1,5 @@
-//! The attributes that have the values of a search.
+//! Names the attributes that hold the path parameters and the key which the live test's search found, keeping the
+//! model's names where it can.
 
 use super::Lines;
 use crate::server::{Parameters, Route};
@@ -33,14 +34,19 @@ impl Entries for Lines<'_> {
         ];
         let mut all = steps.into_iter().filter_map(|(step, one)| {
             let is_same = self.analysis.index_of(one.as_ref()?) == Some(step.call.operation.index);
-            bound(step, resource, one.as_ref()?).filter(|_| is_same && step.call.key() == Some(key))
+            key_attribute(step, resource, one.as_ref()?)
+                .filter(|_| is_same && step.call.key() == Some(key))
         });
         all.find(|name| takes_id(resource, name, key))
     }
 }
 
 /// The attribute that the model's operation sends where the step had its key.
-pub(super) fn bound(step: &Step, resource: &Resource, modelled: &Operation) -> Option<String> {
+pub(super) fn key_attribute(
+    step: &Step,
+    resource: &Resource,
+    modelled: &Operation,
+) -> Option<String> {
     let value = tree::text(&step.call.key()?.value)?;
     let route = Route::to_object(modelled, resource);
     let own = Parameters::from([("key".to_owned(), value.clone())]);

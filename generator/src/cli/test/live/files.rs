@@ -1,4 +1,5 @@
-//! The files of a live test: the mapping, its overlay and the journal.
+//! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects that may need
+//! cleanup.
 
 use super::problem;
 use crate::cli::arguments::InputArguments;

@@ -1,11 +1,12 @@
-//! The reason for each cell that no check has filled.
+//! Completes the outcome at the end of a live test's lifecycle: gives each check of each argument (a *cell*) that did
+//! not run the reason why it was not tried or does not apply.
 
 use super::Lifecycle;
 use super::update::REPLACES;
 use crate::body;
 use crate::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
-use crate::plan::rivals;
+use crate::plan::conflicting_attributes;
 use gen_model::model::{Attribute, Body};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -13,9 +14,9 @@ use std::collections::BTreeSet;
 const UNSEEN: &str = "no response shows it";
 
 impl Lifecycle<'_> {
-    pub(super) fn account(&mut self, has_created: bool) {
+    pub(super) fn explain_empty_cells(&mut self, has_created: bool) {
         if !has_created {
-            // The create may have failed for want of one.
+            // The create may have failed because one of these references was missing.
             let untried = self.test_plan.untried.iter();
             return (self.outcome.notes)
                 .extend(untried.map(|(path, why)| format!("`{path}` was {why}")));
@@ -48,7 +49,7 @@ impl Lifecycle<'_> {
             Step::Destroy,
             Step::Disappears,
         ] {
-            if let Some(cell) = self.waiver(step) {
+            if let Some(cell) = self.ruled_out(step) {
                 self.outcome.cells.insert((step, String::new()), cell);
             }
         }
@@ -83,7 +84,8 @@ impl Lifecycle<'_> {
             .extend((!names.is_empty()).then_some(note));
     }
 
-    /// The server may have dropped the value, unless it is a secret or the mapping says that responses lack it.
+    /// The cell for a value that no response shows. The server may have dropped it, unless it is a secret or the
+    /// mapping says that responses lack it.
     fn unseen_cell(&self, path: &str) -> Cell {
         let mut ends = path
             .match_indices('.')
@@ -109,7 +111,7 @@ impl Lifecycle<'_> {
                 self.outcome.cell(Step::Update, path),
                 Some(Cell::NotApplicable(_))
             ) && !self.outcome.unreturned.contains(path);
-        let waiver = self.waiver(self.outcome.reported_step(&(step, path.to_owned())));
+        let waiver = self.ruled_out(self.outcome.reported_step(&(step, path.to_owned())));
         match step {
             _ if is_change && is_replaced => Some(Cell::not_applicable(REPLACES)),
             Step::Create if self.test_plan.is_singleton() => {
@@ -125,10 +127,11 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Why the argument cannot be added to the first configuration, if that has another variant.
+    /// Why the argument cannot be added to the first configuration, if it conflicts with an argument there.
     pub(super) fn conflict(&self, path: &str) -> Option<String> {
         let root = body::root(path);
-        let mut rivals = rivals(&self.test_plan.resource.attributes, root).into_iter();
+        let mut rivals =
+            conflicting_attributes(&self.test_plan.resource.attributes, root).into_iter();
         let rival = rivals.find(|name| !self.base[name].is_null())?;
         Some(format!(
             "it conflicts with `{rival}`; to test it in another run, give `{root}` a value under `create` in the overrides"
@@ -148,7 +151,7 @@ impl Lifecycle<'_> {
             Cell::NotTried(reason) => Some(reason.clone()),
             _ => None,
         });
-        let probe = self.fixture.probe(&self.subject.marker, path);
+        let probe = self.fixture.test_values(&self.subject.marker, path);
         let stored = Some(self.stored(&self.initial, path)).filter(|one| !one.is_null());
         let configured = body::get(&self.base, path);
         let is_sampled = self.sampled_paths().iter().any(|own| own == path);
@@ -159,12 +162,12 @@ impl Lifecycle<'_> {
             _ if ["create", "update"].iter().any(is_skipped) => "the overrides skip it",
             _ if let Some(reason) = self.conflict(path).or(earlier) => return reason,
             _ if let Some(reason) = test_plan.untried.get(path) => reason,
-            _ if self.fixture.withholds(path) => {
+            _ if self.fixture.is_withheld(path) => {
                 "an object that was sent its value could not be deleted"
             }
             Some(ArgumentStatus::Unusable(reason)) => reason,
             _ if is_sampled && (value.is_some() || test_plan.is_reference(path)) => {
-                match self.can_renew() {
+                match self.can_recreate() {
                     true => "the test did not get to it",
                     false => "the test cannot create and delete another object",
                 }
@@ -190,7 +193,7 @@ impl Lifecycle<'_> {
             || analysis.mapping.rules.iter().any(|one| one.settings.ignore)
     }
 
-    /// The writable properties of the create's object that no attribute stands for.
+    /// The writable properties of the create's request that have no attribute.
     fn lacking_properties(&self) -> Vec<String> {
         let (analysis, resource) = (self.fixture.analysis, &self.test_plan.resource);
         let create = &resource.operations.create;

@@ -1,4 +1,5 @@
-//! Tries the documented `PUT` on a value that the `PATCH` leaves behind.
+//! Checks in the live test whether a resource needs `PUT` instead of `PATCH`: tries the documented `PUT` on a value
+//! that the `PATCH` could not remove.
 
 use super::Experiment;
 use super::requests::Variant;
@@ -27,13 +28,13 @@ impl Experiment<'_> {
         })
     }
 
-    /// While the subject has the tracer of a map or a JSON document: whether another key takes the place of its own.
+    /// Replaces the only key of a map or JSON argument, and tries the `PUT` if the `PATCH` keeps the old key.
     pub(super) async fn replace_key(&mut self, path: &str, argument: &Argument) -> Option<()> {
-        let (put, keys) = (self.put()?, self.place(path, argument)?);
+        let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let (key, other) = rekeyed(&argument.value)?;
         let is_replaced = |write: &Write| Some(select(write.reads()?.1, &keys).get(&key).is_none());
         let patch = self.variant();
-        // Beside members of the server's own, the provider cannot tell which keys to send as null.
+        // If the server has added members, the provider cannot tell which keys to send as null.
         if select(&self.subject.read, &keys).as_object()?.len() > 1 {
             let empty = if other.is_string() {
                 "{}".into()
@@ -50,9 +51,9 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// After all other ways of removing the argument.
+    /// Tries to clear the argument with the `PUT`, if every `PATCH` has failed to.
     pub(super) async fn remove_by_put(&mut self, path: &str, argument: &Argument) -> Option<()> {
-        let (put, keys) = (self.put()?, self.place(path, argument)?);
+        let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let initial = select(argument.update.as_ref()?.reads()?.0, &keys);
         let token = self.table.token.clone();
         let is_removed = |write: &Write| {
@@ -82,7 +83,8 @@ impl Experiment<'_> {
         })
     }
 
-    fn place(&self, path: &str, argument: &Argument) -> Option<Vec<String>> {
+    /// The keys at which responses have the argument, if the resource's own update stored it.
+    fn response_keys(&self, path: &str, argument: &Argument) -> Option<Vec<String>> {
         let trace = argument.trace(&self.tracer(path, &argument.value))?;
         trace
             .keys()
@@ -98,7 +100,7 @@ impl Experiment<'_> {
         has_worked: impl Fn(&Write) -> bool,
     ) {
         let mut write = self.update(&put, path, value).await;
-        if let Some(name) = self.lacking(&write) {
+        if let Some(name) = self.missing_create_argument(&write) {
             put.dialect.with = Some(name);
             write = self.update(&put, path, value).await;
         }
@@ -111,13 +113,13 @@ impl Experiment<'_> {
     }
 }
 
-/// Those of a path, without the names of its parameters.
+/// The segments of a path, without the names of its parameters.
 fn segments(path: &str) -> impl Iterator<Item = &str> {
     let all = path.split('/').filter(|one| !one.is_empty());
     all.map(|one| if one.starts_with('{') { "{}" } else { one })
 }
 
-/// The only key of a map or a JSON document, and the same with another key.
+/// Returns the only key of a map or JSON document, and the same value under another key.
 fn rekeyed(value: &Json) -> Option<(String, Json)> {
     if let Some(text) = value.as_str() {
         let (key, other) = rekeyed(

@@ -1,4 +1,5 @@
-//! What a raw read shows of an argument. Its place is the one that the provider reads, and else any that has the value.
+//! Verifies the provider's writes in the live test with raw reads, which bypass the provider. It looks for a value
+//! where the provider reads it, and then anywhere in the response.
 
 use super::Lifecycle;
 use crate::body::{self, covers};
@@ -11,9 +12,11 @@ use serde_json::Value as Json;
 /// A shorter string may be anywhere by chance.
 const SHORTEST_DISTINCT: usize = 3;
 
+/// How a raw read shows a value that was sent.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Seen {
-    /// Where the provider reads it. If it has another spelling there, the provider's warnings and plans judge that.
+    /// Where the provider reads it. If it is spelled differently there, the provider's warnings and plans are checked
+    /// for that.
     Read,
     /// At these keys, which the provider does not read.
     Unread(Vec<String>),
@@ -52,7 +55,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// The same, or else the property of the argument's name.
+    /// The value that the provider finds in a raw read, or else the property with the argument's name.
     pub(super) fn stored(&self, read: &Json, path: &str) -> Json {
         let named = || {
             Some(select(
@@ -68,8 +71,9 @@ impl Lifecycle<'_> {
         Tracer::new(self.test_plan, path, value, &self.context.server.token)
     }
 
-    /// `before` is the object before an update, and else another object or null.
-    pub(super) fn see(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
+    /// Finds the argument's configured value in `after`. `before` is the object before an update; for a create, another
+    /// object or null.
+    pub(super) fn locate_value(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
         let value = body::get(&self.subject.config, path);
         let [old, new] = [before, after].map(|read| self.decoded(read, path));
         if !new.is_null() && (covers(&new, value) || new != old && !body::is_blank(&new)) {
@@ -127,7 +131,8 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// Notes how the raw read shows a value that was just sent. `earlier` is the one that it replaces.
+    /// Checks that the server stored a value that was just sent, and records where. `earlier` is the value that it
+    /// replaces.
     pub(super) fn expect_stored(
         &mut self,
         step: Step,
@@ -136,7 +141,7 @@ impl Lifecycle<'_> {
         reads: [&Json; 2],
     ) -> Checked {
         let (seen, value) = (
-            self.see(step, path, reads),
+            self.locate_value(step, path, reads),
             body::get(&self.subject.config, path),
         );
         let now = self.decoded(reads[1], path);
@@ -166,8 +171,8 @@ impl Lifecycle<'_> {
         own.map(str::to_owned).collect()
     }
 
-    /// The cell of a check that fails because the provider does not read the place that has the value.
-    pub(super) fn unread(&self, path: &str, consequence: &str) -> Option<Cell> {
+    /// The result for a check that fails because the value is in a property that the provider does not read.
+    pub(super) fn unread_cell(&self, path: &str, consequence: &str) -> Option<Cell> {
         let Seen::Unread(keys) = self.seen.get(path)? else {
             return None;
         };
@@ -188,8 +193,8 @@ impl Lifecycle<'_> {
         )
     }
 
-    /// Whether an update has left the other arguments as they were. The provider repeats one that has erased them,
-    /// but they were gone in between.
+    /// Checks that an update kept the other arguments. It also fails if the provider repeated the request to restore
+    /// them, because they were gone in between.
     pub(super) fn expect_others_kept(
         &self,
         changed: &[&str],

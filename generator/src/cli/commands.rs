@@ -1,0 +1,52 @@
+//! Lists the subcommands of `gen` for clap.
+
+use super::arguments::{CompletionArguments, ModelArguments, ProviderArguments};
+use clap::{Parser, Subcommand};
+
+const TOUR: &str = "\
+Examples:
+  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
+  gen init --spec openapi.yaml           # draft mapping.yaml
+  gen guide                              # learn to correct it
+  gen coverage --spec openapi.yaml       # see what is used and what is not
+  gen explain pet --spec openapi.yaml    # see why, and what to write to change it
+  gen provider --spec openapi.yaml       # write the crate";
+
+/// Turns an OpenAPI document into a complete Terraform provider.
+#[derive(Debug, Parser)]
+#[command(name = "gen", version, arg_required_else_help = true, after_help = TOUR)]
+pub struct Arguments {
+    #[command(subcommand)]
+    pub command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Write, compare or print a provider crate
+    Provider(ProviderArguments),
+    /// Serve the provider to Terraform without compiling it
+    Preview(super::preview::Arguments),
+    /// Write import blocks and configuration for the objects on a server
+    Import(super::import::Arguments),
+    /// Draft a mapping, or convert another generator's configuration
+    Init(super::init::Arguments),
+    /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key or a diagnostic code means
+    Explain(super::explain::Arguments),
+    /// Serve a stateful mock of the API, from the document alone
+    Mock(super::mock::Arguments),
+    /// Report which operations are used, ignored and unused
+    Coverage(super::coverage::Arguments),
+    /// Compare two generations of a provider and report breaking changes
+    Diff(super::diff::DiffArguments),
+    /// Run the lifecycle of every resource against a mock of the API or a real server, without compiling
+    Test(super::test::Arguments),
+    /// Print what the provider would be: every resource, attribute and decision
+    Model(ModelArguments),
+    /// Print the JSON Schema of the mapping file, for editors
+    #[command(after_help = "Example:\n  gen schema > mapping.schema.json")]
+    Schema,
+    /// Print or write the man pages
+    Man(super::manual::Arguments),
+    /// Print the script that completes `gen` in a shell
+    Completions(CompletionArguments),
+}
