@@ -184,7 +184,7 @@ fn lowercase_text(value: &Json) -> String {
         .to_lowercase()
 }
 
-/// The value at a path such as `metadata.name`; null if there is none.
+/// The value in a configuration or state at an attribute path such as `metadata.name`; null if there is none.
 pub fn get<'a>(object: &'a Json, path: &str) -> &'a Json {
     path.split('.').fold(object, |value, name| &value[name])
 }
@@ -200,12 +200,17 @@ pub fn is_related(one: &str, other: &str) -> bool {
     is_within(one, other) || is_within(other, one)
 }
 
-/// The top-level attribute of such a path.
+/// The top-level attribute of an attribute path.
 pub fn root(path: &str) -> &str {
     path.split('.').next().unwrap_or(path)
 }
 
-/// Sets the value at such a path. Null removes it, and the objects that it leaves empty.
+/// The paths of the objects around the attribute at `path`: `a` and `a.b` for `a.b.c`.
+pub fn parents(path: &str) -> impl Iterator<Item = &str> {
+    path.match_indices('.').map(|(end, _)| &path[..end])
+}
+
+/// Sets the value at an attribute path. Null removes it, and the objects that it leaves empty.
 pub fn set(object: &mut Json, path: &str, value: Json) {
     if !object.is_object() {
         *object = Json::Object(serde_json::Map::new());
@@ -222,11 +227,6 @@ pub fn set(object: &mut Json, path: &str, value: Json) {
     {
         all.remove(name);
     }
-}
-
-/// Sets the value at such a path, and keeps the objects around a null.
-pub fn put(object: &mut Json, path: &str, value: Json) {
-    *path.split('.').fold(object, |inner, name| &mut inner[name]) = value;
 }
 
 /// Converts an operation's envelope to a JSON pointer. The runtime also accepts a bare property name.

@@ -194,8 +194,7 @@ pub fn soft_delete(facts: &Facts) -> Vec<Need> {
             .filter(|one| one.status < 300 && facts.resource.soft_delete.is_none())?;
         let mark =
             deletion_mark(&after.body).filter(|_| deletion_mark(&deletion.before).is_none())?;
-        let keys =
-            facts.without_envelope(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        let keys = facts.without_envelope(&tree::steps(&mark.keys))?;
         let field = Vec::from_iter(
             keys.iter()
                 .filter_map(|key| gen_model::naming::attribute(key).ok()),
@@ -236,8 +235,7 @@ pub fn deletion_flag(facts: &Facts) -> Vec<Need> {
             one.value.is_boolean() && !facts.table.reads().chain([&deletion.before]).any(had_it)
         });
         let [mark] = <[_; 1]>::try_from(changed).ok()?;
-        let keys =
-            facts.without_envelope(&Vec::from_iter(mark.keys.iter().map(|&key| key.to_owned())))?;
+        let keys = facts.without_envelope(&tree::steps(&mark.keys))?;
         // Users may set an argument to that value too.
         let mut all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
         (!all.any(|(path, _)| facts.test_plan.wire_keys(&path) == keys)).then_some(())?;

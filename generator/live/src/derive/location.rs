@@ -10,7 +10,7 @@ use crate::table::trace::{EACH, Trace, select};
 use crate::table::{Argument, Table, Write};
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Kind, Presence, Sent};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
 /// A value that was sent for an argument, the read after it, and where that read has the value.
@@ -36,10 +36,7 @@ impl Sighting<'_> {
 
     /// The paths of the enclosing objects that the provider does not read.
     fn unread_parents(&self, facts: &Facts) -> Vec<&str> {
-        let around = self
-            .path
-            .match_indices('.')
-            .map(|(end, _)| &self.path[..end]);
+        let around = body::parents(&self.path);
         let is_unread = |path: &&str| {
             facts
                 .test_plan
@@ -106,7 +103,7 @@ pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
             .then
             .iter()
             .flat_map(|one| one.supplied())
-            .any(|name| path.split('.').next() == Some(name))
+            .any(|name| body::root(path) == name)
     };
     let all = all.filter(|(path, one)| {
         !one.inline
@@ -150,13 +147,13 @@ pub fn locations(facts: &Facts) -> Vec<Need> {
 }
 
 /// The path of the ids in an expanded reference.
-fn expanded_id_path(sighting: &Sighting, keys: &[String]) -> Option<Vec<String>> {
+fn expanded_id_path(sighting: &Sighting, keys: &[String]) -> Option<Steps> {
     ids_in(&sighting.stored(), &sighting.attribute.kind)
         .map(|steps| [keys, &steps].concat())
         .filter(|keys| covers(&select(sighting.read, keys), sighting.value))
 }
 
-fn ids_in(stored: &Json, kind: &Kind) -> Option<Vec<String>> {
+fn ids_in(stored: &Json, kind: &Kind) -> Option<Steps> {
     match (kind, stored) {
         (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
             Some([vec![EACH.to_owned()], ids_in(all.first()?, element)?].concat())
@@ -352,7 +349,7 @@ pub fn server_members(facts: &Facts) -> Vec<Need> {
         });
         names.map(move |name| [around.clone(), vec![name.clone()]].concat())
     });
-    let need = |keys: Vec<String>| {
+    let need = |keys: Steps| {
         let pointer = facts.test_plan.envelope() + &tree::pointer(&keys);
         let member = body::members(read)
             .into_iter()

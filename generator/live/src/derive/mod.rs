@@ -31,7 +31,7 @@ use crate::table::Table;
 use crate::table::trace::Tracer;
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Fact, Reason, Resource};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 use std::rc::Rc;
 use tfsdk_rest::observe::Reading;
@@ -109,10 +109,7 @@ impl Fix {
     }
 
     pub fn and(mut self, keys: &[&str], value: impl Into<Json>) -> Self {
-        self.entries.push((
-            keys.iter().map(|&key| key.to_owned()).collect(),
-            value.into(),
-        ));
+        self.entries.push((tree::steps(keys), value.into()));
         self
     }
 
@@ -367,7 +364,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Strips the read's envelope from the start of `keys`; `None` if they are not inside it.
-    fn without_envelope(&self, keys: &[String]) -> Option<Vec<String>> {
+    fn without_envelope(&self, keys: &[String]) -> Option<Steps> {
         let envelope = self.test_plan.envelope();
         let envelope = envelope.strip_prefix("/0").unwrap_or(&envelope);
         let depth = envelope.matches('/').count();

@@ -6,6 +6,7 @@ use crate::draft::ACTIONS;
 use crate::table::trace;
 use gen_model::model::Operation;
 use gen_model::source::Position;
+use gen_search::tree;
 use serde_json::{Value as Json, json};
 
 /// `fix`, and the action that documents the property at `keys` of the response `body` if the document lacks it.
@@ -47,10 +48,7 @@ pub fn with_pagination(
 /// The action that adds the property at `keys` of `body` to the response's schema; `None` if that has it.
 pub fn property(facts: &Facts, operation: &Operation, body: &Json, keys: &[&str]) -> Option<Json> {
     let api = &facts.analysis.api;
-    let value = trace::select(
-        body,
-        &Vec::from_iter(keys.iter().map(|&key| key.to_owned())),
-    );
+    let value = trace::select(body, &tree::steps(keys));
     let mut schema = api.schema(
         facts
             .analysis

@@ -148,7 +148,7 @@ pub fn operations(facts: &Facts) -> Vec<Need> {
     let mut calls = BTreeMap::<&str, Vec<&str>>::new();
     for (path, argument) in &facts.table.arguments {
         if let Some(call) = argument.call.as_deref().filter(|call| !is_used(call)) {
-            let root = path.split('.').next().unwrap_or(path);
+            let root = body::root(path);
             let roots = calls.entry(call).or_default();
             if !roots.contains(&root) {
                 roots.push(root);
@@ -296,5 +296,5 @@ fn blames_another(facts: &Facts, path: &str, error: &Json) -> bool {
 
 fn error_names(facts: &Facts, path: &str, error: &Json) -> bool {
     let mut named = named_arguments(facts.test_plan, error).into_iter();
-    named.any(|(name, _)| path.split('.').next() == Some(name))
+    named.any(|(name, _)| body::root(path) == *name)
 }

@@ -6,6 +6,7 @@ use crate::body::{self, Member, members};
 use crate::table::Task;
 use crate::table::status::{readiness, status, word};
 use gen_model::model::{LifeStep, Sign, Validator};
+use gen_search::tree;
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::status::{FAILURES, is_failed};
 
@@ -122,8 +123,7 @@ fn settling(facts: &Facts) -> Option<Fix> {
         status(busy)?,
         readiness(settled).filter(|one| !is_failed(&word(one)))?,
     );
-    let keys =
-        facts.without_envelope(&Vec::from_iter(last.keys.iter().map(|&key| key.to_owned())))?;
+    let keys = facts.without_envelope(&tree::steps(&last.keys))?;
     let names: Vec<_> = keys
         .iter()
         .filter_map(|key| gen_model::naming::attribute(key).ok())

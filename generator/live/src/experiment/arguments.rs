@@ -104,7 +104,7 @@ impl Experiment<'_> {
             return None;
         }
         let is_elsewhere = |then: &gen_model::model::Then| {
-            let root = path.split('.').next().unwrap_or(path);
+            let root = body::root(path);
             then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
         };
         if self

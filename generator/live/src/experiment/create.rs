@@ -368,7 +368,7 @@ impl Experiment<'_> {
             .created
             .as_ref()
             .map_or(&Json::Null, |one| &one.config);
-        let root = |path: &str| path.split('.').next().unwrap_or(path).to_owned();
+        let root = |path: &str| body::root(path).to_owned();
         let mut known: BTreeSet<_> = pending.iter().map(|(path, _)| root(path)).collect();
         let members = self.table.arguments.iter().filter(|(path, one)| {
             let in_create = |path: &str| {
@@ -397,11 +397,8 @@ impl Experiment<'_> {
         rejected: &Response,
     ) -> [Vec<(String, Json)>; 2] {
         let named = named_arguments(self.test_plan, &rejected.body);
-        let is_named = |(path, _): &(String, Json)| {
-            named
-                .iter()
-                .any(|(name, _)| path.split('.').next() == Some(name))
-        };
+        let is_named =
+            |(path, _): &(String, Json)| named.iter().any(|(name, _)| body::root(path) == *name);
         group.sort_by_key(is_named);
         let middle = group.iter().position(is_named).filter(|first| *first > 0);
         let second = group.split_off(middle.unwrap_or(group.len() / 2));

@@ -116,7 +116,7 @@ impl Experiment<'_> {
 
     /// The operation under the model's `then` that sends the argument.
     fn carrier(&self, path: &str) -> Option<Operation> {
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         let carries = |then: &&Then| then.when.is_after_update() && then.carried().contains(&root);
         let then = self
             .test_plan
@@ -143,7 +143,7 @@ impl Experiment<'_> {
         let mut others = config
             .as_object()?
             .iter()
-            .filter(|(name, _)| path.split('.').next() != Some(name));
+            .filter(|(name, _)| body::root(path) != *name);
         let (name, _) = others.find(|(name, value)| {
             match self.tracer(name, value).in_object(&Json::Null, before) {
                 Trace::At(keys) => {
@@ -284,7 +284,7 @@ impl Experiment<'_> {
             &self.fixture.analysis.api,
             &self.test_plan.resource.operations,
         );
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         // An operation would take the whole object around a member from the update, which works.
         let attribute = self
             .test_plan

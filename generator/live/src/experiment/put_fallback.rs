@@ -9,6 +9,7 @@ use crate::table::trace::select;
 use crate::table::{Argument, Write};
 use gen_lower::lower::spelled;
 use gen_model::model::{Body, Method, Operation};
+use gen_search::tree::Steps;
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
@@ -84,7 +85,7 @@ impl Experiment<'_> {
     }
 
     /// The keys at which responses have the argument, if the resource's own update stored it.
-    fn response_keys(&self, path: &str, argument: &Argument) -> Option<Vec<String>> {
+    fn response_keys(&self, path: &str, argument: &Argument) -> Option<Steps> {
         let trace = argument.trace(&self.tracer(path, &argument.value))?;
         trace
             .keys()

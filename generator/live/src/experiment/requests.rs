@@ -74,7 +74,8 @@ impl<'a> Requests<'a> {
             }
         }
         let mut plan = prior.clone();
-        body::put(&mut plan, change.path, change.value.clone());
+        let steps = Vec::from_iter(change.path.split('.').map(str::to_owned));
+        tree::put(&mut plan, &steps, change.value.clone());
         if let Some((other, name)) = variant
             .dialect
             .name_in

@@ -6,7 +6,7 @@ use crate::body::{self, covers};
 use crate::derive::is_stated;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::trace::{Trace, Tracer, select};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
 /// A shorter string may be anywhere by chance.
@@ -19,7 +19,7 @@ pub(super) enum Seen {
     /// for that.
     Read,
     /// At these keys, which the provider does not read.
-    Unread(Vec<String>),
+    Unread(Steps),
     /// As a hash, or as a part of another value.
     Hidden,
     /// The argument's property has this value instead.
@@ -37,13 +37,8 @@ impl Seen {
 impl Lifecycle<'_> {
     /// Whether the provider reads the attribute, and the objects around it.
     pub(super) fn is_read(&self, path: &str) -> bool {
-        let mut ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        ends.all(|end| {
-            (self.test_plan.attribute(&path[..end])).is_some_and(|one| one.is_readable())
-        })
+        let mut paths = body::parents(path).chain([path]);
+        paths.all(|own| (self.test_plan.attribute(own)).is_some_and(|one| one.is_readable()))
     }
 
     /// The value that the provider finds in a raw read.
@@ -106,7 +101,7 @@ impl Lifecycle<'_> {
     }
 
     /// The place of a string, or of a list of strings, that no other argument has.
-    fn find_anywhere(&self, path: &str, before: &Json, after: &Json) -> Option<Vec<String>> {
+    fn find_anywhere(&self, path: &str, before: &Json, after: &Json) -> Option<Steps> {
         let value = body::get(&self.subject.config, path);
         let first = value.get(0).unwrap_or(value);
         first

@@ -87,18 +87,11 @@ impl Lifecycle<'_> {
     /// The cell for a value that no response shows. The server may have dropped it, unless it is a secret or the
     /// mapping says that responses lack it.
     fn unseen_cell(&self, path: &str) -> Cell {
-        let mut ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
+        let mut paths = body::parents(path).chain([path]);
         let is_expected = |one: &Attribute| {
             one.sensitive || one.write_only || !one.is_readable() && is_stated(one, &["read"])
         };
-        match ends.any(|end| {
-            self.test_plan
-                .attribute(&path[..end])
-                .is_some_and(is_expected)
-        }) {
+        match paths.any(|own| self.test_plan.attribute(own).is_some_and(is_expected)) {
             true => Cell::not_applicable(UNSEEN),
             false => Cell::Limited(Failure::new(Cause::NotRead, UNSEEN).of(path)),
         }

@@ -1,6 +1,7 @@
 //! Describes a failed check of the live test: its cause, and the requests and values that show it.
 
 use crate::server::Exchange;
+use gen_search::tree::Steps;
 use serde::Serialize;
 use serde_json::Value as Json;
 
@@ -74,7 +75,7 @@ pub struct Failure {
     /// The raw reads before and after a delete, if the object can still be read.
     pub reads: Option<[Json; 2]>,
     /// Where the raw read has a value that the provider does not read.
-    pub place: Option<Vec<String>>,
+    pub place: Option<Steps>,
     /// The resource's entries that the provider's diagnostic suggests.
     pub advice: Vec<Json>,
 }

@@ -16,10 +16,11 @@ pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Sampler, is_setting};
 
-use crate::body::{as_pointer, is_opaque};
+use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
+use gen_search::tree::Steps;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
@@ -177,7 +178,7 @@ impl TestPlan {
                 .get(name)
                 .and_then(|one| model.parameters.get(one));
             if let Some(value) = setting.and_then(|one| std::env::var(&one.environment).ok()) {
-                crate::body::set(config, name, value.into());
+                body::set(config, name, value.into());
             }
         }
     }
@@ -209,13 +210,10 @@ impl TestPlan {
     }
 
     /// The properties that lead to the attribute in responses.
-    pub fn wire_keys(&self, path: &str) -> Vec<String> {
-        let ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        let chain = ends
-            .filter_map(|end| self.attribute(&path[..end]))
+    pub fn wire_keys(&self, path: &str) -> Steps {
+        let paths = body::parents(path).chain([path]);
+        let chain = paths
+            .filter_map(|own| self.attribute(own))
             .filter(|one| !one.is_form());
         let keys = chain.flat_map(|one| match one.wire.strip_prefix('/') {
             Some(pointer) => pointer.split('/').map(str::to_owned).collect(),
@@ -226,7 +224,7 @@ impl TestPlan {
 
     /// Whether the update operation carries the argument at `path`.
     pub fn is_updated(&self, path: &str) -> bool {
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         let is_sent = |path| {
             self.attribute(path)
                 .is_some_and(|one| !one.replaces && one.sent != Sent::OnCreate)
@@ -245,11 +243,8 @@ impl TestPlan {
 
     /// Whether every change of the argument replaces the object.
     pub fn replaces(&self, path: &str) -> bool {
-        let mut ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        ends.any(|end| self.attribute(&path[..end]).is_some_and(|one| one.replaces))
+        let mut paths = body::parents(path).chain([path]);
+        paths.any(|own| self.attribute(own).is_some_and(|one| one.replaces))
     }
 
     /// The optional argument by which an object refers to another one of its type.
@@ -280,7 +275,7 @@ impl TestPlan {
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         ["create", "update"]
             .iter()
             .any(|step| self.overrides[step].get(root).is_some())

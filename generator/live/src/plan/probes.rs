@@ -320,7 +320,7 @@ pub fn is_harmless(name: &str) -> bool {
 /// Whether a generated value may be sent for the argument.
 fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     // A member alone would make its object incomplete, unless the first configuration has that.
-    let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
+    let mut around = body::parents(path);
     let is_in_simple_object = around.all(|outer| {
         let object = test_plan
             .attribute(outer)

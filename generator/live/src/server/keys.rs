@@ -3,7 +3,7 @@
 
 use crate::body;
 use gen_model::model::{Argument, Body, Kind, Method, Operation, Presence, Resource, Sent};
-use gen_search::tree::pointer;
+use gen_search::tree::{self, pointer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,21 +70,10 @@ pub fn template(operation: &Operation) -> Json {
 
 /// The attributes of a template by JSON pointer.
 pub fn placeholders(template: &Json) -> BTreeMap<String, String> {
-    let below = |step: &str, value| {
-        let start = pointer(&[step]);
-        let found = placeholders(value).into_iter();
-        found.map(move |(rest, name)| (format!("{start}{rest}"), name))
-    };
-    match template {
-        Json::Object(all) => all.iter().flat_map(|(key, one)| below(key, one)).collect(),
-        Json::Array(all) => (all.iter().enumerate())
-            .flat_map(|(index, one)| below(&index.to_string(), one))
-            .collect(),
-        _ => placeholder(template)
-            .map(|name| (String::new(), name.to_owned()))
-            .into_iter()
-            .collect(),
-    }
+    let leaves = tree::leaves(template).into_iter();
+    let named =
+        leaves.filter_map(|(steps, one)| Some((pointer(&steps), placeholder(one)?.to_owned())));
+    named.collect()
 }
 
 pub fn placeholder(value: &Json) -> Option<&str> {
@@ -125,10 +114,7 @@ pub fn in_body(
             (Body::Changed, _) | (Body::ByMethod, Method::Patch) => operation.always.contains(name),
             _ => is_sendable || operation.always.contains(name),
         };
-        let envelope = match operation.wraps.as_str() {
-            wraps if wraps.is_empty() || wraps.starts_with('/') => wraps.to_owned(),
-            property => pointer(&[property]),
-        };
+        let envelope = body::as_pointer(&operation.wraps);
         let path = attribute.request_path();
         is_sent.then(|| (envelope + &pointer(&path), name.clone()))
     });

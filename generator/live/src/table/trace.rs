@@ -3,6 +3,7 @@
 use crate::body::{self, covers, members, normalised};
 use crate::plan::TestPlan;
 use crate::table::Write;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
 /// The step of a path that stands for each element of an array.
@@ -12,9 +13,9 @@ pub const EACH: &str = "*";
 #[derive(Clone, Debug, PartialEq)]
 pub enum Trace {
     /// The property at these keys has it.
-    At(Vec<String>),
+    At(Steps),
     /// The argument's own property has changed to another value, such as a normalised or hashed one.
-    Altered(Vec<String>),
+    Altered(Steps),
     /// It is part of something that no path selects.
     Inside,
     /// The argument's own property is as it was.
@@ -145,7 +146,7 @@ impl<'a> Tracer<'a> {
     }
 
     /// The property of `object` that is named like the argument.
-    pub fn own_keys(&self, object: &Json) -> Option<Vec<String>> {
+    pub fn own_keys(&self, object: &Json) -> Option<Steps> {
         let all = paths(object)
             .into_iter()
             .map(|keys| (self.name_match(&keys), keys.len(), keys));
@@ -179,18 +180,19 @@ impl<'a> Tracer<'a> {
 }
 
 /// The paths of all members, also through the elements of one array.
-fn paths(object: &Json) -> Vec<Vec<String>> {
-    let owned = |keys: &[&str]| Vec::from_iter(keys.iter().map(|&key| key.to_owned()));
+fn paths(object: &Json) -> Vec<Steps> {
     let mut all = Vec::new();
     for member in members(object) {
-        all.push(owned(&member.keys));
+        all.push(tree::steps(&member.keys));
         let inner = member
             .value
             .get(0)
             .filter(|one| one.is_object())
             .map(members);
         for inner in inner.into_iter().flatten() {
-            all.push(owned(&[&member.keys[..], &[EACH], &inner.keys].concat()));
+            all.push(tree::steps(
+                &[&member.keys[..], &[EACH], &inner.keys].concat(),
+            ));
         }
     }
     all
@@ -234,12 +236,7 @@ pub fn holds(stored: &Json, sent: &Json) -> bool {
 }
 
 /// The keys of the envelope around the object in `body`, found by where the values of `config` appear.
-pub fn envelope(
-    test_plan: &TestPlan,
-    config: &Json,
-    body: &Json,
-    token: &str,
-) -> Option<Vec<String>> {
+pub fn envelope(test_plan: &TestPlan, config: &Json, body: &Json, token: &str) -> Option<Steps> {
     let root = match body.as_array().map(Vec::as_slice) {
         Some([only]) => only,
         _ => body,

@@ -3,12 +3,12 @@
 
 use crate::table::Argument;
 use crate::table::trace::{Trace, Tracer, holds, select};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
 /// The response property that represents an argument, and its value for each value of the argument.
 pub struct WireForm {
-    pub keys: Vec<String>,
+    pub keys: Steps,
     /// Each value with what the property has for it, which is null if responses omit it.
     pub table: Vec<(Json, Json)>,
 }
@@ -25,7 +25,7 @@ impl Argument {
     /// value, which rules out counters and times.
     pub fn wire_form(&self) -> Option<WireForm> {
         let (_, others) = self.series.split_last()?;
-        let is_function = |keys: &Vec<String>| {
+        let is_function = |keys: &Steps| {
             let pairs = self
                 .series
                 .iter()
@@ -45,7 +45,7 @@ impl Argument {
             .iter()
             .flat_map(|(_, read)| tree::leaves(read.get(0).unwrap_or(read)));
         let places = leaves.map(|(keys, _)| keys).filter(is_function);
-        let differing = |keys: &Vec<String>| {
+        let differing = |keys: &Steps| {
             others
                 .iter()
                 .filter(|(value, read)| !holds(&select(read, keys), value))
@@ -73,7 +73,7 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn form(series: &[(&str, Json)]) -> Option<(Vec<String>, Vec<Json>)> {
+    fn form(series: &[(&str, Json)]) -> Option<(Steps, Vec<Json>)> {
         let argument = Argument {
             series: series
                 .iter()
