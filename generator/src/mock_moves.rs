@@ -1,5 +1,4 @@
-//! Adds `x-mock-moves` to the document for the mock API: which request values its responses must return under another
-//! name.
+//! Adds `x-mock-moves` to the mock API's document: which request values its responses must return under another name.
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 

@@ -5,8 +5,7 @@ use gen_model::model::{self, Kind, Literal};
 use std::collections::BTreeMap;
 use tfsdk_rest::declaration as declared;
 
-/// Caches converted objects. An object that the model shares stays shared, or a large API would be unfolded into a tree
-/// many times its size.
+/// Caches converted objects, so that shared ones stay shared. A large API would otherwise grow many times over.
 #[derive(Default)]
 pub(crate) struct Objects(BTreeMap<usize, &'static [declared::Attribute]>);
 

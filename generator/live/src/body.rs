@@ -113,8 +113,7 @@ pub fn says_immutable(error: &Json) -> bool {
     phrases.iter().any(|phrase| message.contains(phrase))
 }
 
-/// Whether the object itself contains `marker`, the unique text of one test object. A list of its children does not
-/// count.
+/// Whether the object itself contains `marker`, a test object's unique text. A list of children does not count.
 pub fn is_marked(object: &Json, marker: &str) -> bool {
     let strings = members(object)
         .into_iter()

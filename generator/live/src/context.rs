@@ -190,8 +190,7 @@ impl<'a> Context<'a> {
         Some(format!("{:#}\n", self.server.pseudonymise(value)))
     }
 
-    /// A new marker, the text that identifies one test object: the run's token and three letters that count its
-    /// objects.
+    /// A new marker, which identifies one test object: the run's token and three letters that count its objects.
     pub fn next_marker(&self) -> String {
         let number = self.markers.replace(self.markers.get() + 1);
         let letters = [26 * 26, 26, 1].map(|unit| char::from(b'a' + (number / unit % 26) as u8));
@@ -254,8 +253,7 @@ impl<'a> Context<'a> {
         )
     }
 
-    /// How long the step waits for the server: a tenth of `usual` after one timeout, because each trial would repeat
-    /// it.
+    /// How long the step waits for the server: a tenth of `usual` after one timeout, which each trial would repeat.
     pub fn wait_limit(&self, type_name: &str, step: Step, usual: Duration) -> Duration {
         match self
             .timed_out

@@ -54,8 +54,7 @@ impl Options {
         }
     }
 
-    /// Chooses the resources and their order. `with_parents` also tests the parents of the named resources, which may
-    /// need a fix first.
+    /// Chooses the resources and their order. `with_parents` also tests their parents, which may need a fix first.
     pub fn select(&self, analysis: &Analysis, with_parents: bool) -> Selection {
         let mut selection = Selection {
             tests: Vec::new(),

@@ -92,8 +92,7 @@ impl Searches {
         searches
     }
 
-    /// Assigns each family to the resources that have its create. A search cannot handle waits or steps of several
-    /// requests.
+    /// Assigns each family to the resources that have its create. A search can send only single requests.
     fn assign_families(&mut self, analysis: &Analysis, families: Vec<Family>, may_be_first: bool) {
         let pairs = families
             .iter()

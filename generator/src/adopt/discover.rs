@@ -56,8 +56,7 @@ impl Inventory {
         }
     }
 
-    /// Lists one type. A failed request is noted in `adoption`, and the others go on. The error is why the type cannot
-    /// be listed at all.
+    /// Lists one type. Failed requests are noted in `adoption`. The error is why the type cannot be listed at all.
     pub async fn list(
         &mut self,
         core: &mut Core,
@@ -66,8 +65,8 @@ impl Inventory {
         adoption: &mut Adoption,
     ) -> Result<&[Found], String> {
         let resource = &routes.model.resources[type_name];
-        if let Some(why_unlistable) = why_unlistable(core, type_name, resource) {
-            return Err(why_unlistable.to_owned());
+        if let Some(why) = why_unlistable(core, type_name, resource) {
+            return Err(why.to_owned());
         }
         if let Some(id) = resource.import.iter().find(|id| is_suspect(resource, id)) {
             let line = super::sensitivity(routes.model, type_name, id, false);
@@ -311,8 +310,7 @@ fn singleton(scope: &Scope) -> Listed {
     }
 }
 
-/// The keys in an identity, by attribute path. An identity calls `metadata.name` just `name`, or `metadata_name` if
-/// that is taken.
+/// An identity's keys by attribute path. It calls `metadata.name` just `name`, or `metadata_name` if that is taken.
 fn identity_keys(resource: &Resource, identity: &Value) -> Keys {
     let value = |path: &String| {
         let joined = path.replace('.', "_");

@@ -1,5 +1,4 @@
-//! Turns the names of a server's objects into unique Terraform identifiers for the resources and variables of `gen
-//! import`.
+//! Turns the names of a server's objects into unique Terraform identifiers for `gen import`.
 
 use std::collections::BTreeMap;
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};

@@ -20,8 +20,7 @@ pub struct Importer {
 }
 
 impl Importer {
-    /// Returns the configuration, and why its plan is not empty, if so. `None` for a singleton that does not exist in
-    /// its parent.
+    /// Returns the configuration, and why its plan is not empty, if so. `None` for a singleton that does not exist.
     pub async fn import(
         &mut self,
         core: &mut Core,

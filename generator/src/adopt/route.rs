@@ -119,8 +119,7 @@ pub fn scope(resource: &Resource) -> Vec<&str> {
     scope
 }
 
-/// The ids that neither a list nor a parent supplies. If there are any, a read at a fixed path is not that of a
-/// singleton.
+/// The ids that neither a list nor a parent supplies. With any, a read at a fixed path is not a singleton's.
 pub fn unlisted_keys(resource: &Resource) -> Vec<&str> {
     let Some(read) = request(resource).filter(|_| resource.operations.list.is_none()) else {
         return Vec::new();
@@ -194,8 +193,7 @@ impl<'m> Routes<'m> {
     /// The wanted types and their ancestors, parents first.
     pub fn parents_first(&self, wanted: &BTreeSet<&'m str>) -> Vec<&'m str> {
         let mut wanted: Vec<_> = wanted.iter().copied().collect();
-        // A parent whose id `--set` gives is not among the ancestors, but must still come first: its children refer to
-        // it.
+        // A parent that `--set` names is not among the ancestors, but must come first: its children refer to it.
         wanted.sort_by_key(|name| scope(&self.model.resources[*name]).len());
         let (mut order, mut seen) = (Vec::new(), BTreeSet::new());
         for name in wanted {

@@ -1,5 +1,4 @@
-//! Recognises secrets that no schema marks, in maps, dynamic values and text, so that `gen import` does not write them
-//! to files.
+//! Recognises secrets that no schema marks, in maps, dynamic values and text, so that `gen import` does not write them.
 
 use super::expression::decoded;
 use crate::lower::is_secret_key;
@@ -142,8 +141,7 @@ fn has_login_without_scheme(text: &str) -> bool {
     })
 }
 
-/// Whether the key names a secret, also with one more word (`DB_PASSWORD_PROD`) that does not merely describe it
-/// (`_ttl`).
+/// Whether the key names a secret, also with one more word (`DB_PASSWORD_PROD`) other than one like `ttl`.
 fn names_secret(key: &str) -> bool {
     const ABOUT: &str = "arn count enabled endpoint file id length limit name path policy ref ttl type uri url version";
     is_secret_key(key)

@@ -258,8 +258,7 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// Analyses the draft, and comments out its faulty entries until none is left. Other errors are printed, and give
-    /// `None`.
+    /// Analyses the draft, and comments out its faulty entries until none is left. Prints any other errors.
     fn analyse_until_valid(&self, draft: &mut Draft) -> Result<Option<(Analysis, Sink)>, Problem> {
         let progress = Progress::start("inferring resources");
         loop {

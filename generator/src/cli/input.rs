@@ -143,8 +143,7 @@ fn old_provider(
     })
 }
 
-/// Like [`analyse`], and also runs the old provider of `--beside`. The model still has the types that stay with that
-/// provider.
+/// Like [`analyse`], and also runs the old provider of `--beside`. The model still has that provider's types.
 pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<OldProvider>)> {
     let (sources, mut inputs) = open(input, mapping_path(input), &mut Vec::new())?;
     let old = old_provider(input, &sources, &mut inputs).ok()?;
@@ -152,8 +151,7 @@ pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<
     Some((analysis, sink, old))
 }
 
-/// Runs the pipeline for a command that prints a report. Warnings and notes would bury that, so they are printed only
-/// on request.
+/// Runs the pipeline for a report. Warnings and notes would bury that, so they are printed only on request.
 pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
     analyse_by(input, crate::analyse)
 }

@@ -18,8 +18,7 @@ use crate::view::Sdk;
 use std::path::{Path, PathBuf};
 
 pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
-    // All runs of `--watch` share one previous model, so a change that is tried and undone leaves no state upgrade
-    // behind.
+    // All runs of `--watch` share one previous model, so a change that is undone leaves no state upgrade behind.
     let (lock, mut changelog) = (regenerate::lock(arguments), Changelog::default());
     if !arguments.watch {
         return generate_once(arguments, commit, lock, &mut changelog, &mut Vec::new());

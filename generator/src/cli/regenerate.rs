@@ -93,8 +93,7 @@ pub fn test_document(model: &Path, out: &Path) -> Option<String> {
         .find(|text| crate::files::has_marker(text))
 }
 
-/// The changes since the lock. Breaking ones are reported; with `--strict` they end the run. `accept` is the advice on
-/// how to accept one.
+/// The changes since the lock. Breaking ones are reported with the advice `accept`; with `--strict` they end the run.
 pub fn changes(
     lock: Lock,
     model: &Provider,

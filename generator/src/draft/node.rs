@@ -1,5 +1,4 @@
-//! Builds and prints the YAML of the `gen init` mapping, with comments and commented-out entries, which no serialiser
-//! writes.
+//! Builds the YAML of the `gen init` mapping, with comments and commented-out entries, which no serialiser writes.
 
 use crate::report::one_line;
 use crate::source::quote::{flow, list, scalar};

@@ -11,8 +11,7 @@ const AGAIN: &str = "write the file again with `terraform providers schema -json
 
 type Result<T> = std::result::Result<T, Box<Diagnostic>>;
 
-/// Whether the file is such output. Without providers it has only a `format_version`, a string; that of a model is a
-/// number.
+/// Whether the file is such output. Without providers it has only a `format_version`; a model's is a number.
 pub fn is_schema_file(tree: &Tree) -> bool {
     tree.get(PROVIDERS).is_some()
         || matches!(tree.members(), [(key, Tree::String(_))] if &**key == "format_version")

@@ -91,13 +91,12 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
             .rev()
             .fold(one.value.clone(), |inner, key| json!({*key: inner}))
     });
-    let not_found_phrase =
-        not_found_phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
+    let phrase = not_found_phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
     // The provider checks a 403 against the list, so a general one is enough where that works.
     let denial = (after.status == 403 && deletion.is_unlisted)
         .then(|| longest(word_sequences(&after.body, &facts.table.token)))
         .flatten();
-    code.or(not_found_phrase.or(denial).map(Json::from))
+    code.or(phrase.or(denial).map(Json::from))
 }
 
 /// The sequences of plain words in an error's texts, without ids and names of the object.
@@ -119,8 +118,8 @@ fn word_sequences(error: &Json, token: &str) -> Vec<String> {
     body::texts(error).into_iter().flat_map(split).collect()
 }
 
-fn longest(word_sequences: Vec<String>) -> Option<String> {
-    word_sequences
+fn longest(sequences: Vec<String>) -> Option<String> {
+    sequences
         .into_iter()
         .max_by_key(String::len)
         .filter(|run| run.contains(' '))
@@ -168,10 +167,10 @@ fn emptied_properties(facts: &Facts, deletion: &Deletion) -> Option<Json> {
         .as_object()
         .filter(|_| deletion_mark(&deletion.after.body).is_none())?;
     // A property that was empty before the delete would match objects that exist.
-    let emptied_properties = properties.iter().filter(|(key, value)| {
+    let emptied = properties.iter().filter(|(key, value)| {
         body::is_empty(value) && is_configured(key) && !body::is_empty(&deletion.before[key])
     });
-    let body: Json = emptied_properties
+    let body: Json = emptied
         .map(|(key, value)| (key.clone(), value.clone()))
         .collect();
     Some(body).filter(|one| !body::is_empty(one))

@@ -122,8 +122,7 @@ pub fn wraps(facts: &Facts) -> Vec<Need> {
     observed.into_iter().filter_map(need).collect()
 }
 
-/// Proposes `wrap` for an object argument that is only the create's envelope: the read returns its members at the top
-/// level.
+/// Proposes `wrap` for an object argument that is only the create's envelope: the read has just its members.
 pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
     let create = &facts.resource.operations.create;
     let Some(read) = facts.table.first_read().filter(|_| create.wraps.is_empty()) else {

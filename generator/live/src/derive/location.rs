@@ -322,8 +322,7 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
 }
 
-/// Proposes overlay actions for members that the server adds to a free-form object, where they would count as the
-/// user's.
+/// Documents the members that the server adds to a free-form object, where they would count as the user's.
 pub fn server_members(facts: &Facts) -> Vec<Need> {
     let (Some(operation), Some(read)) = (&facts.resource.operations.read, facts.table.first_read())
     else {

@@ -78,8 +78,7 @@ const STAGES: [&[Rule]; 5] = [
     &[similar::accepting_lines],
 ];
 
-/// The order of the stages. They are repeated, because an entry for one attribute may disable a convention that the
-/// others relied on.
+/// Stages are repeated, because an entry for one attribute may disable a convention that the others relied on.
 const ORDER: [usize; 12] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3, 4];
 
 fn unless_searched(facts: &Facts, rules: &[Rule]) -> Vec<Need> {
@@ -113,8 +112,7 @@ impl Fix {
         self
     }
 
-    /// Whether it cannot affect another resource, which may share a schema that an overlay changes, or lose an
-    /// operation.
+    /// Whether it cannot affect another resource, which may share an overlay's schema, or lose an operation.
     pub fn is_local(&self) -> bool {
         self.entries.iter().all(|(keys, value)| match &keys[..] {
             [section, ..] if section == "attributes" => true,
@@ -263,8 +261,7 @@ impl Stage<'_> {
         all.filter(|need| !need.0.is_empty()).collect()
     }
 
-    /// Adds an entry for each need to `derived`. Building a model is slow, so all needs are tried together, and halved
-    /// on failure.
+    /// Adds an entry for each need. Building a model is slow, so all are tried together, and halved on failure.
     fn satisfy(&self, needs: &[Need], derived: &mut Derived) {
         match needs {
             [] => {}

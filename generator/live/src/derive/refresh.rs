@@ -10,8 +10,7 @@ use gen_model::model::{AttributeMap, Fact, Kind, Presence};
 use serde_json::Value as Json;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Proposes `refresh: list` if the recorded lists agree with the reads. It only saves time, so it is never a
-/// suggestion.
+/// Proposes `refresh: list` if the lists agree with the reads. It only saves time, so it is never a suggestion.
 pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<Fix> {
     let test_plan = drafts.test_plan(&derived.analysis)?;
     let facts = Facts::new(table, &derived.analysis, &test_plan);

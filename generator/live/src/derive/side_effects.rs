@@ -84,8 +84,7 @@ pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
     changed.iter().map(need).collect()
 }
 
-/// If an argument is read from the same property as this computed attribute, proposes `from` for it, so that the value
-/// exists once.
+/// Proposes `from` for an argument that is read from this computed attribute's property, so that it exists once.
 fn as_source(facts: &Facts, path: &str) -> Option<Fix> {
     let keys = facts.test_plan.wire_keys(path);
     let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();

@@ -224,8 +224,7 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
         })
 }
 
-/// Proposes `replace` for arguments that a create stores and an update does not, and `required` for those that a create
-/// needs.
+/// Proposes `replace` for arguments that only a create stores, and `required` for those that a create needs.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
     // An update that is the same operation as the create is known to work.

@@ -303,8 +303,7 @@ impl OptionalArgument<'_> {
         })
     }
 
-    /// Proposes a new object's value as the default, if it is the same each time and cannot be a reference or a derived
-    /// name.
+    /// Proposes a new object's value as the default, if it is constant and cannot be a reference or a derived name.
     fn default(&self, initial: &Json) -> Option<Fix> {
         let is_choice =
             crate::plan::choices(self.attribute).is_some() || self.assumed_default().is_some();
@@ -333,8 +332,7 @@ impl OptionalArgument<'_> {
             .is_some_and(|all| all.contains(&removal))
     }
 
-    /// Proposes `default: {}` for an object, so that plans show drift in some members while the server fills in or
-    /// changes others.
+    /// Proposes `default: {}`, so that plans show drift in some members while the server fills in or changes others.
     fn planned_by_members(&self) -> Option<Fix> {
         let Kind::Object(members) = &self.attribute.kind else {
             return None;

@@ -1,5 +1,4 @@
-//! Builds the text of the mapping and its overlay with the entries that the live test adds, and rebuilds the model from
-//! it.
+//! Adds the live test's entries to the text of the mapping and its overlay, and rebuilds the model from that.
 
 pub mod edit;
 mod yaml;

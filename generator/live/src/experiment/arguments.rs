@@ -294,8 +294,7 @@ impl Experiment<'_> {
         }
     }
 
-    /// Sets two optional arguments one after the other, to see whether a partial update erases the argument that it
-    /// omits.
+    /// Sets two optional arguments in turn, to see whether a partial update erases the argument that it omits.
     async fn check_merging(&mut self) {
         let stored = self.table.arguments.iter().filter(|(path, one)| {
             let is_unset = body::get(&self.subject.instance.config, path).is_null();

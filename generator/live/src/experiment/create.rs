@@ -207,8 +207,7 @@ impl Experiment<'_> {
         Some(subject)
     }
 
-    /// Tries the id that the model takes from a write's response, and then the ids in its headers. Returns whether one
-    /// finds the object.
+    /// Whether the id that the model takes from a write's response, or an id in its headers, finds the object.
     pub(super) async fn try_returned_ids(
         &self,
         index: usize,
@@ -259,8 +258,7 @@ impl Experiment<'_> {
         false
     }
 
-    /// Creates one more object, with these further arguments. `Err(None)` if no request could be sent or the object is
-    /// not found.
+    /// Creates one more object with these further arguments. `Err(None)` if it was not sent, or is not found.
     pub(super) async fn create_another(
         &mut self,
         extra: &[(String, Json)],
@@ -285,8 +283,7 @@ impl Experiment<'_> {
         }
     }
 
-    /// Creates and deletes a second object with the same arguments. Returns whether it is gone; `None` if there was
-    /// none.
+    /// Creates and deletes a second object like the first. Returns whether it is gone; `None` if there was none.
     pub(super) async fn compare_with_twin(&mut self) -> Option<bool> {
         // Without a unique value, a create may address the first object again.
         let instance = &self.subject.instance;
@@ -389,8 +386,7 @@ impl Experiment<'_> {
             .collect()
     }
 
-    /// Splits a rejected group into the arguments that the error does not name and those that it names, or else into
-    /// halves.
+    /// Splits a rejected group into the arguments that the error does not name and the others, or else into halves.
     fn split(
         &self,
         mut group: Vec<(String, Json)>,

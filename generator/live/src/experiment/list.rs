@@ -117,8 +117,7 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Excludes from the test each boolean that exactly one other object has set, such as "base currency": setting it
-    /// may unset theirs.
+    /// Excludes each boolean that exactly one other object has set ("base currency"): setting it may unset theirs.
     pub(super) async fn exclude_exclusive_flags(&self) -> Option<()> {
         let server = &self.context.server;
         let (mut others, _) = server.list(&server.object(self.subject.index)).await?;
@@ -182,8 +181,7 @@ impl Experiment<'_> {
     }
 }
 
-/// The id of each listed object, or else the whole object. Other properties, such as an age, may differ between
-/// requests.
+/// The id of each listed object, or else all of it. Other properties, such as an age, may vary between requests.
 fn identities(page: &Json) -> Vec<&Json> {
     let objects = body::elements(page)
         .into_iter()

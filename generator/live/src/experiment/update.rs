@@ -90,8 +90,7 @@ impl Experiment<'_> {
         self.table.moves_id |= has_moved && !is_rename;
     }
 
-    /// Reads until the object differs from `before`, for as long as this server's reads may lag. The read is null if
-    /// the object is lost.
+    /// Reads until the object differs from `before`, for as long as reads may lag. Stores null if it is lost.
     async fn await_change(&mut self, update: &Exchange, before: &Json, value: &Json) {
         let mut subject = std::mem::take(&mut self.subject);
         let (started, mut pauses) = (Instant::now(), Pauses::within(self.longest_read_lag));
@@ -119,8 +118,7 @@ impl Experiment<'_> {
         self.subject = subject;
     }
 
-    /// Sends a malformed update, to record an error that is not about a missing object. A `gone` entry must not match
-    /// it.
+    /// Sends a malformed update, to record an error that a `gone` entry must not match.
     pub(super) async fn write_invalid(&mut self) {
         let is_unusual = self
             .table

@@ -1,5 +1,4 @@
-//! Shortens the mapping at the end of a live test: replaces equal entries of several resources by one under `defaults`
-//! or `rules`.
+//! After a live test, replaces equal mapping entries of several resources by one under `defaults` or `rules`.
 
 use super::Fixer;
 use crate::draft::Addition;
@@ -37,8 +36,7 @@ impl Fixer<'_> {
     }
 }
 
-/// Replaces the additions that equal `model` by one. A default applies to all resources, so each `measured` resource
-/// must have that entry.
+/// Merges the additions that equal `model`. A default applies to all resources, so each `measured` one must need it.
 fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
     let is_equal = |one: &&Addition| {
         one.keys[0] == "resources" && one.keys[2..] == model.keys[2..] && one.value == model.value

@@ -19,8 +19,7 @@ pub struct Fixer<'a> {
     /// With the additions so far.
     pub analysis: Rc<Analysis>,
     pub additions: Vec<Addition>,
-    /// Unwritten entries that turn a create operation into a resource so that it can be tested. Each is dropped when
-    /// its test ends.
+    /// Unwritten entries that turn a create into a resource, so that it can be tested. They last until its test ends.
     assumed: Vec<Addition>,
     /// How many actions of this run an analysis already finds in the overlay's file.
     saved_actions: usize,
@@ -149,8 +148,7 @@ impl<'a> Fixer<'a> {
         }
     }
 
-    /// Converts a fix to additions with keys from the mapping's root. The mapping names attributes as before their
-    /// `rename`.
+    /// Converts a fix to additions to the whole mapping, which names attributes as before their `rename`.
     pub fn additions_for(&self, type_name: &str, fix: &Fix) -> Vec<Addition> {
         let short = self.analysis.short(type_name);
         let mapping = self

@@ -200,8 +200,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Checks an update without the arguments that the document requires only in updates. The samples have them, but
-    /// users may leave them out.
+    /// Checks an update without the arguments that the document requires only in updates, which users may leave out.
     pub(super) async fn update_without_needed(&mut self) -> Option<()> {
         let mut needed = self.rows();
         needed.retain(|row| {

@@ -62,8 +62,7 @@ impl Lifecycle<'_> {
         names.map(|name| body::get(&state, name).clone()).collect()
     }
 
-    /// Plans from the `state` and `config` of before a change, and checks that the plan shows each sample. That state
-    /// stays in place if it does.
+    /// Checks that a plan from the earlier `state` and `config` shows each sample. That state stays if it does.
     pub(super) async fn expect_drift_in_plan(
         &mut self,
         samples: &[Sample],

@@ -20,16 +20,10 @@ impl Lifecycle<'_> {
     pub(super) async fn change_arguments(&mut self) -> bool {
         let mut paths = self.sampled_paths();
         paths.retain(|path| self.is_updated_in_place(path));
-        let doubtful_arguments = self.doubtful_arguments(&paths);
-        // Doubtful arguments are tried alone first. Those that pass join the others, to check that no update erases
-        // them.
+        let doubtful = self.doubtful_arguments(&paths);
+        // Doubtful arguments are tried alone first. Those that pass join the others, which must not erase them.
         if !self
-            .change_groups(
-                doubtful_arguments
-                    .iter()
-                    .map(|path| vec![path.clone()])
-                    .collect(),
-            )
+            .change_groups(doubtful.iter().map(|path| vec![path.clone()]).collect())
             .await
         {
             return false;
@@ -41,14 +35,9 @@ impl Lifecycle<'_> {
             self.outcome.is_proven(Step::Update, path)
                 && cells.all(|one| !matches!(one, Cell::Failed(_)))
         };
-        let is_needed = paths.len() > doubtful_arguments.len()
-            || self.can_recreate()
-                && doubtful_arguments
-                    .iter()
-                    .filter(|one| is_sound(one))
-                    .count()
-                    > 1;
-        paths.retain(|path| is_needed && (!doubtful_arguments.contains(path) || is_sound(path)));
+        let is_needed = paths.len() > doubtful.len()
+            || self.can_recreate() && doubtful.iter().filter(|one| is_sound(one)).count() > 1;
+        paths.retain(|path| is_needed && (!doubtful.contains(path) || is_sound(path)));
         // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
             .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
@@ -199,8 +188,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Fails a group in which a value appears where the provider does not read. Only single trials show whose value it
-    /// is.
+    /// Fails a group with a value that the provider does not read. Only single trials show whose value it is.
     pub(super) fn expect_read(&self, samples: &[Sample]) -> Checked {
         let is_unread = |one: &&Sample| matches!(self.seen.get(&one.path), Some(Seen::Unread(_)));
         let unread = samples.iter().find(is_unread).filter(|_| samples.len() > 1);

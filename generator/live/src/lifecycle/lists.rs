@@ -1,5 +1,4 @@
-//! Checks in the live test that the resource's data sources and its list resource return the test object (the
-//! *subject*).
+//! Checks in the live test that the data sources and the list resource return the test object (the *subject*).
 
 use super::Lifecycle;
 use crate::body;

@@ -15,8 +15,7 @@ const SHORTEST_DISTINCT: usize = 3;
 /// How a raw read shows a value that was sent.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Seen {
-    /// Where the provider reads it. If it is spelled differently there, the provider's warnings and plans are checked
-    /// for that.
+    /// Where the provider reads it. A different spelling there is left to the provider's warnings and plans.
     Read,
     /// At these keys, which the provider does not read.
     Unread(Steps),
@@ -66,8 +65,7 @@ impl Lifecycle<'_> {
         Tracer::new(self.test_plan, path, value, &self.context.server.token)
     }
 
-    /// Finds the argument's configured value in `after`. `before` is the object before an update; for a create, another
-    /// object or null.
+    /// Finds the configured value in `after`. `before` is the object before an update, or else another one or null.
     pub(super) fn locate_value(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
         let value = body::get(&self.subject.config, path);
         let [old, new] = [before, after].map(|read| self.decoded(read, path));
@@ -126,8 +124,7 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// Checks that the server stored a value that was just sent, and records where. `earlier` is the value that it
-    /// replaces.
+    /// Checks that the server stored a value that was just sent, and records where. It replaces `earlier`.
     pub(super) fn expect_stored(
         &mut self,
         step: Step,

@@ -132,8 +132,7 @@ impl Lifecycle<'_> {
             drifted
                 .extend((has_drifted && known.is_none_or(Cell::is_open)).then(|| sample.clone()));
         }
-        // To the earlier state, the removal is a change outside Terraform. That checks drift for arguments without a
-        // second value.
+        // To the earlier state, the removal is drift. That checks the arguments without a second value.
         if !drifted.is_empty() && self.id() == id && self.ruled_out(Step::Drift).is_none() {
             let current = self.fixture.terraform.state(&self.subject.address);
             self.expect_drift_in_plan(&drifted, state, config).await?;
@@ -172,8 +171,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Compares the argument in `read` with its value in a new object. `is_silent` means that the provider did not
-    /// warn.
+    /// Compares the argument in `read` with a new object's. `is_silent` means that the provider did not warn.
     fn removal_cell(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
         let Sample { path, value, .. } = sample;
         let [now, initial] = [read, &self.initial].map(|read| match self.seen.get(path) {

@@ -248,8 +248,7 @@ impl Lifecycle<'_> {
         (own == other && !own.is_null() && is_unmarked).then_some(own)
     }
 
-    /// A sample with the server's own value: an argument that must not be changed can still be configured so, and
-    /// imported.
+    /// A sample with the server's own value, so that an argument that must not change is still set and imported.
     pub(super) fn initial_sample(&self, path: &str) -> Option<Sample> {
         let attribute = self.test_plan.attribute(path)?;
         let is_plain = matches!(

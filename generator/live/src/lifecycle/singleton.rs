@@ -1,5 +1,4 @@
-//! Saves the values of a singleton that existed before the live test, and restores them through the provider
-//! afterwards.
+//! Saves the values of a singleton that existed before the live test, and restores them through the provider.
 
 use super::{Instance, Lifecycle};
 use crate::body;

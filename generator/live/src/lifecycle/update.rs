@@ -10,8 +10,7 @@ use tfsdk_testing::Action;
 pub(super) const REPLACES: &str = "a change replaces the object";
 
 impl Lifecycle<'_> {
-    /// Plans and applies the test object's configuration as an update in place, and checks that the provider waited for
-    /// the server.
+    /// Applies the test object's configuration in place, and checks that the provider waited for the server.
     pub(super) async fn apply_in_place(&mut self) -> Checked<Applied> {
         self.context.server.learn_secrets(&self.subject.config);
         let Instance {
@@ -99,8 +98,7 @@ impl Lifecycle<'_> {
     }
 }
 
-/// Returns the failure that raw reads found, with the mapping lines that the provider's warning suggests; or else that
-/// warning.
+/// The failure that raw reads found, with the mapping lines that the warning suggests; or else that warning.
 pub(super) fn with_advice(checked: Checked, warning: Checked) -> Checked {
     match (checked, warning) {
         (Err(mut failure), Err(warning)) => {

@@ -33,8 +33,7 @@ impl Outcome {
         self.losses(other).next()
     }
 
-    /// The cells that `other` has proven and this outcome has not, and the replacements that have become failed
-    /// updates.
+    /// The cells that only `other` has proven, and the replacements that have become failed updates.
     pub fn losses<'o>(&self, other: &'o Self) -> impl Iterator<Item = &'o Key> {
         let is_loss = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
             // An attribute has a `Plan` cell only if the plan changes it.

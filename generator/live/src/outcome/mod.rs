@@ -1,5 +1,4 @@
-//! Holds the result of one lifecycle of the live test: a [`Cell`] for each check of each argument, and for each step of
-//! the whole object.
+//! Holds the result of one lifecycle of the live test: a [`Cell`] for each check of each argument and of the object.
 
 mod comparison;
 mod failure;

@@ -381,9 +381,7 @@ fn with_identity(resource: &Resource) -> Resource {
         .first()
         .filter(|_| resource.import.is_empty())
     {
-        resource.import = references::placeholders(format)
-            .map(str::to_owned)
-            .collect();
+        resource.import = values::placeholders(format).map(str::to_owned).collect();
     }
     resource
 }

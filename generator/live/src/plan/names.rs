@@ -82,8 +82,7 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
         .map(|(_, path)| path)
 }
 
-/// A valid name with `marker`: in the first of [`STYLES`] from index `style` on that fits, or else inserted into
-/// `sample`.
+/// A valid name with `marker`: in the first fitting style from index `style` on, or else inserted into `sample`.
 pub fn unique(attribute: &Attribute, marker: &str, style: usize, sample: &str) -> Option<String> {
     let styled = STYLES
         .iter()

@@ -357,8 +357,7 @@ fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
         && path != test_plan.resource.protected_by
 }
 
-/// An unsorted list of five words. With only two, a server that keeps a hash set would keep their order half of the
-/// time.
+/// An unsorted list of five words. A server that keeps a hash set would keep the order of two half of the time.
 pub fn unsorted(marker: &str) -> Json {
     json!(["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}")))
 }

@@ -2,6 +2,7 @@
 //! can create those objects first.
 
 use super::address::{self, is_key, is_opaque, segments, target_attribute};
+use super::values::placeholders;
 use super::{arguments, own_parameter};
 use gen_model::model::{Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::Value as Json;
@@ -186,8 +187,7 @@ fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<St
         .collect()
 }
 
-/// The type and attribute that a name suggests: `project_id`, `project_ids`, `project_name`, or a bare `project` that
-/// the create needs.
+/// The target that a name suggests: `project_id`, `project_ids`, `project_name`, or a required bare `project`.
 fn by_name(
     model: &Provider,
     type_name: &str,
@@ -254,11 +254,4 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
     let embedded =
         placeholders(&text).filter_map(|one| Some((format!("{{{one}}}"), reference(one)?)));
     whole.chain(embedded).collect()
-}
-
-/// The texts between innermost braces.
-pub fn placeholders(text: &str) -> impl Iterator<Item = &str> {
-    text.split('{')
-        .skip(1)
-        .filter_map(|rest| Some(rest.split_once('}')?.0))
 }

@@ -9,7 +9,6 @@ pub use meaning::{is_amount, is_id, is_setting};
 pub(super) use overrides::for_resource;
 
 use super::names;
-use super::references::placeholders;
 use super::validators::{choices, conflicting_attributes, fits, has_form};
 use super::{TestPlan, candidates, is_argument};
 use crate::body;
@@ -135,8 +134,7 @@ impl Sampler<'_> {
         }
     }
 
-    /// For an object without a name or a text, puts the marker into any optional argument of the create that accepts
-    /// it.
+    /// For an object without a name or a text, puts the marker into any optional argument that accepts it.
     fn add_marker(&self, config: &mut Json, given: &Json) {
         let is_open = |path: &String| {
             let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
@@ -274,6 +272,13 @@ fn require(attributes: &mut AttributeMap, path: &str) {
             require(members, rest);
         }
     }
+}
+
+/// The texts between innermost braces.
+pub fn placeholders(text: &str) -> impl Iterator<Item = &str> {
+    text.split('{')
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once('}')?.0))
 }
 
 #[cfg(test)]

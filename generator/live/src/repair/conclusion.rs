@@ -61,8 +61,7 @@ pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
     }
 }
 
-/// Adds to `loss`, the reason why a line is dropped, how many cells were better with it, so that a person can weigh
-/// that.
+/// Adds to `loss`, the reason for dropping a line, how many cells were better with it, for a person to weigh.
 pub(super) fn describe_loss(loss: String, with: &Outcome, without: &Outcome) -> String {
     match with.gains(without).len() {
         0 => loss,
@@ -123,8 +122,7 @@ impl Repair<'_, '_> {
         }
     }
 
-    /// A search's lines were never tried by leaving them out, so this drops them unless the provider finds and deletes
-    /// its objects with them.
+    /// Drops a search's lines, which had no trial, unless the provider finds and deletes its objects with them.
     async fn check_routes(&mut self) {
         let outcome = &self.best.outcome;
         if self.baseline.is_some() || self.best.lines.is_empty() || self.is_stopped() {

@@ -75,8 +75,7 @@ struct Repair<'a, 'f> {
     fixer: &'a RefCell<Fixer<'f>>,
     type_name: &'a str,
     table: Table,
-    /// The attempt with only the user's mapping. Under `--fix`, a search may come first instead, so that no provider
-    /// loses objects.
+    /// With only the user's mapping. Under `--fix`, a search may come first instead, so that no objects are lost.
     baseline: Option<Attempt>,
     /// The best attempt before the lines of the latest experiment.
     known: Option<Attempt>,
@@ -200,8 +199,7 @@ impl Repair<'_, '_> {
         Ok(has_added)
     }
 
-    /// Adds these lines to the best attempt, and clears its outcome until a lifecycle has tried them. Returns whether
-    /// it has changed.
+    /// Adds these lines to the best attempt, which then has no outcome yet. Returns whether it has changed.
     fn add(&mut self, fixes: Vec<Fix>) -> bool {
         let mut lines = self.best.lines.clone();
         lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Remedy)));
@@ -259,8 +257,7 @@ impl Repair<'_, '_> {
         )
     }
 
-    /// Tries all lines that follow from the experiment together, because many work only in combination, and then
-    /// without each.
+    /// Tries the experiment's lines together, because many work only in combination, and then without each.
     async fn try_derived(&mut self) -> Result<(), String> {
         let earlier = self.best.clone();
         // If the resource needs the `PUT`, the observations with `PATCH` are useless.

@@ -123,8 +123,7 @@ impl Proposals<'_> {
             .collect()
     }
 
-    /// For each property that the error of the first create names, proposes a null default if it is optional, or else a
-    /// new argument.
+    /// For each property that the first create's error names: a null default if it is optional, or a new argument.
     fn demanded_by_create(&self, failure: &Failure) -> Vec<Fix> {
         let Some(rejection) = failure.rejection() else {
             return Vec::new();
@@ -323,8 +322,7 @@ fn empty(kind: &Kind) -> Option<Json> {
     }
 }
 
-/// Converts the line that a provider's diagnostic suggests to a fix, with one entry for each key of an attribute or an
-/// operation.
+/// Converts a diagnostic's suggested line to a fix, with one entry for each key of an attribute or an operation.
 fn fix_from_advice(entry: &Json) -> Fix {
     fn add(keys: Vec<String>, value: &Json, fix: &mut Fix) {
         let is_section = match &keys[..] {

@@ -12,8 +12,7 @@ use crate::outcome::{Cell, Key, Outcome, attribute_of};
 use crate::server::Object;
 use std::slice;
 
-/// Each search for a harmful line takes a whole lifecycle. If a cell is still lost after this many, all new lines are
-/// dropped.
+/// Each harmful line costs a whole lifecycle. If a cell is still lost after this many, all new lines are dropped.
 const MOST_HARMFUL: usize = 4;
 
 impl Repair<'_, '_> {
@@ -145,8 +144,7 @@ impl Repair<'_, '_> {
         is_gone
     }
 
-    /// Judges a line by the outcome `without` it. Unless `is_alone`, that lifecycle lacked the lines of other arguments
-    /// too.
+    /// Judges a line by the outcome `without` it. Unless `is_alone`, that lacked the lines of other arguments too.
     fn effect(&self, fix: &Fix, without: &Outcome, is_alone: bool) -> Effect {
         let is_own = |key: &&Key| attribute_of(key).is_some_and(|path| concerns(fix, path));
         let mut gains = self.best.outcome.gains(without);
@@ -179,8 +177,7 @@ impl Repair<'_, '_> {
         }
     }
 
-    /// Drops lines that repair nothing in their own arguments, unless one lifecycle without all of them shows that they
-    /// repair something else.
+    /// Drops lines that repair nothing in their own arguments, unless a lifecycle without all of them is worse.
     async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) -> Option<()> {
         while doubtful.len() > 1 {
             let without = self.without(&doubtful, Scope::UntilWorse).await?;

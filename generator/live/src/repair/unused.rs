@@ -12,8 +12,7 @@ use gen_input::openapi::{Method, Operation};
 const MOST_SHOWN: usize = 6;
 
 impl Repair<'_, '_> {
-    /// The unused operations among those that a search may try, and at or below the resource's URL or its create's
-    /// folder.
+    /// The unused operations that a search may try, and those at or below the resource's URL or its create's folder.
     fn unused(&self) -> Vec<&Operation> {
         let (analysis, family) = (
             &self.best.analysis,
@@ -99,8 +98,7 @@ impl Repair<'_, '_> {
         all.any(|own| own == call)
     }
 
-    /// Marks the destroy as untried if the resource has no delete. Nothing proves that the API lacks one, so the
-    /// mapping must confirm it.
+    /// Marks a destroy without a delete as untried. Nothing proves that the API lacks one, so the mapping must say so.
     pub(super) fn flag_missing_delete(&self, outcome: &mut Outcome) -> Option<()> {
         let analysis = &self.best.analysis;
         let plan = self
@@ -118,8 +116,7 @@ impl Repair<'_, '_> {
         Some(())
     }
 
-    /// Marks an update as untried if the argument forces replacement, although an unused write accepts it and no trial
-    /// has ruled that out.
+    /// Marks a forced replacement as untried if an unused write accepts the argument, and no trial has ruled it out.
     pub(super) fn flag_unproven_replacements(&self, outcome: &mut Outcome) -> Option<()> {
         let (api, unused) = (&self.best.analysis.api, self.unused());
         let plan = self

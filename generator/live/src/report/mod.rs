@@ -255,8 +255,7 @@ impl Report {
         report
     }
 
-    /// Moves each resource that existed only through a temporary entry, and that the test did not confirm, to
-    /// `unresolved`.
+    /// Moves each resource that existed only through a temporary entry, and was not confirmed, to `unresolved`.
     fn set_unresolved(&mut self, context: &Context, fixer: &Fixer) {
         let (options, resources) = (context.options, &fixer.analysis.model.resources);
         for (name, resource) in &self.resources {

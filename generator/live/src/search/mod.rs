@@ -1,8 +1,7 @@
 //! Runs `gen-search` against the real server, to find the read, update and delete that belong to a create, with their
 //! key and envelopes. The result is proposed as mapping entries.
 //!
-//! `host` supplies the search's values and sends its requests, and `lines` converts its result to the entries that the
-//! model lacks.
+//! `host` supplies its values and sends its requests. `lines` converts its result to the entries that the model lacks.
 
 mod host;
 mod lines;

@@ -1,5 +1,4 @@
-//! Deletes the live test's objects by raw requests and waits until they are gone, independently of the provider's
-//! state.
+//! Deletes the live test's objects by requests that bypass the provider, and waits until they are gone.
 
 use super::history::deletion_mark;
 use super::route::is_below;

@@ -93,8 +93,7 @@ impl Server {
         all
     }
 
-    /// Checks a create that goes to the object's own URL, such as `PUT /pets/rex`: nothing may exist there, unless
-    /// `may_exist`.
+    /// Checks a create at the object's own URL, such as `PUT /pets/rex`: nothing may exist there, unless `may_exist`.
     async fn check_own_url(&self, object: &mut Object, may_exist: bool) -> Result<(), String> {
         let doubt = || "an object that this run did not create may exist there".to_owned();
         let read = self.read_raw(object, &object.parents).await;
@@ -119,8 +118,7 @@ impl Server {
         }
     }
 
-    /// Saves the values of an existing singleton, to restore them later. An earlier create may have saved and changed
-    /// them already.
+    /// Saves the values of an existing singleton, unless an earlier create has saved and changed them already.
     async fn save_original(&self, object: &mut Object, found: &Exchange) -> Result<(), String> {
         let is_same = |other: &&Object| {
             other.stage == Stage::Borrowed && other.created_at == object.created_at
@@ -197,8 +195,7 @@ impl Server {
         }
     }
 
-    /// Stores in `object` which other objects its collection has. Returns the elements, unless an earlier list was
-    /// reused.
+    /// Stores the collection's other objects in `object`. Returns the elements, unless an earlier list was reused.
     async fn list_existing(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
         let same = |other: &&Object| {
             other.type_name == object.type_name && other.parents == object.parents

@@ -1,5 +1,4 @@
-//! Remembers the objects that a collection had before a create of the live test, so that the test never takes one for
-//! its own.
+//! Remembers a collection's objects before a create, so that the live test never takes one of them for its own.
 
 use super::keys::is_id;
 use crate::body::{Member, members, normalised};

@@ -1,5 +1,4 @@
-//! Parses `name=value` pairs in text, such as form bodies and queries, so that the live test can find ids and secrets
-//! in them.
+//! Parses `name=value` pairs in form bodies, queries and other text, where the live test looks for ids and secrets.
 
 use super::exchange::decoded;
 use serde_json::Value as Json;

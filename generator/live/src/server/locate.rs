@@ -35,8 +35,7 @@ pub(super) fn has_content(read: &Exchange) -> bool {
     read.is_success() && (read.status == 204 || !body::is_empty(&read.body))
 }
 
-/// Whether the response says that an object of the run is gone, by its status or in words. This is too weak to prove
-/// that a name is free.
+/// Whether the status or the text says that an object of the run is gone. This is too weak to prove a name free.
 pub(super) fn is_absence(read: &Exchange) -> bool {
     let phrases = [
         "not found",

@@ -61,8 +61,7 @@ struct Run {
     most_requests: u32,
     store: Store,
     state: Mutex<State>,
-    /// A create holds this lock exclusively, and other writes share it: an error from a busy server would leave a
-    /// create in doubt.
+    /// Exclusive for a create, and shared by other writes: an error from a busy server would leave a create in doubt.
     write_lock: Arc<RwLock<()>>,
 }
 

@@ -310,8 +310,7 @@ impl Object {
                     && self.agrees_with_create(found))
     }
 
-    /// Whether the list element is this object. `None` unless the resource has no read, and a list has shown the object
-    /// with its id.
+    /// Whether the list element is this object. `None` unless only a list has shown the object, with its id.
     pub fn is_listed_as(&self, element: &Json) -> Option<bool> {
         let key = self
             .own_key()

@@ -22,8 +22,7 @@ pub(super) struct Target {
 }
 
 impl Server {
-    /// The run's object that the write changes; `None` if the path has the run's token but the journal has no such
-    /// object.
+    /// The run's object that the write changes; `None` if the path has the run's token but is not in the journal.
     ///
     /// # Errors
     /// Nothing proves that the run created it.

@@ -207,7 +207,7 @@ impl Secrets {
         token: &str,
         known: &mut Vec<String>,
     ) {
-        let paired_secrets: Vec<_> = self.paired_secrets(value).cloned().collect();
+        let paired: Vec<_> = self.paired_secrets(value).cloned().collect();
         match value {
             Json::String(text) if text.to_lowercase().contains(token) => *text = self.mask(text),
             // The id at the end of a link stays recognisable as that of the object.
@@ -238,12 +238,12 @@ impl Secrets {
             }
             Json::Array(all) => {
                 for one in all {
-                    self.pseudonymise(one, is_secret || paired_secrets.contains(one), token, known);
+                    self.pseudonymise(one, is_secret || paired.contains(one), token, known);
                 }
             }
             Json::Object(all) => {
                 for (name, one) in all {
-                    let is_hidden = self.is_hidden(name, one) || paired_secrets.contains(one);
+                    let is_hidden = self.is_hidden(name, one) || paired.contains(one);
                     if is_hidden && one.is_number() {
                         *one = 0.into();
                     }
@@ -256,9 +256,9 @@ impl Secrets {
 
     /// A body without the values of secret properties, and without anything that looks like a token.
     pub fn redact(&self, value: &Json, token: &str) -> Json {
-        let paired_secrets: Vec<_> = self.paired_secrets(value).collect();
+        let paired: Vec<_> = self.paired_secrets(value).collect();
         let redacted = |one: &Json, is_hidden: bool| match is_hidden
-            || paired_secrets.iter().any(|own| std::ptr::eq(*own, one))
+            || paired.iter().any(|own| std::ptr::eq(*own, one))
         {
             true => MASK.into(),
             false => self.redact(one, token),

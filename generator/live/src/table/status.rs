@@ -1,5 +1,4 @@
-//! Finds the status property of an object in a raw response, which shows the live test whether the server is still at
-//! work.
+//! Finds an object's status in a response, which shows the live test whether the server is still at work.
 
 use crate::body::{self, Member, members};
 use serde_json::Value as Json;

@@ -82,8 +82,7 @@ impl<'a> Tracer<'a> {
         self.find(before, after, NameMatch::None)
     }
 
-    /// Finds the value after a create. That has many values, so one that is not unique counts only under a related
-    /// name.
+    /// Finds the value after a create, which sends many. One that is not unique counts only under a related name.
     pub fn in_create(&self, write: &Write) -> Option<Trace> {
         let (before, after) = write.reads()?;
         Some(self.in_object(before, after))
@@ -106,26 +105,20 @@ impl<'a> Tracer<'a> {
             .into_iter()
             .map(|keys| (self.name_match(&keys), keys))
             .collect();
-        all.sort_by_key(|(name_match, keys)| {
-            (
-                *name_match,
-                keys.len(),
-                keys.last().is_none_or(|key| key != "id"),
-            )
+        all.sort_by_key(|(rank, keys)| {
+            (*rank, keys.len(), keys.last().is_none_or(|key| key != "id"))
         });
         let has_taken = |keys: &[String]| {
             holds(&select(after, keys), self.value) && !holds(&select(before, keys), self.value)
         };
         let near = all
             .iter()
-            .filter(|(name_match, _)| is_unique || *name_match <= farthest);
+            .filter(|(rank, _)| is_unique || *rank <= farthest);
         // A label beside the value may differ only in letter case.
         let taken = near
             .filter(|(_, keys)| has_taken(keys))
-            .min_by_key(|(name_match, keys)| (*name_match, select(after, keys) != *self.value));
-        let own = all
-            .first()
-            .filter(|(name_match, _)| *name_match <= NameMatch::SameName);
+            .min_by_key(|(rank, keys)| (*rank, select(after, keys) != *self.value));
+        let own = all.first().filter(|(rank, _)| *rank <= NameMatch::SameName);
         let altered = own.filter(|(_, keys)| {
             let now = select(after, keys);
             !body::is_empty(&now) && now != select(before, keys) && !self.value.is_boolean()
@@ -150,8 +143,8 @@ impl<'a> Tracer<'a> {
         let all = paths(object)
             .into_iter()
             .map(|keys| (self.name_match(&keys), keys.len(), keys));
-        let (name_match, _, keys) = all.min()?;
-        (name_match <= NameMatch::SameName).then_some(keys)
+        let (rank, _, keys) = all.min()?;
+        (rank <= NameMatch::SameName).then_some(keys)
     }
 
     fn is_part_of(&self, object: &Json) -> bool {

@@ -35,8 +35,7 @@ pub struct OldProvider {
 }
 
 impl OldProvider {
-    /// Runs the old provider, if there is one, for its schema. Unless something else names the provider, `inputs` gets
-    /// its name.
+    /// Runs any old provider for its schema. Unless something else names the provider, `inputs` gets its name.
     pub fn open(
         input: &InputArguments,
         sources: &Sources,

@@ -1,5 +1,4 @@
-//! Prints the provider's entry in a `required_providers` block, and adds or updates it in the file of `gen install
-//! --out`.
+//! Prints the provider's entry in a `required_providers` block, or writes it into the file of `gen install --out`.
 //!
 //! The parser gives byte ranges, and only the text there is replaced, so comments and layout stay.
 

@@ -44,8 +44,7 @@ pub fn serve_if_installed() -> Option<ExitCode> {
     })
 }
 
-/// Starts the old provider of `--beside`, the only executable in its folder. This comes before reading the model, which
-/// takes about as long.
+/// Starts the old provider of `--beside`, its folder's only executable. Reading the model takes about as long.
 fn start_old_provider(folder: &Path) -> Option<OldProvider> {
     let mut files = super::sorted_entries(&folder.join(tfsdk_beside::FOLDER));
     files.retain(|file| package::is_executable(file));

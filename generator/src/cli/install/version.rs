@@ -14,8 +14,7 @@ const FINGERPRINTS: u64 = 1_000_000;
 pub struct Version(u32, u32, u64);
 
 impl Version {
-    /// The first version that earlier releases of `gen` wrote, whose patch number was only a count. It has no state
-    /// upgrades.
+    /// The first version written by earlier releases of `gen`, which only counted. It has no state upgrades.
     pub const FIRST_COUNTED: Self = Self(0, 0, 1);
 
     pub fn parse(text: &str) -> Option<Self> {

@@ -1,5 +1,4 @@
-//! The command line of `gen test --live`: checks its options, asks for confirmation, runs `gen-live`, and writes the
-//! reports.
+//! Checks the options of `gen test --live`, asks for confirmation, runs `gen-live`, and writes the reports.
 
 mod files;
 

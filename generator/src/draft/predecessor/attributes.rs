@@ -1,5 +1,4 @@
-//! Writes the `attributes` of one resource in a drafted mapping, so that they match those of the old provider that it
-//! replaces.
+//! Drafts the `attributes` of one resource, so that they match those of the old provider that it replaces.
 
 use super::pairing::{Pair, Pairing};
 use super::settings::{self, Place};

@@ -188,8 +188,7 @@ impl<'a> Successor<'a> {
         all.collect()
     }
 
-    /// Takes out the parent ids that the old provider had in its provider block, and returns them as parameter and
-    /// attribute.
+    /// Takes out the parent ids that the old provider had in its provider block, as parameter and attribute.
     fn take_from_provider(&self, pairing: &mut Pairing<'a>) -> Vec<(String, String)> {
         let create = &self.new.operations.create;
         let supplied = create
@@ -213,8 +212,7 @@ impl<'a> Successor<'a> {
         supplied
     }
 
-    /// Pairs the old `id` with the API's, and returns whether it could. In terraform-plugin-sdk, `id` must suffice to
-    /// read the object.
+    /// Pairs the old `id` with the API's, if possible. In terraform-plugin-sdk, it must suffice to read the object.
     fn keep_api_id(&self, old: &'a Member, identity: &[String], pairing: &mut Pairing<'a>) -> bool {
         let is_sdkv2 = self.old.is_sdkv2();
         let is_it = |(name, new): &(&str, &model::Attribute)| {

@@ -125,8 +125,7 @@ fn is_kept(attribute: &Attribute) -> bool {
     attribute.default.is_none() && attribute.reset.is_none()
 }
 
-/// Writes the default of an optional argument that fills a path parameter. It keeps its stored value, but a new object
-/// may need one.
+/// Writes the default of an optional path argument. It keeps its stored value, but a new object may need one.
 fn write_path_default(
     set: &mut impl FnMut(&str, &str),
     pair: &Pair<'_>,

@@ -1,5 +1,4 @@
-//! Converts Stainless's `stainless.yml` and the document's `x-stainless-*` annotations to a mapping, for `gen init
-//! --from`.
+//! Converts a `stainless.yml` and the document's `x-stainless-*` annotations to a mapping, for `gen init --from`.
 
 mod attributes;
 mod config;

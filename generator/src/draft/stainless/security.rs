@@ -1,5 +1,4 @@
-//! Converts `security` and `security_schemes` of a `stainless.yml`, which override the document's, to an OpenAPI
-//! Overlay.
+//! Converts `security` and `security_schemes` of a `stainless.yml` to an overlay that overrides the document's.
 
 use super::config::Value;
 use crate::source::{Pointer, Tree, to_yaml};

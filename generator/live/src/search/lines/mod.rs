@@ -40,8 +40,7 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// The entries for everything in which `analysis` differs from the search's result; with `is_whole`, entries for
-    /// all operations.
+    /// The entries for where `analysis` differs from the search's result; with `is_whole`, for all operations.
     pub fn needed(&self, analysis: &Analysis, is_whole: bool) -> Vec<Fix> {
         let resource = analysis.model.resources.get(self.type_name);
         let resource = resource.filter(|_| !is_whole);

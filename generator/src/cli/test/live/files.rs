@@ -1,5 +1,4 @@
-//! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects that may need
-//! cleanup.
+//! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects to clean up.
 
 use super::problem;
 use crate::cli::arguments::InputArguments;
