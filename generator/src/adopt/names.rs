@@ -1,4 +1,4 @@
-//! Names of resources and variables, from whatever a server calls its objects.
+//! Turns the names of a server's objects into unique Terraform identifiers for `gen import`.
 
 use std::collections::BTreeMap;
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};

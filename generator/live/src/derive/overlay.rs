@@ -1,10 +1,12 @@
-//! A mapping can name only what the document has. For the rest, an entry also gets overlay actions.
+//! Builds OpenAPI Overlay actions for properties and parameters that the live test saw but the document lacks, because
+//! a mapping can name only documented ones.
 
 use super::{Facts, Fix};
 use crate::draft::ACTIONS;
 use crate::table::trace;
 use gen_model::model::Operation;
 use gen_model::source::Position;
+use gen_search::tree;
 use serde_json::{Value as Json, json};
 
 /// `fix`, and the action that documents the property at `keys` of the response `body` if the document lacks it.
@@ -46,10 +48,7 @@ pub fn with_pagination(
 /// The action that adds the property at `keys` of `body` to the response's schema; `None` if that has it.
 pub fn property(facts: &Facts, operation: &Operation, body: &Json, keys: &[&str]) -> Option<Json> {
     let api = &facts.analysis.api;
-    let value = trace::select(
-        body,
-        &Vec::from_iter(keys.iter().map(|&key| key.to_owned())),
-    );
+    let value = trace::select(body, &tree::steps(keys));
     let mut schema = api.schema(
         facts
             .analysis

@@ -1,4 +1,4 @@
-//! Replaces equal entries of several resources by one default or rule.
+//! After a live test, replaces equal mapping entries of several resources by one under `defaults` or `rules`.
 
 use super::Fixer;
 use crate::draft::Addition;
@@ -36,7 +36,7 @@ impl Fixer<'_> {
     }
 }
 
-/// A default reaches all resources, so each of the `measured` ones must have called for it.
+/// Merges the additions that equal `model`. A default applies to all resources, so each `measured` one must need it.
 fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
     let is_equal = |one: &&Addition| {
         one.keys[0] == "resources" && one.keys[2..] == model.keys[2..] && one.value == model.value

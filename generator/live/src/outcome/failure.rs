@@ -1,6 +1,7 @@
-//! Why a check has failed, and the evidence.
+//! Describes a failed check of the live test: its cause, and the requests and values that show it.
 
 use crate::server::Exchange;
+use gen_search::tree::Steps;
 use serde::Serialize;
 use serde_json::Value as Json;
 
@@ -74,7 +75,7 @@ pub struct Failure {
     /// The raw reads before and after a delete, if the object can still be read.
     pub reads: Option<[Json; 2]>,
     /// Where the raw read has a value that the provider does not read.
-    pub place: Option<Vec<String>>,
+    pub place: Option<Steps>,
     /// The resource's entries that the provider's diagnostic suggests.
     pub advice: Vec<Json>,
 }
@@ -94,7 +95,7 @@ impl Failure {
         })
     }
 
-    /// Names the attribute, unless the failure has one.
+    /// Sets the attribute, unless the failure has one.
     pub fn of(mut self: Box<Self>, attribute: &str) -> Box<Self> {
         if self.attribute.is_empty() {
             attribute.clone_into(&mut self.attribute);
@@ -130,4 +131,5 @@ impl Failure {
     }
 }
 
+/// The result of a check.
 pub type Checked<T = ()> = Result<T, Box<Failure>>;

@@ -1,26 +1,31 @@
-//! What the test of each resource creates: its parents, its values and the changes that it tries.
+//! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
+//! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
 
 mod address;
 mod names;
 mod probes;
 mod references;
 mod suspects;
+mod validators;
 mod values;
 
-pub use names::{STYLES, TOKEN_LENGTH, name_attribute, named, random_letters, renamed};
+pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub use probes::{DEEPEST, Probe, candidates, is_harmless, unsorted};
 pub use references::Reference;
 pub use suspects::Changes;
-pub use values::{Adjustments, Sampler, choices, fits, is_setting, rivals};
+pub use validators::{choices, conflicting_attributes, fits};
+pub use values::{Adjustments, Sampler, is_setting};
 
-use crate::body::{as_pointer, is_opaque};
+use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
-    Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
+    Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
+use gen_search::tree::Steps;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
 
+/// The size of the cache `TestPlan::decoded`.
 const MOST_DECODED: usize = 8;
 
 /// How to test one resource.
@@ -44,7 +49,7 @@ pub struct TestPlan {
     nouns: BTreeMap<String, bool>,
     /// A declaration is never freed, so it is made only if it is needed.
     codec: std::cell::OnceCell<Codec>,
-    /// The latest objects with their attributes, because each argument asks for the same few.
+    /// Caches the latest decoded objects, because each argument asks for the same few.
     decoded: std::cell::RefCell<Vec<(Json, Json)>>,
 }
 
@@ -140,7 +145,7 @@ impl Planner<'_> {
             .test_plan(type_name)
             .ok_or("the provider does not have it")?;
         test_plan
-            .obstacle(self.searched.contains(type_name))
+            .why_untestable(self.searched.contains(type_name))
             .map_or(Ok(()), Err)?;
         path.push(type_name.to_owned());
         for (name, reference) in test_plan.references.clone() {
@@ -165,7 +170,7 @@ impl TestPlan {
     }
 
     /// Adds the arguments that the provider's environment variables supply.
-    pub fn provide(&self, model: &Provider, config: &mut Json) {
+    pub fn add_provider_values(&self, model: &Provider, config: &mut Json) {
         for name in &self.provided {
             let setting = self
                 .resource
@@ -173,7 +178,7 @@ impl TestPlan {
                 .get(name)
                 .and_then(|one| model.parameters.get(one));
             if let Some(value) = setting.and_then(|one| std::env::var(&one.environment).ok()) {
-                crate::body::set(config, name, value.into());
+                body::set(config, name, value.into());
             }
         }
     }
@@ -191,7 +196,7 @@ impl TestPlan {
         *self.codec.get_or_init(codec)
     }
 
-    /// What the provider finds in an object without its envelope, by attribute name.
+    /// The attribute values that the provider decodes from an object without its envelope.
     pub fn decoded(&self, object: &Json) -> Json {
         let mut known = self.decoded.borrow_mut();
         if let Some((_, values)) = known.iter().find(|(one, _)| one == object) {
@@ -205,13 +210,10 @@ impl TestPlan {
     }
 
     /// The properties that lead to the attribute in responses.
-    pub fn wire_keys(&self, path: &str) -> Vec<String> {
-        let ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        let chain = ends
-            .filter_map(|end| self.attribute(&path[..end]))
+    pub fn wire_keys(&self, path: &str) -> Steps {
+        let paths = body::parents(path).chain([path]);
+        let chain = paths
+            .filter_map(|own| self.attribute(own))
             .filter(|one| !one.is_form());
         let keys = chain.flat_map(|one| match one.wire.strip_prefix('/') {
             Some(pointer) => pointer.split('/').map(str::to_owned).collect(),
@@ -222,7 +224,7 @@ impl TestPlan {
 
     /// Whether the update operation carries the argument at `path`.
     pub fn is_updated(&self, path: &str) -> bool {
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         let is_sent = |path| {
             self.attribute(path)
                 .is_some_and(|one| !one.replaces && one.sent != Sent::OnCreate)
@@ -241,11 +243,8 @@ impl TestPlan {
 
     /// Whether every change of the argument replaces the object.
     pub fn replaces(&self, path: &str) -> bool {
-        let mut ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        ends.any(|end| self.attribute(&path[..end]).is_some_and(|one| one.replaces))
+        let mut paths = body::parents(path).chain([path]);
+        paths.any(|own| self.attribute(own).is_some_and(|one| one.replaces))
     }
 
     /// The optional argument by which an object refers to another one of its type.
@@ -276,19 +275,19 @@ impl TestPlan {
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {
-        let root = path.split('.').next().unwrap_or(path);
+        let root = body::root(path);
         ["create", "update"]
             .iter()
             .any(|step| self.overrides[step].get(root).is_some())
     }
 
-    /// Whether its objects are of several kinds, of which the test creates one.
+    /// Whether the resource has variants, of which the test creates only one.
     pub fn has_variants(&self) -> bool {
         let attributes = &self.resource.attributes;
         attributes.iter().any(|(name, one)| {
             let is_choice =
                 one.presence == Presence::Required && choices(one).is_some_and(|all| all.len() > 1);
-            is_choice || !rivals(attributes, name).is_empty()
+            is_choice || !conflicting_attributes(attributes, name).is_empty()
         })
     }
 
@@ -308,7 +307,8 @@ impl TestPlan {
         self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
     }
 
-    fn obstacle(&self, is_searched: bool) -> Option<String> {
+    /// Why the resource is not tested, if so.
+    fn why_untestable(&self, is_searched: bool) -> Option<String> {
         let resource = &self.resource;
         let by_name = |what: &str| {
             Some(format!(
@@ -360,7 +360,7 @@ impl TestPlan {
             let is_fixed = self.attribute(name).is_none_or(|one| {
                 one.default.is_some()
                     || one.presence == Presence::Constant
-                    || values::choices(one).is_some()
+                    || choices(one).is_some()
             });
             !is_fixed
                 && Some(*name) != self.name.as_ref()
@@ -372,7 +372,7 @@ impl TestPlan {
     }
 }
 
-/// A resource with import formats of its own has the attributes of its id only in those.
+/// Fills `import` for a resource with custom import formats, which names the attributes of its id only in those.
 fn with_identity(resource: &Resource) -> Resource {
     let mut resource = resource.clone();
     if let Some(format) = resource
@@ -381,9 +381,7 @@ fn with_identity(resource: &Resource) -> Resource {
         .first()
         .filter(|_| resource.import.is_empty())
     {
-        resource.import = references::placeholders(format)
-            .map(str::to_owned)
-            .collect();
+        resource.import = values::placeholders(format).map(str::to_owned).collect();
     }
     resource
 }
@@ -441,4 +439,9 @@ pub fn import_id(resource: &Resource, state: &Json) -> String {
         ..Default::default()
     }
     .import_id(state)
+}
+
+/// `POST /pets`, as a mapping names the operation.
+pub fn method_and_path(operation: &Operation) -> String {
+    format!("{} {}", operation.method.as_str(), operation.path)
 }

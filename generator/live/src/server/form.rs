@@ -1,6 +1,6 @@
-//! Names and values in text: form bodies, queries and environment variables.
+//! Parses `name=value` pairs in form bodies, queries and other text, where the live test looks for ids and secrets.
 
-use super::route::decoded;
+use super::exchange::decoded;
 use serde_json::Value as Json;
 
 /// The decoded names and the verbatim values of `name=value` pairs and of multipart fields.

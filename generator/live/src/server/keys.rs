@@ -1,8 +1,9 @@
-//! The attributes that identify an object, and where a request body has them.
+//! Finds the attributes that identify an object, and where a request body has them, so that the live test can tell
+//! which object a request addresses.
 
 use crate::body;
 use gen_model::model::{Argument, Body, Kind, Method, Operation, Presence, Resource, Sent};
-use gen_search::tree::pointer;
+use gen_search::tree::{self, pointer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,7 +46,7 @@ pub fn identity(resource: &Resource) -> Vec<String> {
     all
 }
 
-/// The attributes in the query and in a stated body.
+/// The attributes that the operation sends in its query, or in a body that the mapping specifies.
 fn inputs(operation: &Operation) -> BTreeSet<String> {
     let in_query = operation.query.values().filter_map(Argument::attribute);
     let in_body = match &operation.body {
@@ -69,21 +70,10 @@ pub fn template(operation: &Operation) -> Json {
 
 /// The attributes of a template by JSON pointer.
 pub fn placeholders(template: &Json) -> BTreeMap<String, String> {
-    let below = |step: &str, value| {
-        let start = pointer(&[step]);
-        let found = placeholders(value).into_iter();
-        found.map(move |(rest, name)| (format!("{start}{rest}"), name))
-    };
-    match template {
-        Json::Object(all) => all.iter().flat_map(|(key, one)| below(key, one)).collect(),
-        Json::Array(all) => (all.iter().enumerate())
-            .flat_map(|(index, one)| below(&index.to_string(), one))
-            .collect(),
-        _ => placeholder(template)
-            .map(|name| (String::new(), name.to_owned()))
-            .into_iter()
-            .collect(),
-    }
+    let leaves = tree::leaves(template).into_iter();
+    let named =
+        leaves.filter_map(|(steps, one)| Some((pointer(&steps), placeholder(one)?.to_owned())));
+    named.collect()
 }
 
 pub fn placeholder(value: &Json) -> Option<&str> {
@@ -124,10 +114,7 @@ pub fn in_body(
             (Body::Changed, _) | (Body::ByMethod, Method::Patch) => operation.always.contains(name),
             _ => is_sendable || operation.always.contains(name),
         };
-        let envelope = match operation.wraps.as_str() {
-            wraps if wraps.is_empty() || wraps.starts_with('/') => wraps.to_owned(),
-            property => pointer(&[property]),
-        };
+        let envelope = body::as_pointer(&operation.wraps);
         let path = attribute.request_path();
         is_sent.then(|| (envelope + &pointer(&path), name.clone()))
     });
@@ -177,4 +164,8 @@ pub fn put(target: &mut Json, pointer: &str, value: Json) {
             put(target, pointer, value);
         }
     }
+}
+
+pub(super) fn is_id(key: &str) -> bool {
+    tfsdk_conventions::id::OPAQUE.contains(&key)
 }

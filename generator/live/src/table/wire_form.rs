@@ -1,12 +1,14 @@
-//! How responses spell an argument that has few values: the property that follows them.
+//! Finds how responses represent a boolean or enum argument, such as `"enabled": 1` for `true`, from the reads that the
+//! live test recorded after sending each value.
 
 use crate::table::Argument;
 use crate::table::trace::{Trace, Tracer, holds, select};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
+/// The response property that represents an argument, and its value for each value of the argument.
 pub struct WireForm {
-    pub keys: Vec<String>,
+    pub keys: Steps,
     /// Each value with what the property has for it, which is null if responses omit it.
     pub table: Vec<(Json, Json)>,
 }
@@ -19,11 +21,11 @@ impl WireForm {
 }
 
 impl Argument {
-    /// The property that is the same after the same value, and another after each other one. The series repeats a
-    /// value, so a counter or a time is no such property.
+    /// Finds the property that is equal after equal values, and differs after different ones. The series repeats a
+    /// value, which rules out counters and times.
     pub fn wire_form(&self) -> Option<WireForm> {
         let (_, others) = self.series.split_last()?;
-        let is_function = |keys: &Vec<String>| {
+        let is_function = |keys: &Steps| {
             let pairs = self
                 .series
                 .iter()
@@ -43,7 +45,7 @@ impl Argument {
             .iter()
             .flat_map(|(_, read)| tree::leaves(read.get(0).unwrap_or(read)));
         let places = leaves.map(|(keys, _)| keys).filter(is_function);
-        let differing = |keys: &Vec<String>| {
+        let differing = |keys: &Steps| {
             others
                 .iter()
                 .filter(|(value, read)| !holds(&select(read, keys), value))
@@ -59,7 +61,7 @@ impl Argument {
         })
     }
 
-    /// What its update has shown of the tracer.
+    /// Where the read after its update shows the sent value.
     pub fn trace(&self, tracer: &Tracer) -> Option<Trace> {
         let own = tracer.in_update(self.update.as_ref()?)?;
         Some(self.wire_form().map_or(own, |form| Trace::At(form.keys)))
@@ -71,7 +73,7 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn form(series: &[(&str, Json)]) -> Option<(Vec<String>, Vec<Json>)> {
+    fn form(series: &[(&str, Json)]) -> Option<(Steps, Vec<Json>)> {
         let argument = Argument {
             series: series
                 .iter()

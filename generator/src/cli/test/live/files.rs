@@ -1,4 +1,4 @@
-//! The files of a live test: the mapping, its overlay and the journal.
+//! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects to clean up.
 
 use super::problem;
 use crate::cli::arguments::InputArguments;

@@ -1,22 +1,24 @@
-//! What a raw read shows of an argument. Its place is the one that the provider reads, and else any that has the value.
+//! Verifies the provider's writes in the live test with raw reads, which bypass the provider. It looks for a value
+//! where the provider reads it, and then anywhere in the response.
 
 use super::Lifecycle;
 use crate::body::{self, covers};
 use crate::derive::is_stated;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::trace::{Trace, Tracer, select};
-use gen_search::tree;
+use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
 /// A shorter string may be anywhere by chance.
 const SHORTEST_DISTINCT: usize = 3;
 
+/// How a raw read shows a value that was sent.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Seen {
-    /// Where the provider reads it. If it has another spelling there, the provider's warnings and plans judge that.
+    /// Where the provider reads it. A different spelling there is left to the provider's warnings and plans.
     Read,
     /// At these keys, which the provider does not read.
-    Unread(Vec<String>),
+    Unread(Steps),
     /// As a hash, or as a part of another value.
     Hidden,
     /// The argument's property has this value instead.
@@ -34,13 +36,8 @@ impl Seen {
 impl Lifecycle<'_> {
     /// Whether the provider reads the attribute, and the objects around it.
     pub(super) fn is_read(&self, path: &str) -> bool {
-        let mut ends = path
-            .match_indices('.')
-            .map(|(end, _)| end)
-            .chain([path.len()]);
-        ends.all(|end| {
-            (self.test_plan.attribute(&path[..end])).is_some_and(|one| one.is_readable())
-        })
+        let mut paths = body::parents(path).chain([path]);
+        paths.all(|own| (self.test_plan.attribute(own)).is_some_and(|one| one.is_readable()))
     }
 
     /// The value that the provider finds in a raw read.
@@ -52,7 +49,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// The same, or else the property of the argument's name.
+    /// The value that the provider finds in a raw read, or else the property with the argument's name.
     pub(super) fn stored(&self, read: &Json, path: &str) -> Json {
         let named = || {
             Some(select(
@@ -68,8 +65,8 @@ impl Lifecycle<'_> {
         Tracer::new(self.test_plan, path, value, &self.context.server.token)
     }
 
-    /// `before` is the object before an update, and else another object or null.
-    pub(super) fn see(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
+    /// Finds the configured value in `after`. `before` is the object before an update, or else another one or null.
+    pub(super) fn locate_value(&self, step: Step, path: &str, [before, after]: [&Json; 2]) -> Seen {
         let value = body::get(&self.subject.config, path);
         let [old, new] = [before, after].map(|read| self.decoded(read, path));
         if !new.is_null() && (covers(&new, value) || new != old && !body::is_blank(&new)) {
@@ -102,7 +99,7 @@ impl Lifecycle<'_> {
     }
 
     /// The place of a string, or of a list of strings, that no other argument has.
-    fn find_anywhere(&self, path: &str, before: &Json, after: &Json) -> Option<Vec<String>> {
+    fn find_anywhere(&self, path: &str, before: &Json, after: &Json) -> Option<Steps> {
         let value = body::get(&self.subject.config, path);
         let first = value.get(0).unwrap_or(value);
         first
@@ -127,7 +124,7 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// Notes how the raw read shows a value that was just sent. `earlier` is the one that it replaces.
+    /// Checks that the server stored a value that was just sent, and records where. It replaces `earlier`.
     pub(super) fn expect_stored(
         &mut self,
         step: Step,
@@ -136,7 +133,7 @@ impl Lifecycle<'_> {
         reads: [&Json; 2],
     ) -> Checked {
         let (seen, value) = (
-            self.see(step, path, reads),
+            self.locate_value(step, path, reads),
             body::get(&self.subject.config, path),
         );
         let now = self.decoded(reads[1], path);
@@ -166,8 +163,8 @@ impl Lifecycle<'_> {
         own.map(str::to_owned).collect()
     }
 
-    /// The cell of a check that fails because the provider does not read the place that has the value.
-    pub(super) fn unread(&self, path: &str, consequence: &str) -> Option<Cell> {
+    /// The result for a check that fails because the value is in a property that the provider does not read.
+    pub(super) fn unread_cell(&self, path: &str, consequence: &str) -> Option<Cell> {
         let Seen::Unread(keys) = self.seen.get(path)? else {
             return None;
         };
@@ -188,8 +185,8 @@ impl Lifecycle<'_> {
         )
     }
 
-    /// Whether an update has left the other arguments as they were. The provider repeats one that has erased them,
-    /// but they were gone in between.
+    /// Checks that an update kept the other arguments. It also fails if the provider repeated the request to restore
+    /// them, because they were gone in between.
     pub(super) fn expect_others_kept(
         &self,
         changed: &[&str],
