@@ -1,4 +1,8 @@
-//! From the model to the files of a provider crate.
+//! The generator's last stage: turns the checked model into the files of a provider crate (Rust, registry pages,
+//! examples and test cases).
+//!
+//! `view` computes every string, `render` fills the templates with them, and `files` writes the result or compares it
+//! with the disk. Templates only print: every decision is taken before one runs.
 
 pub mod files;
 pub mod render;
@@ -8,10 +12,10 @@ use files::{FileSet, Problem};
 use gen_lower::{infer, report};
 use gen_model::{diagnostic, model, naming, source};
 
-/// From the model to text: all files of the crate but the test document, in memory.
+/// Renders all files of the crate in memory, except the OpenAPI document for its tests.
 ///
 /// # Errors
-/// A mistake of ours.
+/// Only a bug in `gen`.
 pub fn generate(model: &model::Provider, sdk: &view::Sdk) -> Result<FileSet, Problem> {
     let mut files = FileSet::default();
     render::render(model, sdk, &files::Handwritten::default(), &mut files)?;

@@ -1,4 +1,5 @@
-//! view + templates → files. Templates are part of the binary, so `gen` works anywhere.
+//! Fills the Handlebars templates with the views of the model, and passes each file of the crate to a `Destination`.
+//! The templates are compiled into the binary, so `gen` works anywhere.
 
 mod coverage;
 mod handwritten;
@@ -74,7 +75,7 @@ const TEMPLATES: &[(&str, &str)] = &[
 /// Prints all files of the crate, and returns warnings about the hand-written ones.
 ///
 /// # Errors
-/// What the destination says, and a template that does not fit its view.
+/// An error of the destination, or a template that does not fit its view.
 pub fn render(
     model: &Provider,
     sdk: &Sdk,
@@ -89,15 +90,15 @@ pub fn render(
     std::thread::scope(|scope| {
         let recorded = workers::spawn(scope, || model_text(model))?;
         let tests = workers::spawn(scope, || model.tests.then(|| lifecycle::files(model)))?;
-        let whole = Crate::new(model, sdk);
+        let views = Crate::new(model, sdk);
         // Hand-written examples are included before the pages that show them.
-        printer.print_examples(&whole)?;
-        printer.print_provider(model, &whole)?;
+        printer.print_examples(&views)?;
+        printer.print_provider(model, &views)?;
         printer.print_publishing(model)?;
-        printer.print_stubs(model, &whole)?;
+        printer.print_stubs(model, &views)?;
         printer.put("model.yaml".to_owned(), workers::join(recorded)?)?;
-        printer.print_types(model, &whole)?;
-        printer.print_invocations(&whole)?;
+        printer.print_types(model, &views)?;
+        printer.print_invocations(&views)?;
         let mut tests = workers::join(tests).transpose()?.into_iter().flatten();
         tests.try_for_each(|(path, text)| printer.put(path, text))
     })?;
@@ -129,7 +130,7 @@ fn text<View: Serialize>(template: &str, view: &View) -> Result<String, Problem>
         .map_err(|error| Problem::bug(&error.to_string()))
 }
 
-/// The template is only the head: what it prints would be copied four times.
+/// Renders `model.yaml`. The template has only the header: a template would copy the large body four times.
 fn model_text(model: &Provider) -> Result<String, Problem> {
     let mut text = text("model.yaml", &())?;
     // Room that stays untouched costs no memory, whereas growing would hold two copies.
@@ -139,7 +140,7 @@ fn model_text(model: &Provider) -> Result<String, Problem> {
     Ok(text)
 }
 
-/// `ProviderView` is released and cannot grow.
+/// The view of `src/main.rs`. It wraps `ProviderView`, which is public and cannot gain fields.
 #[derive(Serialize)]
 struct Main<'a> {
     #[serde(flatten)]
@@ -147,7 +148,7 @@ struct Main<'a> {
     beside: &'a [BesideView],
 }
 
-/// Nor can `IndexView`.
+/// The view of `docs/index.md`. It wraps `IndexView` for the same reason.
 #[derive(Serialize)]
 struct Index<'a> {
     #[serde(flatten)]
@@ -185,9 +186,9 @@ impl<To: Destination> Printer<'_, To> {
         self.destination.put(path, text)
     }
 
-    fn print_examples(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+    fn print_examples(&mut self, views: &Crate<'_>) -> Result<(), Problem> {
         if self.docs {
-            for mut example in whole.examples() {
+            for mut example in views.examples() {
                 self.inclusion.example(&mut example);
                 self.print(example.path.clone(), "examples/example.tf", &example)?;
             }
@@ -196,8 +197,8 @@ impl<To: Destination> Printer<'_, To> {
     }
 
     /// The files of which a crate has at most one.
-    fn print_provider(&mut self, model: &Provider, whole: &Crate<'_>) -> Result<(), Problem> {
-        let provider = whole.provider();
+    fn print_provider(&mut self, model: &Provider, views: &Crate<'_>) -> Result<(), Problem> {
+        let provider = views.provider();
         self.inclusion.index_example(&provider.index.example);
         self.print_once("Cargo.toml", [&provider.manifest])?;
         self.print(".gitattributes".to_owned(), "gitattributes", &provider)?;
@@ -220,7 +221,7 @@ impl<To: Destination> Printer<'_, To> {
         self.print_once("scripts/beside.txt", beside)?;
         let index = Index {
             index: &provider.index,
-            sections: whole.index_sections(),
+            sections: views.index_sections(),
         };
         self.print_once("docs/index.md", [index])?;
         self.print(
@@ -247,25 +248,25 @@ impl<To: Destination> Printer<'_, To> {
     }
 
     /// Hooks and custom types, which belong to the user once they are written.
-    fn print_stubs(&mut self, model: &Provider, whole: &Crate<'_>) -> Result<(), Problem> {
+    fn print_stubs(&mut self, model: &Provider, views: &Crate<'_>) -> Result<(), Problem> {
         if model.extensions.before_request {
             let path = "src/hooks/before_request.rs";
             self.inclusion.module(path);
             self.destination
                 .put_once(path.to_owned(), text(path, &())?)?;
         }
-        for stub in whole.custom() {
+        for stub in views.custom() {
             let text = text(&stub.template, &stub)?;
             self.inclusion.module(&stub.path);
             self.destination.put_once(stub.path, text)?;
         }
-        for hook in whole.hooks() {
+        for hook in views.hooks() {
             let path = format!("src/hooks/{}.rs", hook.module);
             self.inclusion.hooks(&path, &hook);
             self.destination
                 .put_once(path, text("src/hooks/stub.rs", &hook)?)?;
         }
-        for keys in whole.keys() {
+        for keys in views.keys() {
             self.print(
                 format!("src/keys/{}.rs", keys.module),
                 "src/keys/keys.rs",
@@ -275,8 +276,9 @@ impl<To: Destination> Printer<'_, To> {
         Ok(())
     }
 
-    fn print_invocations(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
-        for action in whole.actions() {
+    /// Actions and ephemeral resources.
+    fn print_invocations(&mut self, views: &Crate<'_>) -> Result<(), Problem> {
+        for action in views.actions() {
             let path = format!("src/actions/{}.rs", action.module);
             self.print(path, "src/actions/action.rs", &action)?;
             self.print(
@@ -285,7 +287,7 @@ impl<To: Destination> Printer<'_, To> {
                 &action.page,
             )?;
         }
-        for one in whole.ephemeral() {
+        for one in views.ephemeral() {
             let path = format!("src/ephemeral_resources/{}.rs", one.module);
             self.print(path, "src/ephemeral_resources/ephemeral_resource.rs", &one)?;
             self.print(

@@ -90,7 +90,7 @@ pub(crate) fn text(value: &Value) -> Option<String> {
     }
 }
 
-/// Gives values that travelled as text the types of their schema.
+/// Converts values that were sent as strings to the types of their schema.
 pub(crate) fn typed(schema: &Schema, value: Value) -> Value {
     match value {
         Value::String(text) => {

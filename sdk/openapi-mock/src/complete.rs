@@ -1,4 +1,5 @@
-//! What the server adds to an object that a client has sent.
+//! Adds the server's own fields to an object that a client creates on the mock: ids, timestamps, statuses, defaults and
+//! the request's parameters.
 
 use crate::request::Request;
 use crate::route::Verb;
@@ -11,7 +12,7 @@ use serde_json::{Map, Value, json};
 
 type Fields = Map<String, Value>;
 
-/// Completes a new object with parameters, defaults, generated fields and sections.
+/// Completes a new object with parameters, defaults, generated fields and nested objects.
 pub fn new_object(request: &Request, entry: &mut Entry, object: &Schema) {
     let object = object.narrow(&entry.value);
     let writable = write::sent(request, &object).1;
@@ -112,7 +113,7 @@ fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
     }
 }
 
-/// What the operations on an object accept: the bodies of its writes, and the filters of its list.
+/// The values that clients may send for an object's fields: the bodies of its writes, and the filters of its list.
 struct Accepted<'a> {
     bodies: Vec<Schema<'a>>,
     filters: Vec<(&'a str, Schema<'a>)>,

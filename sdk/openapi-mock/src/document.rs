@@ -1,4 +1,5 @@
-//! The document, indexed by route, and how its routes relate to each other.
+//! Indexes the OpenAPI document by route for the mock, and finds related routes, such as the item of a collection. A
+//! route's *shape* is its path without parameter names: `/pets/{}`.
 
 use crate::route::{Route, Verb, split};
 use crate::schema::{Schema, members};

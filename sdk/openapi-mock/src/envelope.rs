@@ -1,4 +1,4 @@
-//! Where the object, or the list of objects, is inside a body.
+//! Guesses from a schema where a body has the object or the list of objects, such as `data` in `{"data": {…}}`.
 
 use crate::schema::Schema;
 use crate::words::{self, among};

@@ -1,4 +1,4 @@
-//! Entity tags in the format that the document gives `ETag` and `If-Match`.
+//! Computes the mock's entity tags, in the format that the document gives `ETag` and `If-Match`.
 
 use crate::codec;
 use crate::request::Request;

@@ -1,4 +1,4 @@
-//! Misbehaviour on demand.
+//! The faults that a test can switch on in the mock server, such as latency, errors and stale reads.
 
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -63,6 +63,7 @@ pub fn random(state: &mut u64) -> f64 {
     ((bits ^ (bits >> 31)) >> 11) as f64 / (1u64 << 53) as f64
 }
 
+/// Rewrites a string in an equivalent form, as servers do.
 pub fn normalise(format: Option<&str>, text: &str) -> String {
     match (format, serde_json::from_str::<Value>(text)) {
         (Some("date-time"), _) => text.replace('Z', "+00:00"),

@@ -1,8 +1,9 @@
-//! Operations whose paths do not show what they do, as the document's `x-mock-steps` describes them.
+//! Serves operations whose method and path do not show their role, such as `POST /getPet`. `gen test` describes each as
+//! a lifecycle *step* in the document's `x-mock-steps`.
 //!
 //! A step names its `create` and `read` operations and the JSON Pointers `values`, to the object in its request, and
-//! `object`, to that in the read's response. Each of its `keys` has the pointer `stored` and one of `path`, `query`
-//! and `body`.
+//! `object`, to that in the read's response. Each of its `keys` identifies the object: it has the pointer `stored` and
+//! one of `path`, `query` and `body`.
 
 use crate::request::Request;
 use crate::respond::{self, Reply};
@@ -12,7 +13,7 @@ use crate::task::{self, Written};
 use crate::{codec, complete, moves, page, patch, write};
 use serde_json::{Value, json};
 
-/// `None` for an operation that is no such step.
+/// `None` if the operation is not in `x-mock-steps`.
 pub fn reply(request: &Request, store: &mut Store) -> Option<Reply> {
     let description = request.document.root["x-mock-steps"].get(request.route.name())?;
     let step = Step {
@@ -84,13 +85,15 @@ impl<'a> Step<'a> {
         keys.collect()
     }
 
+    /// The store keys of all objects that this step's create has made.
     fn all(&self, store: &Store) -> Vec<String> {
         let all = store.objects.iter();
         let own = all.filter(|(_, entry)| entry.creator == self.text("create"));
         own.map(|(key, _)| key.clone()).collect()
     }
 
-    /// A create finds an object only if it is an upsert, which has keys or is that of a singleton.
+    /// Finds the object that the request's keys identify. A create finds one only if it is an upsert: it has keys, or
+    /// is that of a singleton.
     fn find(&self, store: &Store) -> Option<String> {
         let keys = self.keys();
         self.all(store).into_iter().find(|key| {

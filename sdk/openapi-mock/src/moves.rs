@@ -1,4 +1,5 @@
-//! Values that responses have elsewhere than requests, as the document's `x-mock-moves` lists them by operation.
+//! Returns a value at another location than it was sent at, such as `owner.id` for `owner_id`. The document's
+//! `x-mock-moves` lists these *moves* by operation.
 //!
 //! A move has the JSON Pointers `sent` and `read`, in which `*` is each element of an array, or a path `parameter`
 //! instead of `sent`. Its `inside` has the moves of the objects at `sent`.
@@ -8,7 +9,7 @@ use crate::schema::elements;
 use crate::store::Entry;
 use serde_json::{Value, json};
 
-/// Gives an object its creator, and the moves of the operation that writes it.
+/// Records on a stored object the operation that created it, and that operation's moves.
 pub fn attach(request: &Request, entry: &mut Entry) {
     let operation = request.route.name();
     if entry.creator.is_empty() {
@@ -29,7 +30,7 @@ pub fn attach(request: &Request, entry: &mut Entry) {
     entry.moves = moves.to_vec();
 }
 
-/// Copies the values of a stored object to where responses have them.
+/// Copies the values of a stored object to their locations in responses.
 pub fn apply(object: &mut Value, moves: &[Value]) {
     if let Value::Array(all) = object {
         return all.iter_mut().for_each(|one| apply(one, moves));

@@ -1,4 +1,5 @@
-//! Pagination by page number, offset, cursor or last identifier.
+//! Paginates the mock's list responses by page number, offset, cursor or last id. Parameters and response fields are
+//! recognised by their names.
 
 use crate::codec;
 use crate::request::Request;
@@ -33,6 +34,7 @@ struct Page {
     next: Option<(String, String)>,
 }
 
+/// Responds with the requested page of `entries`. `path` leads to the array in the response's `schema`.
 pub fn list(request: &Request, schema: &Schema, path: &[&str], entries: &[Entry]) -> Reply {
     let declared = |words| {
         elements(&request.route.operation["parameters"])

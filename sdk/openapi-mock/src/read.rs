@@ -1,4 +1,4 @@
-//! Reads of items, lists and singletons.
+//! Handles the mock's `GET` requests: for an item, a list or a singleton.
 
 use crate::request::Request;
 use crate::respond::{self, Reply};

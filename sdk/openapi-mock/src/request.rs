@@ -1,4 +1,4 @@
-//! A request matched to its route, decoded and checked against the document.
+//! Matches a request to a route of the mock, decodes it, and validates it against the document.
 
 use crate::codec;
 use crate::document::Index;
@@ -15,7 +15,7 @@ pub struct Request<'a> {
     pub head: &'a Parts,
     pub faults: Faults,
     base_path: &'static str,
-    /// The path without a verb.
+    /// The path without a trailing action such as `:delete`.
     pub path: String,
     /// The path parameters, still encoded.
     pub arguments: Vec<String>,

@@ -1,4 +1,5 @@
-//! Responses in the shapes that the document describes.
+//! Builds the mock's responses: fits stored objects and errors to the schemas and envelopes that the document
+//! describes.
 
 use crate::document::media;
 use crate::faults::{self, Faults};
@@ -66,6 +67,7 @@ pub fn error(request: &Request, status: u16, message: &str) -> Reply {
     Reply::new(status, Some(body))
 }
 
+/// Responds with one stored object, whose schema is `object`.
 pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) -> Reply {
     let (status, response) = request.route.success(created);
     let reply = match (media(response), &entry.value) {
@@ -117,6 +119,7 @@ pub fn success(request: &Request, status: u16, body: Value) -> Reply {
     )
 }
 
+/// Puts `payload` at `path` in an envelope, and fills in the envelope's other fields.
 pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
     let [name, rest @ ..] = path else {
         return payload;

@@ -4,6 +4,7 @@ use crate::schema::elements;
 use crate::words::among;
 use serde_json::Value;
 
+/// What an operation does. A verb in the path, as in `POST /pets/{id}:delete`, overrides the HTTP method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
     Get,

@@ -1,4 +1,5 @@
-//! The values that the server supplies. They depend only on the schema and a serial number.
+//! Generates the values that the mock server supplies, such as ids and required fields. They depend only on the schema
+//! and a serial number.
 
 use crate::schema::Schema;
 use crate::words::{self, among, fold};
@@ -69,7 +70,7 @@ impl Sampler {
                 || self.depth > 0 && (name == "id" || words::is_status(name));
             let wanted = schema.requires(name)
                 || !property.default_value().is_null()
-                || generated && !is_bad_news(name);
+                || generated && !signals_failure(name);
             if wanted && !property.flag("writeOnly") {
                 // Required and nullable is how documents describe a field that nobody has set.
                 let is_unset = !generated
@@ -105,7 +106,7 @@ impl Sampler {
         // A nullable timestamp records an event that has not happened yet.
         let is_event = schema.get("format") == "date-time"
             && !among(name, "created createdat updated updatedat");
-        if (is_bad_news(name) || is_event) && schema.admits(&Value::Null) {
+        if (signals_failure(name) || is_event) && schema.admits(&Value::Null) {
             return Value::Null;
         }
         self.depth += 1;
@@ -203,11 +204,11 @@ pub fn is_section(schema: &Schema, name: &str) -> bool {
         && !schema.names().is_empty()
         && !schema.admits(&Value::Null)
         && !schema.flag("writeOnly")
-        && !is_bad_news(name)
+        && !signals_failure(name)
 }
 
-/// Fields whose presence would say that the object failed or is gone.
-pub fn is_bad_news(name: &str) -> bool {
+/// Whether a field of this name would mean that the object failed or is gone.
+pub fn signals_failure(name: &str) -> bool {
     let name = fold(name);
     ["error", "fail", "delet", "archived", "revoked"]
         .iter()

@@ -22,7 +22,7 @@ pub fn target<'a>(root: &'a Value, reference: &Value) -> Option<&'a Value> {
 pub struct Schema<'a> {
     root: &'a Value,
     nodes: Vec<&'a Value>,
-    /// Everything that applies, with one branch of each union.
+    /// The schemas that apply, with one branch of each union.
     parts: Vec<&'a Value>,
     /// The same with all branches.
     possible: Vec<&'a Value>,

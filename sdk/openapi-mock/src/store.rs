@@ -1,4 +1,4 @@
-//! The stored objects, and which of them a request addresses.
+//! The mock's in-memory store of objects by path, and the lookup of the object that a request addresses.
 
 use crate::codec::{decode, text};
 use crate::request::Request;
@@ -40,7 +40,7 @@ pub struct Store {
     pub objects: BTreeMap<String, Entry>,
     pub operations: BTreeMap<String, Entry>,
     pub deleted: BTreeSet<String>,
-    /// What was at a path before the last write, and how many reads still see it.
+    /// The entry at a path before the last write, and how many reads still see it.
     pub stale: BTreeMap<String, (Option<Entry>, u64)>,
     pub serial: u64,
 }

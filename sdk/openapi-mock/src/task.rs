@@ -1,4 +1,5 @@
-//! The response to a write, and the operation object that a client can poll afterwards.
+//! Responds to a write on the mock. If the document describes asynchronous operations, it also stores a *task*: the
+//! operation object that the client polls afterwards.
 
 use crate::request::Request;
 use crate::respond::{self, Reply};
@@ -33,7 +34,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
     let with_object = || respond::object(request, written.entry, written.schema, is_new);
     let may_locate = request.may_send_header("location", is_new);
 
-    let Some(poll) = polls().find(|poll| header.is_some() || is_receipt(request, poll, written))
+    let Some(poll) = polls().find(|poll| header.is_some() || returns_task(request, poll, written))
     else {
         let mut reply = with_object();
         let mentioned = polls().filter(|poll| mentions(&body, poll, written.schema));
@@ -59,8 +60,8 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
     }
 }
 
-/// Whether the response is what `poll` returns, or has its id.
-fn is_receipt(request: &Request, poll: &Route, written: &Written) -> bool {
+/// Whether the write's response is the task that the route `poll` returns, or has its id.
+fn returns_task(request: &Request, poll: &Route, written: &Written) -> bool {
     let returned = request.document.payload(request.route);
     let names = returned.names();
     let refers =

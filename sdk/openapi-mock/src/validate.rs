@@ -1,4 +1,4 @@
-//! Validation of request values: OpenAPI's schema dialects translated to JSON Schema 2020-12.
+//! Validates request values for the mock, by translating OpenAPI's schema dialects to JSON Schema 2020-12.
 
 use crate::schema::{Schema, elements, members, target};
 use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, ValidationError};
@@ -13,7 +13,7 @@ type Compiled = Arc<Result<Validator, String>>;
 #[derive(Default)]
 pub struct Validators(Mutex<HashMap<(String, bool), Compiled>>);
 
-/// What an invalid value lacks, as opposed to what it has and must not.
+/// The kind of thing that an invalid value is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Lack {

@@ -1,4 +1,5 @@
-//! Naming conventions of HTTP APIs. Lists are space-separated, most telling word first.
+//! The mock's naming conventions of HTTP APIs. They are separate from the generator's, so that the two do not share
+//! mistakes. Lists are space-separated, in order of preference.
 
 pub const IDS: &str = "id uuid uid pk gid sid identifier";
 pub const NAMES: &str = "key slug name username login code number tag label";
@@ -14,6 +15,7 @@ pub fn fold(name: &str) -> String {
         .collect()
 }
 
+/// Whether `name`, in any spelling, is in `list`.
 pub fn among(name: &str, list: &str) -> bool {
     let name = fold(name);
     list.split(' ').any(|word| word == name)

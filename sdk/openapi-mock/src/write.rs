@@ -1,4 +1,5 @@
-//! Creates, updates, deletes and actions.
+//! Handles the mock's writes. The method, the path and the neighbouring routes decide whether a request creates,
+//! updates or deletes an object, or is an action on one.
 
 use crate::request::Request;
 use crate::respond::{self, Reply};
@@ -99,6 +100,7 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
     }
 }
 
+/// Whether the request creates an element of a collection, and does not write the object at its own path.
 fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
     let Request {
         document, route, ..
@@ -148,6 +150,7 @@ pub fn is_setting(
         && document.route(Verb::Post, split(&route.shape).0).is_none()
 }
 
+/// Whether a write to a missing object creates it.
 fn may_upsert(request: &Request) -> bool {
     let Request {
         document, route, ..

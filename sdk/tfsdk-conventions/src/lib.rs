@@ -1,5 +1,6 @@
-//! What the generator, the runtime and the tests must agree on: naming conventions of HTTP APIs, the arguments that
-//! every provider has, and the encodings of users' files.
+//! Conventions that the generator, the runtime, `gen import` and the live test share: the names by which HTTP APIs mark
+//! secrets, ids, envelopes and statuses, the arguments that every provider has, the format of suggested mapping lines,
+//! and the encodings of users' files.
 //!
 //! Similar lists have separate names where the schemas of released providers depend on their differences. Before
 //! changing an entry that the generator uses, put the change behind a mapping version.
@@ -37,7 +38,7 @@ pub fn fold(text: &str) -> String {
     letters.flat_map(char::to_lowercase).collect()
 }
 
-/// Whether [`fold`] makes `folded` of `text`. Most names differ in their first letter, and this stops there.
+/// Whether `fold(text) == folded`, without allocating. It stops at the first difference.
 pub fn folds_to(text: &str, folded: &str) -> bool {
     if !text.is_ascii() {
         return fold(text) == folded;

@@ -1,4 +1,4 @@
-//! The breaking changes between two sets of exports.
+//! Lists the breaking changes between the public items of two versions of the crates.
 
 use crate::contract::{self, Contract, Moves};
 use crate::exports::Exports;

@@ -1,4 +1,5 @@
-//! The parts of one public item on which a program can depend.
+//! Extracts from rustdoc's JSON the *contract* of one public item: the signatures and member lists on which a program
+//! can depend.
 
 use crate::crates::{Definition, Item, list, tagged, text};
 use serde_json::{Value as Json, json};

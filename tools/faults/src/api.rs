@@ -1,22 +1,21 @@
-//! The API: objects in memory, and what it answers when nothing goes wrong.
+//! The in-memory API behind the fault matrix's server, without any faults. Each collection has one trait: `cups` return
+//! only an id on create, `mugs` need `If-Match`, and `kegs`, `vats` and `tuns` take time to create, update and delete.
 
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// How often a keg is looked at before it is full, and what is being deleted before it is gone.
-const LOOKS: u32 = 2;
+/// The number of reads until an object is ready, or gone after an asynchronous delete.
+const READS_UNTIL_DONE: u32 = 2;
 
 #[derive(Clone, Debug)]
 struct Object {
     name: Json,
-    looks: u32,
+    reads: u32,
     version: u32,
-    /// Whether it is being deleted.
-    is_going: bool,
+    is_deleting: bool,
 }
 
-/// What the API has.
 #[derive(Debug, Default)]
 pub struct Api {
     objects: Mutex<BTreeMap<u64, Object>>,
@@ -36,8 +35,8 @@ impl Api {
             .collect()
     }
 
-    /// Somebody else changes the object at `path`, without a trace in what is shown of it.
-    pub fn overtake(&self, path: &str) {
+    /// Simulates a concurrent write to the object at `path`: only its version changes.
+    pub fn bump_version(&self, path: &str) {
         let id = path.rsplit('/').next().and_then(|id| id.parse().ok());
         let Some(id): Option<u64> = id else {
             return;
@@ -47,8 +46,14 @@ impl Api {
         }
     }
 
-    /// Does what it is asked, and says so. `named` is the version that the call is meant for.
-    pub fn answer(&self, method: &str, path: &str, body: &Json, named: Option<&str>) -> Answer {
+    /// Executes a request.
+    pub fn handle(
+        &self,
+        method: &str,
+        path: &str,
+        body: &Json,
+        if_match: Option<&str>,
+    ) -> Response {
         let mut parts = path.trim_start_matches('/').split('/');
         let collection = parts.next().unwrap_or_default();
         let id: Option<u64> = parts.next().and_then(|id| id.parse().ok());
@@ -58,51 +63,55 @@ impl Api {
                 let id = objects.last_key_value().map_or(1, |(last, _)| last + 1);
                 let object = Object {
                     name: body["name"].clone(),
-                    looks: if collection == "kegs" { 0 } else { LOOKS },
+                    reads: if collection == "kegs" {
+                        0
+                    } else {
+                        READS_UNTIL_DONE
+                    },
                     version: 1,
-                    is_going: false,
+                    is_deleting: false,
                 };
-                let shown = match collection {
-                    "cups" => Answer::of(201, json!({"id": id.to_string()})),
-                    _ => object.shown(201, collection, id),
+                let response = match collection {
+                    "cups" => Response::of(201, json!({"id": id.to_string()})),
+                    _ => object.response(201, collection, id),
                 };
                 objects.insert(id, object);
-                shown
+                response
             }
             ("GET", None) => {
                 let all = objects.iter();
-                let all = all.map(|(id, object)| object.shown(200, collection, *id).body);
-                Answer::of(200, all.collect())
+                let all = all.map(|(id, object)| object.response(200, collection, *id).body);
+                Response::of(200, all.collect())
             }
-            (_, None) => Answer::of(405, Json::Null),
+            (_, None) => Response::of(405, Json::Null),
             (method, Some(id)) => {
                 if objects.get(&id).is_some_and(|object| object.is_gone()) {
                     objects.remove(&id);
                 }
                 let Some(object) = objects.get_mut(&id) else {
-                    return Answer::of(404, json!({"message": "there is no such thing"}));
+                    return Response::of(404, json!({"message": "there is no such thing"}));
                 };
-                if collection == "mugs" && method != "GET" && named != Some(&object.tag()) {
-                    return Answer::of(412, json!({"message": "another version"}));
+                if collection == "mugs" && method != "GET" && if_match != Some(&object.tag()) {
+                    return Response::of(412, json!({"message": "another version"}));
                 }
                 match method {
                     "PATCH" => {
                         object.name = body["name"].clone();
                         object.version += 1;
-                        object.looks = 0;
+                        object.reads = 0;
                     }
                     "DELETE" if collection == "tuns" => {
-                        object.is_going = true;
-                        object.looks = 0;
-                        return Answer::of(202, Json::Null);
+                        object.is_deleting = true;
+                        object.reads = 0;
+                        return Response::of(202, Json::Null);
                     }
                     "DELETE" => {
                         objects.remove(&id);
-                        return Answer::of(200, json!({"deleted": true}));
+                        return Response::of(200, json!({"deleted": true}));
                     }
-                    _ => object.looks += 1,
+                    _ => object.reads += 1,
                 }
-                object.shown(200, collection, id)
+                object.response(200, collection, id)
             }
         }
     }
@@ -114,13 +123,13 @@ impl Object {
     }
 
     fn is_gone(&self) -> bool {
-        self.is_going && self.looks >= LOOKS
+        self.is_deleting && self.reads >= READS_UNTIL_DONE
     }
 
-    fn shown(&self, status: u16, collection: &str, id: u64) -> Answer {
+    fn response(&self, status: u16, collection: &str, id: u64) -> Response {
         let mut body = json!({"id": id.to_string(), "name": self.name});
         if matches!(collection, "kegs" | "vats") {
-            let state = if self.looks < LOOKS {
+            let state = if self.reads < READS_UNTIL_DONE {
                 "FILLING"
             } else {
                 "FULL"
@@ -128,20 +137,20 @@ impl Object {
             body["state"] = json!(state);
         }
         let tag = (collection == "mugs").then(|| self.tag());
-        Answer { status, body, tag }
+        Response { status, body, tag }
     }
 }
 
-/// What is answered when nothing goes wrong.
+/// A response without a fault.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct Response {
     pub status: u16,
     pub body: Json,
     /// The `ETag`.
     pub tag: Option<String>,
 }
 
-impl Answer {
+impl Response {
     pub fn of(status: u16, body: Json) -> Self {
         Self {
             status,

@@ -1,11 +1,11 @@
-//! One cell of the matrix: a run that is struck, and a run that is not.
+//! Runs one cell of the fault matrix: an apply during which the server fails, then an apply with a healthy server.
 
 use crate::api::Api;
+use crate::injector::Injector;
 use crate::judge::{self, Verdict};
 use crate::kind::{Fault, Moment, Operation};
 use crate::listen::listen;
 use crate::provider::PROVIDER;
-use crate::strike::Strike;
 use anyhow::{Context, Result, anyhow};
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Instance};
 use tokio::runtime::Builder;
 
-/// What is struck, how and when.
+/// Which operation fails, how, and with what timing.
 #[derive(Clone, Copy, Debug)]
 pub struct Cell {
     pub operation: Operation,
@@ -22,18 +22,18 @@ pub struct Cell {
     pub moment: Moment,
 }
 
-/// What a run has come to.
+/// The outcome of one Terraform run.
 #[derive(Debug)]
 pub struct Run {
     /// `None` if the provider was killed.
     pub applied: Option<Result<(), Failure>>,
     pub state: Option<Instance>,
-    /// What a data source has shown.
-    pub shown: Option<Json>,
+    /// The list that a data source returned.
+    pub listed: Option<Json>,
 }
 
-/// What applying wants.
-pub fn wanted(operation: Operation) -> &'static str {
+/// The `name` in the configuration.
+pub fn configured_name(operation: Operation) -> &'static str {
     match operation {
         Operation::Update | Operation::NamedUpdate | Operation::WaitChanged => "Green tea",
         _ => "Tea",
@@ -41,24 +41,24 @@ pub fn wanted(operation: Operation) -> &'static str {
 }
 
 impl Cell {
-    /// Runs everything.
+    /// Creates the prior object if one is needed, does both runs, and judges them.
     ///
     /// # Errors
-    /// When the harness itself does not work.
+    /// The harness itself fails.
     pub fn run(self) -> Result<Verdict> {
         let api = Arc::new(Api::default());
         let mut before = None;
         if self.operation.has_prior() {
-            let made = alone(run(self, Work::Prepare, &api, None, None))??;
+            let made = in_own_runtime(run(self, Phase::Prepare, &api, None, None))??;
             before = made.state;
         }
-        let strike = Strike::new(self.operation, self.fault, self.moment);
-        let strike = Arc::new(strike);
-        let first = run(self, Work::Apply, &api, Some(&strike), before.clone());
-        let first = alone(first)??;
+        let injector = Injector::new(self.operation, self.fault, self.moment);
+        let injector = Arc::new(injector);
+        let first = run(self, Phase::Apply, &api, Some(&injector), before.clone());
+        let first = in_own_runtime(first)??;
         let after_first = api.names();
-        let second = run(self, Work::Again, &api, None, first.state.clone());
-        let second = alone(second)??;
+        let second = run(self, Phase::Recover, &api, None, first.state.clone());
+        let second = in_own_runtime(second)??;
         Ok(judge::judge(
             self,
             &first,
@@ -69,50 +69,50 @@ impl Cell {
     }
 }
 
-/// No run takes longer, also where other work leaves it little of the machine.
-const LONGEST: Duration = Duration::from_secs(300);
+/// The timeout of a run, generous for a busy machine.
+const TIMEOUT: Duration = Duration::from_secs(300);
 
-/// A runtime of its own, so that everything a killed provider was about to do ends with it. The server shares its one
+/// Runs `phase` on its own runtime, so that a killed provider's pending tasks end with it. The server shares its one
 /// thread, so a busy machine delays both alike and cannot reorder their steps.
-fn alone<T>(work: impl Future<Output = T>) -> Result<T> {
+fn in_own_runtime<T>(phase: impl Future<Output = T>) -> Result<T> {
     let runtime = Builder::new_current_thread().enable_all().build()?;
-    let done = runtime.block_on(async { tokio::time::timeout(LONGEST, work).await });
+    let done = runtime.block_on(async { tokio::time::timeout(TIMEOUT, phase).await });
     runtime.shutdown_background();
     done.context("a run does not come to its end")
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Work {
+enum Phase {
     Prepare,
     Apply,
-    Again,
+    Recover,
 }
 
 async fn run(
     cell: Cell,
-    work: Work,
+    phase: Phase,
     api: &Arc<Api>,
-    strike: Option<&Arc<Strike>>,
+    injector: Option<&Arc<Injector>>,
     state: Option<Instance>,
 ) -> Result<Run> {
-    let place = listen(api.clone(), strike.cloned()).await?;
+    let endpoint = listen(api.clone(), injector.cloned()).await?;
     let wrong = |failure: Failure| anyhow!("{cell:?}: {failure}");
     let address = cell.operation.address();
     let service = tfsdk::serve::service(RestProvider::new(&PROVIDER));
     let mut core = Core::attach(service).await.map_err(wrong)?;
-    let config = json!({"endpoint": place.address, "ca_certificate": place.authority});
+    let config = json!({"endpoint": endpoint.address, "ca_certificate": endpoint.authority});
     core.configure(config).await.map_err(wrong)?;
     core.set_state(address, state);
     let mut faults = core.faults();
-    let mut shown = None;
-    if let Some(strike) = strike {
-        strike.begin();
+    let mut listed = None;
+    if let Some(injector) = injector {
+        injector.begin();
     }
-    let working = step(cell.operation, work, &mut core, &mut shown);
-    let applied = match (cell.moment, strike) {
-        (Moment::Killed, Some(strike)) => {
+    let working = step(cell.operation, phase, &mut core, &mut listed);
+    let applied = match (cell.moment, injector) {
+        (Moment::Killed, Some(injector)) => {
             let killed = async {
-                strike.struck().await;
+                injector.triggered().await;
                 tokio::time::sleep(Duration::from_millis(50)).await;
             };
             tokio::select! {
@@ -121,12 +121,12 @@ async fn run(
                 () = killed => None,
             }
         }
-        (Moment::Interrupted, Some(strike)) => {
+        (Moment::Interrupted, Some(injector)) => {
             let stopping = async {
-                strike.struck().await;
+                injector.triggered().await;
                 tokio::time::sleep(Duration::from_millis(50)).await;
                 let _ = faults.strike(tfsdk_testing::Fault::Stop).await;
-                strike.release();
+                injector.release();
                 std::future::pending::<()>().await;
             };
             tokio::select! {
@@ -140,35 +140,39 @@ async fn run(
     Ok(Run {
         applied,
         state: core.state(address).cloned(),
-        shown,
+        listed,
     })
 }
 
+/// The Terraform commands of one run.
 async fn step(
     operation: Operation,
-    work: Work,
+    phase: Phase,
     core: &mut Core,
-    shown: &mut Option<Json>,
+    listed: &mut Option<Json>,
 ) -> Result<(), Failure> {
     let address = operation.address();
     let config = |name: &str| json!({"name": name});
-    if work == Work::Prepare {
+    if phase == Phase::Prepare {
         return core.apply(address, config("Tea")).await.map(|_| ());
     }
     match operation {
-        Operation::Read if work == Work::Apply => core.refresh(address).await.map(|_| ()),
+        Operation::Read if phase == Phase::Apply => core.refresh(address).await.map(|_| ()),
         deletion if deletion.is_deletion() => core.destroy(address).await,
         Operation::List => {
             let list = core.read_data_source("kiosk_drinks", json!({})).await?;
-            *shown = Some(list["drinks"].clone());
+            *listed = Some(list["drinks"].clone());
             Ok(())
         }
         _ => {
-            core.apply(address, config(wanted(operation))).await?;
-            if work == Work::Apply {
+            core.apply(address, config(configured_name(operation)))
+                .await?;
+            if phase == Phase::Apply {
                 return Ok(());
             }
-            let plan = core.plan(address, config(wanted(operation))).await?;
+            let plan = core
+                .plan(address, config(configured_name(operation)))
+                .await?;
             match plan.action {
                 tfsdk_testing::Action::NoOp => Ok(()),
                 action => Err(Failure::Refused(format!("the plan is {action:?}"))),

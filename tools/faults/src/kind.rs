@@ -1,6 +1,6 @@
-//! What the matrix is made of: operations, faults, moments.
+//! The three axes of the fault matrix: the operation that fails, the fault, and its timing.
 
-/// The call at which something goes wrong.
+/// The request that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
     Create,
@@ -9,7 +9,7 @@ pub enum Operation {
     Read,
     Update,
     Delete,
-    /// The update names the version that it is meant for.
+    /// An update with `If-Match`.
     NamedUpdate,
     NamedDelete,
     WaitChanged,
@@ -17,7 +17,7 @@ pub enum Operation {
     List,
 }
 
-/// What goes wrong.
+/// How the request fails. `Before` and `After` say whether the server has processed it; see [`Fault::title`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     Refused,
@@ -32,15 +32,15 @@ pub enum Fault {
     BrokenJson,
     Redirect,
     Status(u16),
-    /// With `Retry-After`.
+    /// A status with `Retry-After`.
     Asked(u16),
-    /// The server has done what it was asked, and fails then.
+    /// The server processes the request, and then returns 500.
     FailedAfter,
-    /// Somebody else changes the object just before the call.
+    /// Another client changes the object just before the request.
     Overtaken,
 }
 
-/// How long it goes wrong, and what happens at the same time.
+/// Whether the fault occurs once or persists, and whether the provider is interrupted or killed during it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Moment {
     Once,
@@ -91,7 +91,7 @@ impl Operation {
         }
     }
 
-    /// The method of the calls that are struck.
+    /// The method of the requests that fail.
     pub fn method(self) -> &'static str {
         match self {
             Self::Create => "POST",
@@ -106,7 +106,7 @@ impl Operation {
         }
     }
 
-    /// After which answer the fault begins; from the start if none is named.
+    /// The method whose first response arms the fault; `None` if it is armed from the start.
     pub fn begins_after(self) -> Option<&'static str> {
         match self {
             Self::Create | Self::Read | Self::List => None,
@@ -117,18 +117,17 @@ impl Operation {
         }
     }
 
-    /// Whether an object is there before.
+    /// Whether the object must exist beforehand.
     pub fn has_prior(self) -> bool {
         !matches!(self, Self::Create | Self::ReadBack | Self::Wait)
     }
 
-    /// Whether it takes an object away.
     pub fn is_deletion(self) -> bool {
         matches!(self, Self::Delete | Self::NamedDelete | Self::WaitGone)
     }
 
-    /// Whether `fault` means something here.
-    pub fn suffers(self, fault: Fault) -> bool {
+    /// Whether `fault` applies to this operation.
+    pub fn supports(self, fault: Fault) -> bool {
         fault != Fault::Overtaken || matches!(self, Self::NamedUpdate | Self::NamedDelete)
     }
 }
@@ -185,8 +184,8 @@ impl Fault {
         }
     }
 
-    /// Whether the server does what it was asked.
-    pub fn acts(self) -> bool {
+    /// Whether the server processes the request despite the fault.
+    pub fn is_processed(self) -> bool {
         matches!(
             self,
             Self::ResetAfter

@@ -1,9 +1,10 @@
-//! The server in front of the API, which fails where it is told to.
+//! The loopback HTTP server of the fault matrix. It passes requests to the in-memory `Api`, and fails those that the
+//! `Injector` selects.
 
 use crate::api::Api;
+use crate::injector::Injector;
 use crate::kind::Fault;
 use crate::reply::{self, End};
-use crate::strike::Strike;
 use anyhow::{Context, Result};
 use rustls::pki_types::PrivateKeyDer;
 use std::net::SocketAddr;
@@ -12,31 +13,31 @@ use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
-/// Where to call, and whom to trust.
+/// The server's URL, and its CA certificate if it uses TLS.
 #[derive(Clone, Debug)]
-pub struct Place {
+pub struct Endpoint {
     pub address: String,
     pub authority: Option<String>,
 }
 
-/// Serves `api` on the current runtime; without `strike` all is well.
-pub async fn listen(api: Arc<Api>, strike: Option<Arc<Strike>>) -> Result<Place> {
+/// Serves `api` on the current runtime; without an injector, it never fails.
+pub async fn listen(api: Arc<Api>, injector: Option<Arc<Injector>>) -> Result<Endpoint> {
     let listener = TcpListener::bind("127.0.0.1:0").await?;
     let address = listener.local_addr()?;
-    let is_encrypted = strike
+    let is_encrypted = injector
         .as_ref()
-        .is_some_and(|strike| strike.fault == Fault::Encryption);
+        .is_some_and(|injector| injector.fault == Fault::Encryption);
     let encryption = is_encrypted.then(encryption).transpose()?;
     let (acceptor, authority) = encryption.unzip();
     let scheme = if is_encrypted { "https" } else { "http" };
-    let place = Place {
+    let endpoint = Endpoint {
         address: format!("{scheme}://{address}"),
         authority,
     };
-    tokio::spawn(serve(listener, address, api, strike, acceptor));
+    tokio::spawn(serve(listener, address, api, injector, acceptor));
     // A server that refuses from the start must not listen when the provider connects: that would be a reset.
     tokio::task::yield_now().await;
-    Ok(place)
+    Ok(endpoint)
 }
 
 fn encryption() -> Result<(TlsAcceptor, String)> {
@@ -55,27 +56,27 @@ async fn serve(
     mut listener: TcpListener,
     address: SocketAddr,
     api: Arc<Api>,
-    strike: Option<Arc<Strike>>,
+    injector: Option<Arc<Injector>>,
     acceptor: Option<TlsAcceptor>,
 ) -> Result<()> {
-    let refuses = async |strike: &Option<Arc<Strike>>| match strike {
-        Some(strike) => strike.refuses().await,
+    let refuses = async |injector: &Option<Arc<Injector>>| match injector {
+        Some(injector) => injector.until_refusing().await,
         None => std::future::pending().await,
     };
     loop {
         tokio::select! {
             accepted = listener.accept() => {
                 let (stream, _) = accepted?;
-                tokio::spawn(meet(stream, api.clone(), strike.clone(), acceptor.clone()));
+                tokio::spawn(handle_connection(stream, api.clone(), injector.clone(), acceptor.clone()));
             }
-            () = refuses(&strike) => {
+            () = refuses(&injector) => {
                 drop(listener);
                 // Bound without listening, so that no other test's server gets the port.
                 let socket = TcpSocket::new_v4()?;
                 socket.set_reuseaddr(true)?;
                 socket.bind(address).context("the port is gone")?;
-                if let Some(strike) = &strike {
-                    strike.refused().await;
+                if let Some(injector) = &injector {
+                    injector.until_accepting().await;
                 }
                 listener = socket.listen(1024)?;
             }
@@ -83,25 +84,25 @@ async fn serve(
     }
 }
 
-async fn meet(
+async fn handle_connection(
     mut stream: TcpStream,
     api: Arc<Api>,
-    strike: Option<Arc<Strike>>,
+    injector: Option<Arc<Injector>>,
     acceptor: Option<TlsAcceptor>,
 ) {
-    let strike = strike.as_deref();
-    if let Some(strike) = strike.filter(|strike| strike.hits_encryption()) {
-        strike.strike();
-        strike.hold().await;
-        // Who does not listen any more is not told.
+    let injector = injector.as_deref();
+    if let Some(injector) = injector.filter(|injector| injector.hits_encryption()) {
+        injector.trigger();
+        injector.hold().await;
+        // The client may have gone.
         let _ = stream.write_all(b"this is no handshake\r\n\r\n").await;
         return;
     }
     let end = match acceptor {
-        None => converse(&mut stream, &api, strike).await,
+        None => handle_request(&mut stream, &api, injector).await,
         Some(acceptor) => {
             if let Ok(mut stream) = acceptor.accept(stream).await {
-                converse(&mut stream, &api, strike).await;
+                handle_request(&mut stream, &api, injector).await;
                 let _ = stream.shutdown().await;
             }
             return;
@@ -111,37 +112,37 @@ async fn meet(
         End::Reset => {
             let _ = stream.set_zero_linger();
         }
-        End::InOrder => {
+        End::Graceful => {
             let _ = stream.shutdown().await;
         }
     }
 }
 
-async fn converse<S>(stream: &mut S, api: &Api, strike: Option<&Strike>) -> End
+async fn handle_request<S>(stream: &mut S, api: &Api, injector: Option<&Injector>) -> End
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
     let Some(request) = reply::read(stream).await else {
-        return End::InOrder;
+        return End::Graceful;
     };
     let act = || {
-        let named = request.named.as_deref();
-        api.answer(&request.method, &request.path, &request.body, named)
+        let named = request.if_match.as_deref();
+        api.handle(&request.method, &request.path, &request.body, named)
     };
-    if let Some(strike) = strike.filter(|strike| strike.hits(&request.method)) {
-        if strike.fault == Fault::Overtaken {
-            api.overtake(&request.path);
+    if let Some(injector) = injector.filter(|injector| injector.hits(&request.method)) {
+        if injector.fault == Fault::Overtaken {
+            api.bump_version(&request.path);
         }
-        let answer = strike.fault.acts().then(act);
-        strike.strike();
-        strike.hold().await;
-        return reply::fail(stream, strike.fault, answer).await;
+        let answer = injector.fault.is_processed().then(act);
+        injector.trigger();
+        injector.hold().await;
+        return reply::fail(stream, injector.fault, answer).await;
     }
     let answer = act();
-    if let Some(strike) = strike {
-        strike.answering(&request.method).await;
+    if let Some(injector) = injector {
+        injector.before_response(&request.method).await;
     }
     let _ = reply::write(stream, &answer).await;
     let _ = stream.flush().await;
-    End::InOrder
+    End::Graceful
 }

@@ -1,4 +1,4 @@
-//! The provider that is struck.
+//! The test provider of the fault matrix, with one resource for each behaviour of the API.
 
 use tfsdk_rest::declaration::{
     Attribute, Binding, Connection, DataSource, Endpoint, IfMatch, Provider, Resource, Step, Wait,
@@ -36,7 +36,7 @@ static DRINK_BINDING: Binding = Binding::new()
 static DRINKS: DataSource =
     DataSource::many("kiosk_drinks", "drinks", ATTRIBUTES, &[], get("/drinks"));
 
-/// Whose create answers with an id only.
+/// Its create returns only an id.
 static CUP: Resource = Resource::new("kiosk_cup", ATTRIBUTES, &CUP_BINDING);
 static CUP_BINDING: Binding = Binding::new()
     .create(post("/cups"))
@@ -45,7 +45,7 @@ static CUP_BINDING: Binding = Binding::new()
     .delete(delete("/cups/{id}"))
     .import_id("{id}");
 
-/// Which takes a while.
+/// Its create is asynchronous.
 static KEG: Resource = Resource::new("kiosk_keg", STATEFUL, &KEG_BINDING);
 static STATEFUL: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
@@ -65,7 +65,7 @@ static FULL: &[Wait] = &[status("state")
     .after(&[Step::Create])
     .every(100)];
 
-/// Whose changes name a version.
+/// Its writes need `If-Match`.
 static MUG: Resource = Resource::new("kiosk_mug", ATTRIBUTES, &MUG_BINDING);
 static MUG_BINDING: Binding = Binding::new()
     .create(post("/mugs"))
@@ -74,7 +74,7 @@ static MUG_BINDING: Binding = Binding::new()
     .delete(delete("/mugs/{id}").if_match(IfMatch::Needed))
     .import_id("{id}");
 
-/// Which takes a while to be changed.
+/// Its update is asynchronous.
 static VAT: Resource = Resource::new("kiosk_vat", STATEFUL, &VAT_BINDING);
 static VAT_BINDING: Binding = Binding::new()
     .create(post("/vats"))
@@ -88,7 +88,7 @@ static VAT_BINDING: Binding = Binding::new()
     .timeouts(SHORT)
     .import_id("{id}");
 
-/// Which takes a while to go.
+/// Its delete is asynchronous.
 static TUN: Resource = Resource::new("kiosk_tun", ATTRIBUTES, &TUN_BINDING);
 static TUN_BINDING: Binding = Binding::new()
     .create(post("/tuns"))

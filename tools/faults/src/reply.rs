@@ -1,29 +1,28 @@
-//! Requests as they are read, and answers as they are written, well or not.
+//! Minimal HTTP/1.1 for the fault matrix's server: reads a request, and writes a correct or a deliberately broken
+//! response.
 
-use crate::api::Answer;
+use crate::api::Response;
 use crate::kind::Fault;
 use serde_json::{Value as Json, json};
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 
-/// A request.
 #[derive(Debug)]
 pub struct Request {
     pub method: String,
     pub path: String,
     pub body: Json,
-    /// The version that it is meant for.
-    pub named: Option<String>,
+    pub if_match: Option<String>,
 }
 
-/// How a conversation ends.
+/// How the connection is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    InOrder,
+    Graceful,
     Reset,
 }
 
-/// Longer than anybody waits.
+/// Longer than the provider's timeout.
 const FOR_EVER: Duration = Duration::from_secs(15);
 
 pub async fn read(stream: &mut (impl AsyncRead + Unpin)) -> Option<Request> {
@@ -45,7 +44,7 @@ pub async fn read(stream: &mut (impl AsyncRead + Unpin)) -> Option<Request> {
                     method: words.next()?,
                     path: words.next()?,
                     body: serde_json::from_str(body).unwrap_or_default(),
-                    named: header("if-match"),
+                    if_match: header("if-match"),
                 });
             }
         }
@@ -61,31 +60,31 @@ fn head(status: u16, headers: &str, length: usize) -> String {
 
 const JSON: &str = "content-type: application/json\r\n";
 
-pub async fn write(stream: &mut (impl AsyncWrite + Unpin), answer: &Answer) -> Option<()> {
-    let body = answer.body.to_string();
-    let tag = answer.tag.as_ref();
+pub async fn write(stream: &mut (impl AsyncWrite + Unpin), response: &Response) -> Option<()> {
+    let body = response.body.to_string();
+    let tag = response.tag.as_ref();
     let tag = tag.map_or_else(String::new, |tag| format!("etag: {tag}\r\n"));
-    let text = head(answer.status, &format!("{JSON}{tag}"), body.len()) + &body;
+    let text = head(response.status, &format!("{JSON}{tag}"), body.len()) + &body;
     stream.write_all(text.as_bytes()).await.ok()
 }
 
-/// Answers as `fault` has it; `answer` is what would have been answered if the server has acted.
+/// Sends the broken response for `fault`. `response` is the real one, if the server has processed the request.
 pub async fn fail(
     stream: &mut (impl AsyncWrite + Unpin),
     fault: Fault,
-    answer: Option<Answer>,
+    response: Option<Response>,
 ) -> End {
-    let answer = answer.unwrap_or_else(|| Answer::of(200, Json::Null));
-    let status = answer.status;
-    let body = answer.body.to_string();
+    let response = response.unwrap_or_else(|| Response::of(200, Json::Null));
+    let status = response.status;
+    let body = response.body.to_string();
     let half = &body[..body.len() / 2];
     let refusal = json!({"message": "not now"}).to_string();
     let text = match fault {
-        Fault::Refused | Fault::Encryption => return End::InOrder,
+        Fault::Refused | Fault::Encryption => return End::Graceful,
         Fault::ResetBefore | Fault::ResetAfter => return End::Reset,
         Fault::SilentBefore | Fault::SilentAfter => {
             tokio::time::sleep(FOR_EVER).await;
-            return End::InOrder;
+            return End::Graceful;
         }
         Fault::HalfBody => head(status, JSON, body.len()) + half,
         Fault::SlowBody => head(status, JSON, body.len()) + half,
@@ -99,15 +98,15 @@ pub async fn fail(
         Fault::Asked(status) => {
             head(status, &format!("{JSON}retry-after: 1\r\n"), refusal.len()) + &refusal
         }
-        // The API itself knows what to say.
+        // The API's own response is the 412.
         Fault::Overtaken => head(status, JSON, body.len()) + &body,
         Fault::FailedAfter => head(500, JSON, refusal.len()) + &refusal,
     };
-    // Who does not listen any more is not told.
+    // The client may have gone.
     let _ = stream.write_all(text.as_bytes()).await;
     let _ = stream.flush().await;
     if fault == Fault::SlowBody {
         tokio::time::sleep(FOR_EVER).await;
     }
-    End::InOrder
+    End::Graceful
 }

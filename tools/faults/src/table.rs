@@ -1,4 +1,5 @@
-//! All cells, as a document.
+//! Runs all cells of the fault matrix (operation × fault × timing) in parallel, and prints the results as Markdown
+//! tables.
 
 use crate::cell::Cell;
 use crate::judge::Verdict;
@@ -10,26 +11,29 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// How many cells run at the same time; most of them sleep.
 const WORKERS: usize = 32;
 
-/// What came of all cells.
+/// The results of all cells.
 #[derive(Debug)]
 pub struct Matrix {
-    /// The document.
+    /// The Markdown page.
     pub text: String,
-    /// What is wrong, cell by cell.
+    /// The problems, by cell.
     pub wrong: Vec<String>,
     /// How many cells there are.
     pub cells: usize,
 }
 
-/// Runs all cells. `told` hears after each of them how many are done, and of how many.
+/// Runs all cells. After each, `progress` gets the number finished and the total.
 ///
 /// # Errors
-/// When the harness itself does not work, or a cell does not come to its end.
-pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
+/// The harness itself fails, or a cell times out.
+pub fn run(progress: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
     let mut cells = Vec::new();
     for operation in Operation::ALL {
         for fault in Fault::ALL {
-            for moment in Moment::ALL.into_iter().filter(|_| operation.suffers(fault)) {
+            for moment in Moment::ALL
+                .into_iter()
+                .filter(|_| operation.supports(fault))
+            {
                 cells.push(Cell {
                     operation,
                     fault,
@@ -51,7 +55,7 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
                     if let Ok(mut place) = place.lock() {
                         *place = Some(verdict);
                     }
-                    told(1 + ended.fetch_add(1, Ordering::Relaxed), cells.len());
+                    progress(1 + ended.fetch_add(1, Ordering::Relaxed), cells.len());
                 }
             });
         }
@@ -99,22 +103,22 @@ fn document(done: &[(Cell, Verdict)]) -> Matrix {
         ));
         for fault in Fault::ALL
             .into_iter()
-            .filter(|fault| operation.suffers(*fault))
+            .filter(|fault| operation.supports(*fault))
         {
             text.push_str(&format!("| {} |", fault.title()));
             let row = done
                 .iter()
                 .filter(|(cell, _)| cell.operation == operation && cell.fault == fault);
             for (cell, verdict) in row {
-                let word = match verdict.wrong.is_empty() {
-                    true => verdict.word.to_owned(),
-                    false => format!("**WRONG: {}**", verdict.word),
+                let word = match verdict.problems.is_empty() {
+                    true => verdict.label.to_owned(),
+                    false => format!("**WRONG: {}**", verdict.label),
                 };
                 text.push_str(&format!(" {word} |"));
-                if !verdict.wrong.is_empty() {
-                    let why = verdict.wrong.join("\n  ");
+                if !verdict.problems.is_empty() {
+                    let why = verdict.problems.join("\n  ");
                     let cell = (cell.operation, cell.fault, cell.moment);
-                    wrong.push(format!("{cell:?} ({}):\n  {why}", verdict.word));
+                    wrong.push(format!("{cell:?} ({}):\n  {why}", verdict.label));
                 }
             }
             text.push('\n');

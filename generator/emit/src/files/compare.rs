@@ -1,4 +1,4 @@
-//! Compares a `FileSet` with what is there, and shows what differs as a patch would.
+//! Compares the rendered files with the output folder for `--check`, and prints the differences as patches.
 
 use super::plan::{Plan, Update};
 use super::{Destination, Problem};
@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 /// Lines of all patches together: about a screenful.
 const SCREEN: usize = 60;
 
-/// One file that is not as it would be written.
+/// A file on disk that differs from the generated one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Difference {
@@ -22,10 +22,10 @@ pub enum Difference {
     Stale(String),
     Changed {
         path: String,
-        /// Lines that would come and go.
+        /// The numbers of added and removed lines.
         added: usize,
         removed: usize,
-        /// What a patch would say, with three lines around each change.
+        /// A unified diff, with three lines of context.
         patch: String,
     },
 }
@@ -46,7 +46,7 @@ pub struct Comparison {
 
 impl Comparison {
     /// # Errors
-    /// What stands in the way of the folder.
+    /// A file or a broken link obstructs the folder, or its record of generated files is invalid.
     pub fn new(folder: &Path) -> Result<Self, Problem> {
         Ok(Self {
             plan: Plan::new(folder)?,
@@ -63,29 +63,29 @@ impl Comparison {
         Ok(self)
     }
 
-    /// Amends a file that is the author's too: `amend` gets its text, if it exists.
+    /// Edits a file that is shared with the user: `amend` gets its text, if it exists.
     ///
     /// # Errors
-    /// What stands in the way, and what the file system says.
+    /// An obstructed path, or an I/O error.
     pub fn amend(
         &mut self,
         path: &str,
         amend: impl FnOnce(Option<&str>) -> String,
     ) -> Result<(), Problem> {
         let update = self.plan.amend(path, amend)?;
-        self.note(update);
+        self.add_difference(update);
         Ok(())
     }
 
-    /// All differences.
+    /// Returns all differences.
     ///
     /// # Errors
-    /// What writing would refuse, and what the file system says.
+    /// Anything that would make writing fail beforehand, or an I/O error.
     pub fn finish(mut self) -> Result<Vec<Difference>, Problem> {
         let (record, stale) = self.plan.finish()?;
         // A patch of the record would only repeat the other differences.
         if self.differences.is_empty() && stale.is_empty() {
-            self.note(record);
+            self.add_difference(record);
         }
         let mut differences = self.differences;
         differences.sort_by(|a, b| a.path().cmp(b.path()));
@@ -93,7 +93,7 @@ impl Comparison {
         Ok(differences)
     }
 
-    fn note(&mut self, update: Option<Update>) {
+    fn add_difference(&mut self, update: Option<Update>) {
         self.differences
             .extend(update.map(|Update { path, old, new }| match old {
                 Some(old) => changed(&path, &old.text, &new),
@@ -105,13 +105,13 @@ impl Comparison {
 impl Destination for Comparison {
     fn put(&mut self, path: String, text: String) -> Result<(), Problem> {
         let update = self.plan.put(path, text)?;
-        self.note(update);
+        self.add_difference(update);
         Ok(())
     }
 
     fn put_once(&mut self, path: String, text: String) -> Result<(), Problem> {
         let update = self.plan.put_once(path, text)?;
-        self.note(update);
+        self.add_difference(update);
         Ok(())
     }
 }
@@ -156,7 +156,7 @@ fn changed(path: &str, old: &str, new: &str) -> Difference {
     }
 }
 
-/// The differences in lines for people: first what changes in files, then which come and go.
+/// Formats the differences for a terminal: first the patches, then the missing and stale files.
 pub fn summary(differences: &[Difference]) -> String {
     let mut text = String::new();
     let (mut left, mut hidden) = (SCREEN, 0);
@@ -204,7 +204,7 @@ pub fn summary(differences: &[Difference]) -> String {
     text
 }
 
-/// A line that fits a terminal and cannot steer it.
+/// Truncates a line, and escapes its control and invisible characters.
 fn shown(line: &str) -> String {
     let mut shown: String = line.chars().take(120).collect();
     if shown.len() < line.len() {

@@ -1,4 +1,4 @@
-//! Files that belong to the user from the start, and so never replace anything.
+//! Creates files that belong to the user from the start, such as a drafted mapping. Never overwrites.
 
 use super::disk::{Problem, failed};
 use std::collections::BTreeMap;

@@ -1,4 +1,5 @@
-//! What lies in the output folder: which files are ours, and where none may be written.
+//! Inspects the output folder before writing: reads existing files, recognises generated ones, and refuses paths that a
+//! link or a special file obstructs.
 
 use super::has_marker;
 use std::collections::BTreeSet;
@@ -6,7 +7,7 @@ use std::fmt;
 use std::io::{ErrorKind, Read as _};
 use std::path::{Path, PathBuf};
 
-/// The world is not as it should be: one sentence, and what to do.
+/// A failure or warning without a source location, such as an I/O error: one sentence, and advice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub sentence: String,
@@ -22,7 +23,7 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 impl Problem {
-    /// A mistake of ours, not of the user.
+    /// An internal error of `gen`.
     pub fn bug(what: &str) -> Self {
         Self {
             sentence: format!("this is a bug in gen: {what}"),
@@ -39,7 +40,7 @@ pub(super) fn failed(what: &str, path: &Path, error: &std::io::Error) -> Problem
     }
 }
 
-/// Files without the marker stand where some must be written.
+/// Fails if any file to overwrite is `foreign`, that is, lacks the `@generated` marker.
 pub(super) fn refuse_foreign(folder: &Path, foreign: &[String]) -> Result<(), Problem> {
     if foreign.is_empty() {
         return Ok(());
@@ -65,7 +66,7 @@ fn begins_with_marker(path: &Path) -> Result<bool, Problem> {
     };
     match read() {
         Ok(start) => Ok(has_marker(&String::from_utf8_lossy(&start))),
-        // What cannot be read is not ours, and another run may have removed it by now.
+        // An unreadable file is not ours, and another run may have removed it by now.
         Err(error)
             if matches!(
                 error.kind(),
@@ -78,18 +79,18 @@ fn begins_with_marker(path: &Path) -> Result<bool, Problem> {
     }
 }
 
-/// What a folder has where files are to be written.
-pub(super) struct Present {
+/// Read access to the output folder.
+pub(super) struct OutputFolder {
     pub folder: PathBuf,
-    /// The folder itself was not there.
+    /// The folder does not exist yet.
     pub is_new: bool,
-    /// Parts of paths that nothing stands in the way of.
+    /// Path prefixes that are known to be unobstructed.
     checked: BTreeSet<String>,
 }
 
-impl Present {
+impl OutputFolder {
     pub fn new(folder: &Path) -> Result<Self, Problem> {
-        refuse_file(folder)?;
+        ensure_folder_possible(folder)?;
         Ok(Self {
             folder: folder.to_owned(),
             is_new: folder.symlink_metadata().is_err(),
@@ -101,7 +102,7 @@ impl Present {
         if self.is_new {
             return Ok(None);
         }
-        refuse_odd(&self.folder, path, &mut self.checked)?;
+        ensure_unobstructed(&self.folder, path, &mut self.checked)?;
         let full = self.folder.join(path);
         match std::fs::read(&full) {
             Ok(bytes) => Ok(Some(Existing::new(bytes))),
@@ -112,8 +113,10 @@ impl Present {
 
     /// Whether `path` is a regular file with the marker, and is reached without a symbolic link.
     pub fn is_generated(&mut self, path: &str) -> Result<bool, Problem> {
-        Ok(refuse_odd(&self.folder, path, &mut self.checked).is_ok()
-            && begins_with_marker(&self.folder.join(path))?)
+        Ok(
+            ensure_unobstructed(&self.folder, path, &mut self.checked).is_ok()
+                && begins_with_marker(&self.folder.join(path))?,
+        )
     }
 }
 
@@ -148,8 +151,8 @@ pub(super) fn with_lf(text: String) -> String {
     }
 }
 
-/// What stands in the way of the folder itself.
-fn refuse_file(folder: &Path) -> Result<(), Problem> {
+/// Fails if the folder, or its nearest existing ancestor, is a file or a broken link.
+fn ensure_folder_possible(folder: &Path) -> Result<(), Problem> {
     let mut ancestors = folder.ancestors();
     let Some(first) = ancestors.find(|ancestor| ancestor.symlink_metadata().is_ok()) else {
         return Ok(());
@@ -173,7 +176,11 @@ fn refuse_file(folder: &Path) -> Result<(), Problem> {
 
 /// No file is written through a symbolic link below the folder, and nothing but a regular file is
 /// opened: a pipe would never end. `checked` holds the parts that are known to be neither.
-fn refuse_odd(folder: &Path, path: &str, checked: &mut BTreeSet<String>) -> Result<(), Problem> {
+fn ensure_unobstructed(
+    folder: &Path,
+    path: &str,
+    checked: &mut BTreeSet<String>,
+) -> Result<(), Problem> {
     let ends = path.match_indices('/').map(|(end, _)| end);
     for end in ends.chain([path.len()]) {
         let part = &path[..end];

@@ -1,4 +1,5 @@
-//! The paths of a crate's files: below its folder, marked, and told apart by every file system.
+//! Validates the path of each output file: it stays inside the crate, and is unique even on a case-insensitive file
+//! system.
 
 use super::{Problem, has_marker};
 use std::collections::BTreeSet;
@@ -12,10 +13,10 @@ pub struct Paths {
 }
 
 impl Paths {
-    /// Takes the path of one more file.
+    /// Registers a generated file.
     ///
     /// # Errors
-    /// A path that could leave the folder, that lacks the marker, or that is there already.
+    /// The path could leave the folder or is a duplicate, or the text lacks the `@generated` marker.
     pub fn admit(&mut self, path: &str, text: &str) -> Result<(), Problem> {
         if !has_marker(text) {
             return Err(Problem::bug(&format!("`{path}` lacks the marker")));
@@ -23,10 +24,10 @@ impl Paths {
         self.add(path)
     }
 
-    /// Takes the path of a file that is written once.
+    /// Registers a file that is written once and then belongs to the user.
     ///
     /// # Errors
-    /// A path that could leave the folder, that has the marker, or that is there already.
+    /// The path could leave the folder or is a duplicate, or the text has the marker.
     pub fn admit_once(&mut self, path: &str, text: &str) -> Result<(), Problem> {
         if has_marker(text) {
             return Err(Problem::bug(&format!("`{path}` must not have the marker")));

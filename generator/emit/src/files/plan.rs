@@ -1,6 +1,7 @@
-//! Decides what becomes of each file. Writing and `--check` share this, so they cannot disagree.
+//! Decides whether each output file is created, replaced, merged with the user's edits, kept or deleted. Writing and
+//! `--check` share this, so they cannot disagree.
 
-use super::disk::{self, Existing, Present};
+use super::disk::{self, Existing, OutputFolder};
 use super::record::{RECORD, Record};
 use super::{Paths, Problem, has_marker, merge};
 use std::path::Path;
@@ -21,29 +22,30 @@ pub struct Update {
 pub type Decision = Result<Option<Update>, Problem>;
 
 pub struct Plan {
-    pub present: Present,
+    pub output: OutputFolder,
     paths: Paths,
     previous: Option<Record>,
     next: Record,
-    /// Files without the marker where some must be written.
+    /// Files to overwrite that lack the `@generated` marker, and so may be the user's.
     foreign: Vec<String>,
 }
 
 impl Plan {
     pub fn new(folder: &Path) -> Result<Self, Problem> {
-        let mut present = Present::new(folder)?;
+        let mut output = OutputFolder::new(folder)?;
         Ok(Self {
-            previous: Record::read(&mut present)?,
-            present,
+            previous: Record::read(&mut output)?,
+            output,
             paths: Paths::default(),
             next: Record::default(),
             foreign: Vec::new(),
         })
     }
 
+    /// If the folder has no record of generated files, derives one from its `model.yaml`.
     pub fn or_recorded(&mut self, files: impl FnOnce(&str) -> Vec<String>) -> Result<(), Problem> {
         if self.previous.is_none()
-            && let Some(model) = self.present.file("model.yaml")?
+            && let Some(model) = self.output.file("model.yaml")?
         {
             self.previous = Some(Record {
                 files: files(&model.text).into_iter().collect(),
@@ -70,24 +72,22 @@ impl Plan {
 
     pub fn put_once(&mut self, path: String, text: String) -> Decision {
         self.paths.admit_once(&path, &text)?;
-        Ok(match self.present.file(&path)? {
+        Ok(match self.output.file(&path)? {
             Some(_) => None,
             None => update(path, None, text),
         })
     }
 
+    /// Edits a file that is shared with the user.
     pub fn amend(&mut self, path: &str, amend: impl FnOnce(Option<&str>) -> String) -> Decision {
-        let old = self.present.file(path)?;
+        let old = self.output.file(path)?;
         let new = amend(old.as_ref().map(|old| old.text.as_str()));
         if old
             .as_ref()
             .is_some_and(|old| !old.is_utf8 && old.text != new)
         {
             return Err(Problem {
-                sentence: format!(
-                    "`{}` is not UTF-8",
-                    self.present.folder.join(path).display()
-                ),
+                sentence: format!("`{}` is not UTF-8", self.output.folder.join(path).display()),
                 help: "convert it, so that your text in it can be kept; nothing was written"
                     .to_owned(),
             });
@@ -96,7 +96,7 @@ impl Plan {
     }
 
     fn replace(&mut self, path: String, text: String) -> Decision {
-        let old = self.present.file(&path)?;
+        let old = self.output.file(&path)?;
         if old.as_ref().is_some_and(|old| !has_marker(&old.text)) {
             self.foreign
                 .extend((path != BEHAVIOR_GUIDE).then_some(path));
@@ -114,7 +114,7 @@ impl Plan {
             .previous
             .as_ref()
             .and_then(|record| record.manifest.as_ref());
-        let merged = match self.present.file(MANIFEST)? {
+        let merged = match self.output.file(MANIFEST)? {
             None => text,
             Some(old) if base.is_none() && !has_marker(&old.text) => {
                 return self.replace(MANIFEST.to_owned(), text);
@@ -122,7 +122,7 @@ impl Plan {
             Some(old) => merge::manifest(&old.text, base, &generated).map_err(|error| Problem {
                 sentence: format!(
                     "cannot update `{}`: {}",
-                    self.present.folder.join(MANIFEST).display(),
+                    self.output.folder.join(MANIFEST).display(),
                     error.to_string().trim_end()
                 ),
                 help: "correct the file, or delete it to get a new one; nothing was written"
@@ -136,14 +136,14 @@ impl Plan {
     /// After the last file: the update of the record, and the files to delete.
     pub fn finish(&mut self) -> Result<(Option<Update>, Vec<String>), Problem> {
         self.foreign.sort();
-        disk::refuse_foreign(&self.present.folder, &self.foreign)?;
+        disk::refuse_foreign(&self.output.folder, &self.foreign)?;
         let mut stale = Vec::new();
         for path in self.previous.take().unwrap_or_default().files {
-            if !self.paths.contains(&path) && self.present.is_generated(&path)? {
+            if !self.paths.contains(&path) && self.output.is_generated(&path)? {
                 stale.push(path);
             }
         }
-        let old = self.present.file(RECORD)?;
+        let old = self.output.file(RECORD)?;
         Ok((update(RECORD.to_owned(), old, self.next.text()), stale))
     }
 }

@@ -1,6 +1,7 @@
-//! What the last run wrote. The marker alone cannot show that: users copy generated files, marker included.
+//! Reads and writes `.generated.toml`, the list of files that the last run wrote. The `@generated` marker alone cannot
+//! identify them: users copy generated files, marker included.
 
-use super::disk::Present;
+use super::disk::OutputFolder;
 use super::{MARKER, Problem, paths};
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Value};
@@ -17,14 +18,14 @@ pub struct Record {
 }
 
 impl Record {
-    pub fn read(present: &mut Present) -> Result<Option<Self>, Problem> {
-        let Some(file) = present.file(RECORD)? else {
+    pub fn read(output: &mut OutputFolder) -> Result<Option<Self>, Problem> {
+        let Some(file) = output.file(RECORD)? else {
             return Ok(None);
         };
         Self::parse(&file.text).map(Some).ok_or_else(|| Problem {
             sentence: format!(
                 "`{}` is not a valid record of generated files",
-                present.folder.join(RECORD).display()
+                output.folder.join(RECORD).display()
             ),
             help: "restore it from version control, or delete it; nothing was written".to_owned(),
         })

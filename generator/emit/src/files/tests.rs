@@ -270,7 +270,7 @@ fn what_killed_runs_left_is_removed_and_nothing_else() {
         put(&crate_, path, MARKER);
     }
     put(&crate_, ".gen-EEEEEE/owner", "mine");
-    let living = super::beside::Beside::new(&crate_).expect("made");
+    let living = super::staging_folder::StagingFolder::new(&crate_).expect("made");
     for _ in 0..2 {
         write(&crate_, &set(&[("a.rs", "1")])).expect("written");
         assert!(!crate_.join(".gen-AAAAAA").exists());

@@ -1,15 +1,16 @@
-//! Writes files: each one that changes beside the target first, then all of them by renames.
+//! Writes the rendered files to the output folder. Changed files go to a temporary staging folder first, and are
+//! renamed into place once all have been rendered.
 
 use super::Destination;
-use super::beside::{Beside, remove_abandoned};
-use super::disk::{Present, Problem, failed};
+use super::disk::{OutputFolder, Problem, failed};
 use super::plan::{Plan, Update};
+use super::staging_folder::{StagingFolder, remove_abandoned};
 use super::writer::{Folders, Job, Writer, parent};
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-/// What was done.
+/// The result of a write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Written {
     pub changed: Vec<String>,
@@ -17,18 +18,18 @@ pub struct Written {
     pub unchanged: usize,
 }
 
-/// Makes a folder hold the files that are put here, once all of them were. Files that the last run
-/// recorded and that are no longer generated are deleted.
+/// A destination that updates a folder on [`Writing::finish`]. Files that the last run recorded and that are no longer
+/// generated are deleted.
 pub struct Writing {
     plan: Plan,
     written: Written,
-    /// Made for the first file that changes; gone, with all that is in it, after a failure.
+    /// Created for the first changed file, and removed with its content after a failure.
     staging: Option<Staging>,
 }
 
 impl Writing {
     /// # Errors
-    /// What stands in the way of the folder.
+    /// A file or a broken link obstructs the folder, or its record of generated files is invalid.
     pub fn new(folder: &Path) -> Result<Self, Problem> {
         Ok(Self {
             plan: Plan::new(folder)?,
@@ -46,10 +47,10 @@ impl Writing {
         Ok(self)
     }
 
-    /// Amends a file that is the author's too: `amend` gets its text, if it exists.
+    /// Edits a file that is shared with the user: `amend` gets its text, if it exists.
     ///
     /// # Errors
-    /// What stands in the way, and what the file system says.
+    /// An obstructed path, or an I/O error.
     pub fn amend(
         &mut self,
         path: &str,
@@ -61,11 +62,11 @@ impl Writing {
         }
     }
 
-    /// Puts all files in their places.
+    /// Moves all staged files into place, and deletes stale ones.
     ///
     /// # Errors
-    /// Before anything is written: a file without marker, or a link, stands where one must be
-    /// written. Later: what the file system says; no file is ever half written.
+    /// Before anything is written: a link, or a file without the `@generated` marker, would be overwritten. Later: an
+    /// I/O error; no file is ever half written.
     pub fn finish(mut self) -> Result<Written, Problem> {
         let (record, stale) = self.plan.finish()?;
         // The record is replaced last, so the run after an interrupted one still knows what to delete and merge.
@@ -73,14 +74,14 @@ impl Writing {
         if let Some(staging) = &mut self.staging {
             staging.writer.finish()?;
         }
-        let (present, mut written) = (&self.plan.present, self.written);
-        remove_abandoned(&present.folder);
-        remove_abandoned(above(&present.folder));
+        let (output, mut written) = (&self.plan.output, self.written);
+        remove_abandoned(&output.folder);
+        remove_abandoned(parent_folder(&output.folder));
         for path in &stale {
-            remove(&present.folder, path).map_err(midway)?;
+            remove(&output.folder, path).map_err(warn_of_partial_update)?;
         }
         if let Some(staging) = self.staging
-            && staging.settle(present, &written.changed)? == Done::ByAnother
+            && staging.move_into_place(output, &written.changed)? == WrittenBy::AnotherRun
         {
             written.unchanged += written.changed.len();
             written.changed.clear();
@@ -100,7 +101,7 @@ impl Writing {
         }
         let staging = match self.staging.take() {
             Some(staging) => staging,
-            None => Staging::new(&self.plan.present)?,
+            None => Staging::new(&self.plan.output)?,
         };
         self.staging.insert(staging).add(&path, new)?;
         self.written.changed.push(path);
@@ -122,10 +123,10 @@ impl Destination for Writing {
 
 /// Who wrote the files.
 #[derive(PartialEq, Eq)]
-enum Done {
-    ByUs,
-    /// At the same time, and they are what we would have written.
-    ByAnother,
+enum WrittenBy {
+    ThisRun,
+    /// A concurrent run wrote identical files.
+    AnotherRun,
 }
 
 /// The files that change, in the file system of the target, so that a rename is one step.
@@ -133,28 +134,29 @@ struct Staging {
     // Dropped first, so that nothing is written while the folder is removed.
     writer: Writer,
     // Holds the folder until the files are in their places.
-    _beside: Beside,
-    whole: PathBuf,
-    /// The folders that are there.
+    _folder: StagingFolder,
+    root: PathBuf,
+    /// The subfolders created so far.
     made: BTreeSet<String>,
 }
 
 impl Staging {
-    fn new(present: &Present) -> Result<Self, Problem> {
-        let around = match present.is_new {
-            true => above(&present.folder),
-            false => &present.folder,
+    fn new(output: &OutputFolder) -> Result<Self, Problem> {
+        let around = match output.is_new {
+            true => parent_folder(&output.folder),
+            false => &output.folder,
         };
         std::fs::create_dir_all(around).map_err(|error| failed("make", around, &error))?;
-        let beside = Beside::new(around).map_err(|error| failed("write to", around, &error))?;
-        let whole = beside.path().join("whole");
+        let temporary =
+            StagingFolder::new(around).map_err(|error| failed("write to", around, &error))?;
+        let root = temporary.path().join("whole");
         Ok(Self {
             writer: Writer::start(Folders {
-                staging: whole.clone(),
-                target: present.folder.clone(),
+                staging: root.clone(),
+                target: output.folder.clone(),
             })?,
-            whole,
-            _beside: beside,
+            root,
+            _folder: temporary,
             made: BTreeSet::new(),
         })
     }
@@ -168,17 +170,22 @@ impl Staging {
         self.writer.add(Job::File(path.to_owned(), text))
     }
 
-    /// Moves the files to their places.
-    fn settle(&self, present: &Present, paths: &[String]) -> Result<Done, Problem> {
-        let folder = &present.folder;
-        if present.is_new {
-            return match std::fs::rename(&self.whole, folder) {
-                Ok(()) => Ok(Done::ByUs),
-                Err(error) => self.overtaken(folder, paths, &error),
+    /// Renames the staged files into the output folder.
+    fn move_into_place(
+        &self,
+        output: &OutputFolder,
+        paths: &[String],
+    ) -> Result<WrittenBy, Problem> {
+        let folder = &output.folder;
+        if output.is_new {
+            return match std::fs::rename(&self.root, folder) {
+                Ok(()) => Ok(WrittenBy::ThisRun),
+                Err(error) => self.accept_concurrent_run(folder, paths, &error),
             };
         }
-        self.replace(folder, paths).map_err(midway)?;
-        Ok(Done::ByUs)
+        self.replace(folder, paths)
+            .map_err(warn_of_partial_update)?;
+        Ok(WrittenBy::ThisRun)
     }
 
     fn replace(&self, folder: &Path, paths: &[String]) -> Result<(), Problem> {
@@ -188,27 +195,27 @@ impl Staging {
         }
         for path in paths {
             let target = folder.join(path);
-            std::fs::rename(self.whole.join(path), &target)
+            std::fs::rename(self.root.join(path), &target)
                 .map_err(|error| failed("write", &target, &error))?;
         }
         Ok(())
     }
 
-    /// A new folder could not be put in its place: another run may have done so first.
-    fn overtaken(
+    /// Handles a failed rename of a new folder. Succeeds if a concurrent run has written the same files.
+    fn accept_concurrent_run(
         &self,
         folder: &Path,
         paths: &[String],
         error: &std::io::Error,
-    ) -> Result<Done, Problem> {
+    ) -> Result<WrittenBy, Problem> {
         if folder.symlink_metadata().is_err() {
             return Err(failed("write", folder, error));
         }
-        let mut present = Present::new(folder)?;
+        let mut output = OutputFolder::new(folder)?;
         for path in paths {
-            let full = self.whole.join(path);
+            let full = self.root.join(path);
             let ours = std::fs::read(&full).map_err(|error| failed("read", &full, &error))?;
-            if present
+            if output
                 .file(path)?
                 .is_none_or(|old| old.text.as_bytes() != ours)
             {
@@ -218,17 +225,17 @@ impl Staging {
                 });
             }
         }
-        Ok(Done::ByAnother)
+        Ok(WrittenBy::AnotherRun)
     }
 }
 
-/// A failure after the first file may have been replaced or removed.
-fn midway(mut problem: Problem) -> Problem {
+/// Adds a hint to a failure that may have left the crate partly updated.
+fn warn_of_partial_update(mut problem: Problem) -> Problem {
     problem.help += "; until then the crate may have both old and new files";
     problem
 }
 
-fn above(folder: &Path) -> &Path {
+fn parent_folder(folder: &Path) -> &Path {
     match folder.parent() {
         Some(parent) if parent != Path::new("") => parent,
         _ => Path::new("."),

@@ -21,7 +21,7 @@ pub enum Job {
 pub struct Folders {
     /// Where the jobs write.
     pub staging: PathBuf,
-    /// What errors name: the other is temporary.
+    /// The folder that errors name, since the staging folder is temporary.
     pub target: PathBuf,
 }
 
@@ -51,7 +51,8 @@ pub struct Writer {
 
 type Thread = JoinHandle<Result<(), Problem>>;
 
-// `Writing` was released with both. A panic leaves no state half changed here: the thread is there or is gone.
+// The public `Writing` must keep both traits. A panic leaves no half-changed state: the thread is either present or
+// gone.
 impl UnwindSafe for Writer {}
 impl RefUnwindSafe for Writer {}
 

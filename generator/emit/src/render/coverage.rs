@@ -6,7 +6,7 @@ use crate::source::visible_json;
 use handlebars::{Handlebars, no_escape};
 
 /// # Errors
-/// A mistake of ours.
+/// Only a bug in `gen`.
 pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
     let data = serde_json::to_string(coverage).map_err(|error| Problem::bug(&error.to_string()))?;
     let view = serde_json::json!({

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 
 const INDEX: &str = "docs/index.md";
 
+/// Tracks which hand-written files a run has used.
 pub struct Inclusion<'a> {
     files: &'a Handwritten,
     /// Every path at which a hand-written file is used, whether or not there is one.
@@ -28,7 +29,7 @@ impl<'a> Inclusion<'a> {
         }
     }
 
-    fn shown(&self, path: &str) -> String {
+    fn display_path(&self, path: &str) -> String {
         self.files.folder.join(path).display().to_string()
     }
 
@@ -37,13 +38,13 @@ impl<'a> Inclusion<'a> {
         self.files.documentation.get(path).map(String::as_str)
     }
 
-    /// The module that the crate has at `path`, unless its stub is yet to be written.
+    /// Marks a hand-written module as expected, and returns its code if it exists yet.
     pub fn module(&mut self, path: &str) -> Option<&'a str> {
         self.expected.insert(path.to_owned());
         self.files.code.get(path).map(String::as_str)
     }
 
-    /// Replaces the example if there is a hand-written one. Its page has to come later.
+    /// Replaces the example if there is a hand-written one. Call it before `page` for the page that shows it.
     pub fn example(&mut self, example: &mut ExampleView) {
         let Some(text) = self.documentation(&format!("{HANDWRITTEN}/{}", example.path)) else {
             return;
@@ -58,13 +59,13 @@ impl<'a> Inclusion<'a> {
     }
 
     /// The index page shows more than its file of `examples/`, and a hand-written one replaces all of that.
-    pub fn index_example(&mut self, shown: &str) {
+    pub fn index_example(&mut self, text: &str) {
         for (example, _) in self
             .replaced
             .iter_mut()
             .filter(|(one, _)| one.page == INDEX)
         {
-            shown.clone_into(&mut example.text);
+            text.clone_into(&mut example.text);
         }
     }
 
@@ -76,6 +77,7 @@ impl<'a> Inclusion<'a> {
             .unwrap_or(readme)
     }
 
+    /// Puts the hand-written examples and text into a generated page.
     pub fn page(&mut self, path: &str, mut page: String) -> Result<String, Problem> {
         for (example, own) in self.replaced.iter().filter(|(one, _)| one.page == path) {
             page = addition::replace_example(&page, &example.text, own)
@@ -85,16 +87,16 @@ impl<'a> Inclusion<'a> {
         let Some(text) = self.documentation(&path) else {
             return Ok(page);
         };
-        let shown = self.shown(&path);
+        let display_path = self.display_path(&path);
         if text.starts_with("---\n") {
             return Err(Problem {
-                sentence: format!("`{shown}` has front matter, like a whole page"),
+                sentence: format!("`{display_path}` has front matter, like a whole page"),
                 help: "keep only the text to add to the generated page".to_owned(),
             });
         }
         if let Some(line) = addition::unclosed_fence(text) {
             return Err(Problem {
-                sentence: format!("the code block at `{shown}:{line}` is not closed"),
+                sentence: format!("the code block at `{display_path}:{line}` is not closed"),
                 help: "add the closing fence".to_owned(),
             });
         }
@@ -107,7 +109,7 @@ impl<'a> Inclusion<'a> {
             self.warnings.push(Problem {
                 sentence: format!(
                     "`{}` lacks a hook that the mapping lists for `{}`",
-                    self.shown(path),
+                    self.display_path(path),
                     stub.type_name
                 ),
                 help: format!("add this to the file:\n\n{missing}\n"),
@@ -140,7 +142,7 @@ impl<'a> Inclusion<'a> {
                     .iter()
                     .filter(|one| one.starts_with(prefix) && !files.contains_key(*one));
                 self.warnings.push(Problem {
-                    sentence: format!("`{}` {what}", self.shown(path)),
+                    sentence: format!("`{}` {what}", self.display_path(path)),
                     help: match nearest(free, path) {
                         _ if path.contains("/docs/guides/") => {
                             "a guide of your own belongs in the crate's `docs/guides/`".to_owned()

@@ -1,4 +1,4 @@
-//! The files in a crate's `tests/` folder.
+//! Renders the files of a crate's `tests/` folder: the lifecycle test, and its cases and checks as YAML.
 
 use super::text;
 use crate::files::Problem;
@@ -11,12 +11,12 @@ pub(super) fn files(model: &Provider) -> Result<[(String, String); 3], Problem> 
     let (tests, cases) = ("tests/lifecycle.rs", view::cases(model));
     Ok([
         (tests.to_owned(), text(tests, &view::lifecycle(model))?),
-        data(CASES, &cases)?,
-        data(CHECKS, &view::checks(model, &cases))?,
+        yaml_file(CASES, &cases)?,
+        yaml_file(CHECKS, &view::checks(model, &cases))?,
     ])
 }
 
-fn data(path: &str, content: &impl serde::Serialize) -> Result<(String, String), Problem> {
+fn yaml_file(path: &str, content: &impl serde::Serialize) -> Result<(String, String), Problem> {
     let mut yaml = text(path, &())?;
     source::write_yaml(content, &mut yaml).map_err(|error| Problem::bug(&error))?;
     Ok((path.to_owned(), yaml.trim_end().to_owned() + "\n"))

@@ -1,4 +1,4 @@
-//! What a crate needs to be published: scripts, workflows, guides, and pages for hand-written code.
+//! Prints the files that a crate needs to be published: scripts, workflows, guides, and pages for hand-written code.
 
 use super::Printer;
 use crate::files::{Destination, Problem, has_marker};
@@ -14,7 +14,8 @@ macro_rules! copied {
     };
 }
 
-/// These are no templates, so text of a document cannot reach them. Those without the marker are written once.
+/// Copied verbatim, so no text of an OpenAPI document can reach them. Those without the `@generated` marker are written
+/// only once.
 const COPIED: [(&str, &str); 7] = [
     copied!("", "terraform-registry-manifest.json"),
     copied!(".github/workflows/", "regeneration.yml"),

@@ -1,4 +1,5 @@
-//! The code and the page of each shared object, resource, data source and list: most of a large crate.
+//! Renders, in parallel, the code and the page of each shared object, resource, data source and list resource. They are
+//! most of a large crate.
 
 use super::{Printer, page_path, text, workers};
 use crate::files::{Destination, Problem};
@@ -17,7 +18,7 @@ impl<To: Destination> Printer<'_, To> {
     pub(super) fn print_types(
         &mut self,
         model: &Provider,
-        whole: &Crate<'_>,
+        views: &Crate<'_>,
     ) -> Result<(), Problem> {
         let jobs: Vec<_> = (model.objects.keys().map(|name| Job::Object(name)))
             .chain(model.resources.keys().map(|name| Job::Resource(name)))
@@ -32,7 +33,7 @@ impl<To: Destination> Printer<'_, To> {
             .collect();
         workers::in_order(
             &jobs,
-            |job| files(whole, *job, model.docs),
+            |job| files(views, *job, model.docs),
             |files| {
                 files?
                     .into_iter()
@@ -42,14 +43,14 @@ impl<To: Destination> Printer<'_, To> {
     }
 }
 
-/// Paths and texts.
-fn files(whole: &Crate<'_>, job: Job<'_>, docs: bool) -> Result<Vec<(String, String)>, Problem> {
+/// Returns the path and text of each file of a job.
+fn files(views: &Crate<'_>, job: Job<'_>, docs: bool) -> Result<Vec<(String, String)>, Problem> {
     let page = |folder: &str, page: &PageView| {
         docs.then(|| Ok((page_path(folder, page), text("docs/page.md", page)?)))
     };
     let (code, page) = match job {
         Job::Object(name) => {
-            let view = whole.object(name);
+            let view = views.object(name);
             let code = text("src/objects/object.rs", &view)?;
             (
                 Some((format!("src/objects/{}.rs", view.module), code)),
@@ -57,7 +58,7 @@ fn files(whole: &Crate<'_>, job: Job<'_>, docs: bool) -> Result<Vec<(String, Str
             )
         }
         Job::Resource(name) => {
-            let view = whole.resource(name);
+            let view = views.resource(name);
             let code = text("src/resources/resource.rs", &view)?;
             (
                 Some((format!("src/resources/{}.rs", view.module), code)),
@@ -65,7 +66,7 @@ fn files(whole: &Crate<'_>, job: Job<'_>, docs: bool) -> Result<Vec<(String, Str
             )
         }
         Job::DataSource(name) => {
-            let view = whole.data_source(name);
+            let view = views.data_source(name);
             let code = text("src/data_sources/data_source.rs", &view)?;
             (
                 Some((format!("src/data_sources/{}.rs", view.module), code)),
@@ -74,7 +75,7 @@ fn files(whole: &Crate<'_>, job: Job<'_>, docs: bool) -> Result<Vec<(String, Str
         }
         Job::List(name) => (
             None,
-            whole
+            views
                 .list(name)
                 .and_then(|view| page("list-resources", &view)),
         ),

@@ -7,7 +7,7 @@ use std::thread::{self, Scope, ScopedJoinHandle};
 /// Bounds the memory of results that wait for their turn.
 const AHEAD: usize = 8;
 /// More threads than this only wait for the receiver.
-const MOST: usize = 4;
+const MAX_THREADS: usize = 4;
 /// Views recurse as deep as attributes nest.
 const STACK: usize = 16 << 20;
 
@@ -36,7 +36,7 @@ pub fn in_order<Job: Sync, T: Send>(
     work: impl Fn(&Job) -> T + Sync,
     mut receive: impl FnMut(T) -> Result<(), Problem>,
 ) -> Result<(), Problem> {
-    let count = thread::available_parallelism().map_or(1, |count| count.get().min(MOST));
+    let count = thread::available_parallelism().map_or(1, |count| count.get().min(MAX_THREADS));
     thread::scope(|scope| {
         let (mut queues, work) = (Vec::new(), &work);
         for first in 0..count {

@@ -1,4 +1,5 @@
-//! The lifecycle test of each resource, as data for `tfsdk-acceptance`.
+//! Computes `tests/cases.yaml`: for each resource, the values with which `tfsdk-acceptance` creates, updates, imports
+//! and destroys it against the mock server.
 
 mod attribute;
 mod checks;
@@ -18,7 +19,7 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use tfsdk_cases::{Case, Cases, MOCK_URL, Step, Values};
 
-/// So many cases are repeated with the real Terraform by default; each takes seconds.
+/// The number of cases that also run with the real Terraform by default; each takes seconds.
 const WITH_TERRAFORM: usize = 3;
 
 /// `tests/lifecycle.rs`
@@ -46,35 +47,35 @@ pub fn cases(provider: &Provider) -> Cases {
         )
     });
     let mut cases = Cases {
-        provider: block(provider),
+        provider: provider_block(provider),
         resources: resources.collect(),
     };
-    let mut fullest: Vec<_> = cases
+    let mut ranked: Vec<_> = cases
         .resources
         .values_mut()
         .filter(|case| case.skip.is_none())
         .collect();
-    fullest.sort_by_key(|case| {
+    ranked.sort_by_key(|case| {
         (
             case.update.is_empty(),
             case.not_applicable.len(),
             std::cmp::Reverse(case.create.len()),
         )
     });
-    for case in fullest.into_iter().take(WITH_TERRAFORM) {
+    for case in ranked.into_iter().take(WITH_TERRAFORM) {
         case.terraform = true;
     }
     cases
 }
 
-/// Points every address at the mock, and supplies dummy credentials.
-fn block(provider: &Provider) -> Values {
+/// The provider block of the tests: points every URL at the mock, and supplies dummy credentials.
+fn provider_block(provider: &Provider) -> Values {
     let addresses = provider
         .servers
         .keys()
         .map(String::as_str)
         .chain(["endpoint"]);
-    let mut block: Values = addresses
+    let mut provider_block: Values = addresses
         .map(|name| (name.to_owned(), MOCK_URL.into()))
         .collect();
     for (name, variable) in provider
@@ -82,7 +83,7 @@ fn block(provider: &Provider) -> Values {
         .iter()
         .filter(|(_, one)| one.default.is_none())
     {
-        block.insert(
+        provider_block.insert(
             name.clone(),
             variable
                 .values
@@ -94,14 +95,17 @@ fn block(provider: &Provider) -> Values {
     let all = &provider.authentication;
     let needs_grant = all
         .iter()
-        .all(|way| matches!(way, Authentication::Granted(_)));
+        .all(|scheme| matches!(scheme, Authentication::Granted(_)));
     for name in provider.extensions.arguments.keys() {
-        block.insert(name.clone(), "dummy-credential".into());
+        provider_block.insert(name.clone(), "dummy-credential".into());
     }
-    // The mock is no issuer, and a placeholder is no private key.
+    // Skip extended schemes: the mock is not a token issuer, and a placeholder is not a private key.
     let extended = &provider.extensions.schemes;
-    for way in all.iter().filter(|way| !extended.contains_key(way.name())) {
-        let address = match way {
+    for scheme in all
+        .iter()
+        .filter(|scheme| !extended.contains_key(scheme.name()))
+    {
+        let address = match scheme {
             Authentication::Granted(grant)
                 if !needs_grant || matches!(grant.flow, Flow::Command | Flow::File) =>
             {
@@ -113,18 +117,18 @@ fn block(provider: &Provider) -> Values {
                 .map(|source| (source, &grant.default_address)),
             _ => None,
         };
-        for name in way.attributes() {
-            block.insert(name.to_owned(), "dummy-credential".into());
+        for name in scheme.attributes() {
+            provider_block.insert(name.to_owned(), "dummy-credential".into());
         }
         if let Some((source, default)) = address {
             let rest = default
                 .split_once("://")
                 .map_or(default.as_str(), |(_, rest)| rest);
             let path = rest.find('/').map_or("/", |start| &rest[start..]);
-            block.insert(source.attribute.clone(), format!("{MOCK_URL}{path}").into());
+            provider_block.insert(source.attribute.clone(), format!("{MOCK_URL}{path}").into());
         }
     }
-    block
+    provider_block
 }
 
 fn case(resource: &Resource) -> Case {
@@ -147,7 +151,7 @@ fn case(resource: &Resource) -> Case {
         .chain(resource.versions.values())
         .cloned()
         .collect();
-    unreturned(
+    collect_unreturned(
         &resource.attributes,
         &case.create.clone().into(),
         "",
@@ -156,16 +160,16 @@ fn case(resource: &Resource) -> Case {
     unreadable.retain(|name| !resource.import.contains(name));
     case.not_imported = unreadable.into_iter().collect();
     if let (Some(_), Some(read)) = (&resource.element, &resource.operations.read) {
-        case.given.insert(filled(read, &case.create), json!({}));
+        case.given.insert(fill_path(read, &case.create), json!({}));
     }
     for (name, value) in case.create.iter_mut().chain(&mut case.update) {
-        present(resource, name, value);
+        wrap_blocks(resource, name, value);
     }
     case
 }
 
 /// Writes the attribute at `address` as Terraform sees it: an object in a list or set block is its only element.
-fn present(resource: &Resource, address: &str, value: &mut Json) {
+fn wrap_blocks(resource: &Resource, address: &str, value: &mut Json) {
     // Only blocks can contain blocks.
     let Some(nesting) = resource.state.blocks.get(address) else {
         return;
@@ -178,10 +182,11 @@ fn present(resource: &Resource, address: &str, value: &mut Json) {
         one => std::slice::from_mut(one),
     };
     for (name, member) in objects.iter_mut().filter_map(Json::as_object_mut).flatten() {
-        present(resource, &format!("{address}.{name}"), member);
+        wrap_blocks(resource, &format!("{address}.{name}"), member);
     }
 }
 
+/// Chooses the values of the create and the update step.
 fn configure(resource: &Resource, case: &mut Case) {
     let operations = &resource.operations;
     let mut attributes = AttributeMap::clone(&resource.attributes);
@@ -232,7 +237,7 @@ fn configure(resource: &Resource, case: &mut Case) {
     }
 }
 
-/// Has the test configure an identifying attribute such as `metadata.name`, if a create can set it.
+/// Makes the test configure an identifying attribute such as `metadata.name`, if a create can set it.
 fn require(attributes: &mut AttributeMap, path: &str) {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     let Some(attribute) = attributes.get_mut(name) else {
@@ -256,6 +261,7 @@ fn require(attributes: &mut AttributeMap, path: &str) {
     }
 }
 
+/// The test steps that the resource cannot run, each with the reason.
 fn not_applicable(resource: &Resource) -> Vec<(Step, &'static str)> {
     let operations = &resource.operations;
     let mut steps = Vec::new();
@@ -289,7 +295,7 @@ fn not_applicable(resource: &Resource) -> Vec<(Step, &'static str)> {
 }
 
 /// Collects the attributes that have a value in `config`, or a default, and that no response shows.
-fn unreturned(
+fn collect_unreturned(
     attributes: &AttributeMap,
     config: &Json,
     prefix: &str,
@@ -303,7 +309,7 @@ fn unreturned(
         if attribute.returned == Returned::Never {
             found.insert(format!("{prefix}{name}"));
         } else if let Some(members) = attribute.kind.object() {
-            unreturned(
+            collect_unreturned(
                 members,
                 value.get(0).unwrap_or(value),
                 &format!("{prefix}{name}."),
@@ -313,7 +319,8 @@ fn unreturned(
     }
 }
 
-fn filled(operation: &Operation, config: &Values) -> String {
+/// The operation's path, with its parameters filled from `config`.
+fn fill_path(operation: &Operation, config: &Values) -> String {
     operation
         .path_parameters
         .iter()

@@ -1,4 +1,5 @@
-//! What the crate depends on, and which fields of its manifest a workspace around it has.
+//! Computes the generated crate's `Cargo.toml`: where it finds the SDK, and which fields it inherits from an enclosing
+//! workspace.
 
 use super::docs::prose;
 use super::{ManifestView, name};
@@ -40,7 +41,6 @@ pub struct Inherited {
     pub test_sdk: Option<Box<Sdk>>,
 }
 
-/// Spells the manifest.
 pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     let inherited = match sdk {
         Sdk::Workspace(inherited) => inherited.clone(),
@@ -111,7 +111,7 @@ fn dependency(package: &str, sdk: &Sdk, features: &str) -> String {
     format!("{package} = {{ {source}{features} }}")
 }
 
-/// What people call the API.
+/// The API's display name.
 pub fn title(provider: &model::Provider) -> &str {
     if provider.title.is_empty() {
         &provider.name

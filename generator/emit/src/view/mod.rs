@@ -1,6 +1,7 @@
-//! model → view: finished strings in Rust's, Cargo's and the registry's words. Templates print them.
+//! Computes *views* from the model: structs of finished Rust, TOML and Markdown strings, which the templates print.
 //!
-//! `provider` assembles the crate from `rust`, which uses `docs`, which uses `examples`. `cases` holds the test data.
+//! Templates have no `if`, so an optional part is a `Vec` of length 0 or 1. `provider` assembles the crate from `rust`,
+//! which uses `docs`, which uses `examples`. `cases` computes the test data.
 
 mod cases;
 mod docs;
@@ -30,7 +31,7 @@ pub use name::package;
 pub use provider::Crate;
 pub(crate) use rust::beside::view as beside;
 
-/// A provider crate, without the files that there are many of.
+/// The crate-level files, as opposed to those of each resource or data source.
 #[derive(Clone, Debug, Serialize)]
 pub struct ProviderView {
     /// For folders: `terraform-provider-acme`.
@@ -62,12 +63,12 @@ pub struct ProviderView {
     pub index: IndexView,
 }
 
-/// An old provider beside the generated one.
+/// An existing provider that serves some types beside the generated one during a migration.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct BesideView {
     /// The right side of `BESIDE`.
     pub declaration: String,
-    /// Those of `scripts/beside.txt`.
+    /// The lines of `scripts/beside.txt`.
     pub lines: Vec<String>,
 }
 
@@ -93,7 +94,7 @@ pub struct ListView {
     pub list: String,
 }
 
-/// `Cargo.toml`, in TOML's words.
+/// `Cargo.toml`.
 #[derive(Clone, Debug, Serialize)]
 pub struct ManifestView {
     pub package: String,
@@ -147,7 +148,7 @@ pub struct ActionView {
     pub module: String,
     pub type_name: String,
     pub declaration: String,
-    /// Of length 0 when there is nothing to give.
+    /// Of length 0 without arguments.
     pub arguments: Vec<String>,
     pub objects: Vec<ObjectView>,
     pub page: PageView,
@@ -164,12 +165,12 @@ pub struct EphemeralView {
     pub page: PageView,
 }
 
-/// The file that the author of a resource's hooks begins with.
+/// The stub file for a resource's hand-written hooks.
 #[derive(Clone, Debug, Serialize)]
 pub struct HookView {
     pub module: String,
     pub type_name: String,
-    /// What the functions name of `tfsdk_rest::hooks`.
+    /// The types that the functions import from `tfsdk_rest::hooks`.
     pub types: String,
     pub functions: Vec<String>,
 }
@@ -191,14 +192,14 @@ pub struct KeyView {
     pub value: String,
 }
 
-/// What is written by hand, and registered.
+/// The registration of hand-written resources, data sources and functions.
 #[derive(Clone, Debug, Serialize)]
 pub struct CustomView {
     pub modules: Vec<String>,
     pub declaration: String,
 }
 
-/// The file that the author of a resource, data source or function begins with.
+/// The stub file for a hand-written resource, data source or function.
 #[derive(Clone, Debug, Serialize)]
 pub struct CustomStubView {
     #[serde(skip)]

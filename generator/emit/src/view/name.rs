@@ -1,4 +1,5 @@
-//! Rust's names of modules and statics, and names of files. Injective: two things never share one.
+//! Derives the names of Rust modules, statics and files from Terraform names. Two different inputs never get the same
+//! name.
 
 use crate::naming::identifier;
 pub use crate::naming::package;
@@ -49,7 +50,7 @@ fn digest(text: &str) -> u64 {
     })
 }
 
-/// The prefix of a type name goes: `acme_pet` becomes `pet`.
+/// Removes the provider's prefix: `acme_pet` becomes `pet`.
 pub fn without_prefix<'a>(provider: &str, type_name: &'a str) -> &'a str {
     type_name
         .strip_prefix(provider)
@@ -58,7 +59,7 @@ pub fn without_prefix<'a>(provider: &str, type_name: &'a str) -> &'a str {
         .unwrap_or(type_name)
 }
 
-/// Modules by the names that they stand for.
+/// Maps each name to a module name.
 pub fn modules<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, String> {
     distinct(names, |name| {
         let mut module = identifier(name);
@@ -69,7 +70,7 @@ pub fn modules<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, St
     })
 }
 
-/// Files without extension by the names that they stand for.
+/// Maps each name to a file name without extension.
 pub fn files<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, String> {
     distinct(names, |name| {
         let mut file = identifier(name);
@@ -80,7 +81,7 @@ pub fn files<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, Stri
     })
 }
 
-/// Statics by the paths (`owner.address`) of the objects that they describe.
+/// Maps each object path (`owner.address`) to the name of a static.
 pub fn statics<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, String> {
     distinct(paths, |path| {
         let name = identifier(path).to_ascii_uppercase();
@@ -91,15 +92,15 @@ pub fn statics<'a>(paths: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, St
     })
 }
 
-/// Names that would be the same, or are too long, get a digest of what they stand for.
+/// Names that would collide or be too long get a digest of their source.
 fn distinct<'a>(
     sources: impl Iterator<Item = &'a str>,
     spell: impl Fn(&str) -> String,
 ) -> BTreeMap<&'a str, String> {
-    told_apart(sources.map(|source| (source, spell(source))).collect())
+    disambiguate(sources.map(|source| (source, spell(source))).collect())
 }
 
-fn told_apart(spelled: Vec<(&str, String)>) -> BTreeMap<&str, String> {
+fn disambiguate(spelled: Vec<(&str, String)>) -> BTreeMap<&str, String> {
     let spelled = BTreeMap::from_iter(spelled);
     let mut count: BTreeMap<String, usize> = BTreeMap::new();
     for name in spelled.values() {

@@ -1,8 +1,8 @@
-//! `model::Provider` → the whole crate.
+//! Assembles the views of a whole provider crate from the model, for `render`.
 
 use super::docs::index::{self, IndexSections};
 use super::docs::{Documentation, example_files, listed, page};
-use super::rust::attribute::Speller;
+use super::rust::attribute::AttributePrinter;
 use super::rust::expression::{atom, reference, slice};
 use super::rust::layout::right_side;
 use super::rust::literal;
@@ -16,13 +16,13 @@ use super::{manifest, name};
 use crate::model;
 use std::collections::BTreeMap;
 
-/// A crate, spelled file by file as it is asked for: all together would be several times the model.
+/// Computes the view of each file on demand: all together would take several times the model's memory.
 pub struct Crate<'a> {
     model: &'a model::Provider,
     sdk: &'a Sdk,
-    speller: Speller<'a>,
+    printer: AttributePrinter<'a>,
     docs: Documentation<'a>,
-    /// By resource type.
+    /// The update operations that the provider does not call, by resource type.
     unused_updates: BTreeMap<&'a str, String>,
     resources: Names<'a>,
     data_sources: Names<'a>,
@@ -30,7 +30,7 @@ pub struct Crate<'a> {
     ephemeral: Names<'a>,
 }
 
-/// What files are called, by the name of the resource or data source without the provider's.
+/// The module and page names, by type name without the provider's prefix.
 struct Names<'a> {
     modules: BTreeMap<&'a str, String>,
     pages: BTreeMap<&'a str, String>,
@@ -51,7 +51,7 @@ impl<'a> Crate<'a> {
         Self {
             model,
             sdk,
-            speller: Speller::new(model),
+            printer: AttributePrinter::new(model),
             docs: Documentation::new(model),
             unused_updates: model.unused_updates(),
             resources: Names::new(&model.name, model.resources.keys()),
@@ -65,7 +65,7 @@ impl<'a> Crate<'a> {
         name::without_prefix(&self.model.name, type_name)
     }
 
-    /// What there is one of.
+    /// The view of the crate-level files.
     pub fn provider(&self) -> ProviderView {
         let model = self.model;
         let list = |left: &str, modules: Vec<&String>, name: &str| -> Vec<ListView> {
@@ -157,10 +157,10 @@ impl<'a> Crate<'a> {
         let mut page = page::resource(&self.docs, name, file);
         page.descriptions
             .extend(page::unused_update(resource, self.unused_updates.get(name)));
-        resource::resource(name, module, page, resource, &self.speller)
+        resource::resource(name, module, page, resource, &self.printer)
     }
 
-    /// Pages about listing what exists.
+    /// The pages of list resources.
     pub fn lists(&self) -> impl Iterator<Item = PageView> {
         self.model
             .resources
@@ -194,7 +194,7 @@ impl<'a> Crate<'a> {
             source,
             owner.map(String::as_str),
             hooked.map(String::as_str),
-            &self.speller,
+            &self.printer,
         )
     }
 
@@ -211,7 +211,7 @@ impl<'a> Crate<'a> {
             let short = self.short(name);
             let names = &self.actions;
             let page = page::action(&self.docs, name, &names.pages[short]);
-            action::action(name, &names.modules[short], page, action, &self.speller)
+            action::action(name, &names.modules[short], page, action, &self.printer)
         })
     }
 
@@ -220,16 +220,16 @@ impl<'a> Crate<'a> {
             let short = self.short(name);
             let names = &self.ephemeral;
             let page = page::ephemeral(&self.docs, name, &names.pages[short]);
-            ephemeral::ephemeral(name, &names.modules[short], page, one, &self.speller)
+            ephemeral::ephemeral(name, &names.modules[short], page, one, &self.printer)
         })
     }
 
-    /// What authors of whole resources, data sources and functions begin with.
+    /// The stubs of hand-written resources, data sources and functions.
     pub fn custom(&self) -> Vec<CustomStubView> {
         custom::stubs(self.model)
     }
 
-    /// What authors of hooks begin with.
+    /// The stubs of hooks.
     pub fn hooks(&self) -> impl Iterator<Item = HookView> {
         let all = self.model.resources.iter();
         let hooked = all.filter(|(_, resource)| !resource.hooks.is_empty());
@@ -239,7 +239,7 @@ impl<'a> Crate<'a> {
         })
     }
 
-    /// By which hooks name attributes.
+    /// The typed keys by which hooks access attributes.
     pub fn keys(&self) -> impl Iterator<Item = KeysView> {
         let all = self.model.resources.iter();
         let hooked = all.filter(|(_, resource)| !resource.hooks.is_empty());
@@ -249,16 +249,16 @@ impl<'a> Crate<'a> {
         })
     }
 
-    /// Objects that several files have.
+    /// The nested objects that several types share.
     pub fn shared(&self) -> impl Iterator<Item = SharedView> {
         self.model.objects.keys().map(|name| self.object(name))
     }
 
     pub(crate) fn object(&self, name: &str) -> SharedView {
         let left = "pub static ATTRIBUTES: &[Attribute] =";
-        let tree = self.speller.tree(left, "", &self.model.objects[name]);
+        let tree = self.printer.tree(left, "", &self.model.objects[name]);
         SharedView {
-            module: self.speller.module(name).to_owned(),
+            module: self.printer.module(name).to_owned(),
             attributes: tree.attributes,
             objects: tree.objects,
         }
@@ -273,7 +273,7 @@ impl<'a> Crate<'a> {
             .model
             .objects
             .keys()
-            .map(|name| self.speller.module(name).to_owned())
+            .map(|name| self.printer.module(name).to_owned())
             .collect();
         modules.sort();
         let list = ObjectsView { modules };
@@ -284,7 +284,7 @@ impl<'a> Crate<'a> {
     }
 }
 
-/// As rustfmt lists them.
+/// In rustfmt's order.
 fn sorted(modules: &[&String]) -> Vec<String> {
     let mut modules: Vec<String> = modules.iter().map(|module| (*module).clone()).collect();
     modules.sort();

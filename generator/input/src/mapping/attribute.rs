@@ -1,4 +1,4 @@
-//! What the mapping says of one attribute.
+//! The mapping's settings for one attribute, an entry of `attributes`. The submodules parse its keys.
 
 pub(super) mod equality;
 mod replace;
@@ -17,20 +17,20 @@ use std::collections::BTreeMap;
 /// The order of an array's elements.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// Another order is a change, in answers too.
+    /// The order is significant, in responses too.
     Kept,
     Ignored,
     Key(String),
 }
 
-/// A type that the mapping gives.
+/// The value of the `type` key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Typed {
     /// JSON text.
     Json,
     /// A value of Terraform's own, of any type.
     Dynamic,
-    /// Text that travels as text.
+    /// A string, also in the API's JSON.
     Text,
     /// A number or a boolean.
     Single(Primitive),
@@ -38,7 +38,7 @@ pub enum Typed {
     Many(Container, Option<Primitive>),
 }
 
-/// The type of a single value.
+/// A scalar type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Primitive {
     String,
@@ -82,14 +82,14 @@ impl Typed {
     }
 }
 
-/// How an object of several forms is spelled.
+/// How a `oneOf` is represented.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Variants {
-    /// An attribute for each form.
+    /// An attribute for each variant.
     Nested,
-    /// What any form may have, beside each other.
+    /// One object with the attributes of all variants.
     Flat,
-    /// A resource for each form. Names by form, where they are not the resource's and the form's.
+    /// A resource for each variant, with the type names that differ from the default, by variant.
     Split(BTreeMap<String, String>),
 }
 
@@ -119,25 +119,24 @@ pub struct AttributeMapping {
     pub default: Option<Literal>,
     pub server_default: bool,
     pub clear: Option<Clear>,
-    /// The one value that it has.
+    /// A fixed value.
     pub constant: Option<Literal>,
-    /// Whether what is constant is not shown.
+    /// Whether the constant is left out of the schema.
     pub hide: bool,
     pub equality: Option<Equality>,
     pub order: Option<Order>,
-    /// The type, where that of the document is not wanted.
+    /// Overrides the document's type.
     pub of: Option<Typed>,
     /// Whether a rule gave that type, so that it is skipped where it does not fit.
     pub typed_by_rule: bool,
-    /// How one of several forms is spelled.
     pub variants: Option<Variants>,
-    /// So many times a schema that contains itself is spelled out.
+    /// How many times a recursive schema is expanded.
     pub max_depth: Option<usize>,
     pub description: Option<String>,
     /// Empty to remove the document's deprecation.
     pub deprecated: Option<String>,
     pub validators: Vec<Validator>,
-    /// Whether the document's checks are dropped.
+    /// Whether the document's validators are dropped.
     pub unchecked: bool,
     /// Whether it is added although the API does not have it.
     pub extra: bool,

@@ -1,4 +1,4 @@
-//! Every operation that a mapping describes, wherever it is.
+//! Iterates over all operations that a mapping describes, in whichever section.
 
 use super::{Mapping, OperationMapping, ResourceMapping};
 

@@ -1,13 +1,13 @@
-//! What a key means, with an example from `keys/examples.yaml`.
+//! Looks up the help for a mapping key: its description from the table in `keys`, and an example from
+//! `keys/examples.yaml`.
 
 use super::keys::{BLOCKS, Block, Key, MAPPING, Value};
-use super::schema::in_words;
 use crate::source::from_yaml;
 use serde_json::Value as Json;
 
 const EXAMPLES: &str = include_str!("keys/examples.yaml");
 
-/// The blocks whose meaning of a key comes first.
+/// The blocks that are listed first when several have the key.
 const COMMONEST: [&str; 3] = ["resource", "call", "settings"];
 
 /// One meaning of a key. A name such as `wrap` has one in each block that takes it.
@@ -18,7 +18,7 @@ pub struct KeyHelp {
     /// The section of the reference that lists it.
     pub block: &'static str,
     pub description: &'static str,
-    /// What it takes, in words.
+    /// The type of its value, in words.
     pub takes: String,
     /// The keys that go below it, with their descriptions.
     pub keys: Vec<(&'static str, &'static str)>,
@@ -155,6 +155,34 @@ fn collect(takes: &Value, json: &Json, found: &mut Vec<Setting>) {
             }
         }
         _ => {}
+    }
+}
+
+/// The type of a value, in words. `object` names a block.
+pub(super) fn in_words(value: &Value, object: &dyn Fn(&Block) -> String) -> String {
+    let in_words = |value: &Value| in_words(value, object);
+    let inner = |value: &Value| match value {
+        Value::Either(_) | Value::Words(_) => format!("({})", in_words(value)),
+        _ => in_words(value),
+    };
+    match value {
+        Value::Any => "any".to_owned(),
+        Value::Text => "string".to_owned(),
+        Value::Flag => "boolean".to_owned(),
+        Value::False => "`false`".to_owned(),
+        Value::Number => "number".to_owned(),
+        Value::Whole(_, u32::MAX) => "integer".to_owned(),
+        Value::Whole(least, most) if least == most => format!("`{least}`"),
+        Value::Whole(least, most) => format!("{least} to {most}"),
+        Value::Scalar => "scalar".to_owned(),
+        Value::Duration => "duration".to_owned(),
+        Value::Placeholder => "`\"{ATTRIBUTE}\"`".to_owned(),
+        Value::Name | Value::ProviderName => "name".to_owned(),
+        Value::Words(words) => format!("`{}`", words.join("`, `")),
+        Value::List(element) => format!("list of {}", inner(element)),
+        Value::Map(entry) => format!("map of {}", inner(entry)),
+        Value::Object(block) => object(block),
+        Value::Either(all) => all.iter().map(in_words).collect::<Vec<_>>().join(" or "),
     }
 }
 

@@ -1,7 +1,8 @@
-//! What the user decided: `mapping.yaml`, version 1, read strictly.
+//! Parses `mapping.yaml`, in which the user corrects what the generator infers from the OpenAPI document.
 //!
-//! Every key is known or an error with the nearest valid one; every entry keeps its place, so that
-//! what matches nothing in the document can be shown.
+//! An unknown key is an error that suggests the nearest valid one. Every entry keeps its source position, so that later
+//! stages can report one that matches nothing. `keys` is the table of all keys, `read` has the parser, and `version` is
+//! the one table of the rules that depend on the mapping's version.
 
 mod attribute;
 mod calls;
@@ -69,14 +70,14 @@ pub struct Mapping {
     /// In file order; those of included files first.
     pub rules: Vec<Rule>,
     pub lint: Lint,
-    /// What is written by hand.
+    /// Hand-written types.
     pub custom: CustomMapping,
-    /// What is not to be generated: a resource's name, `METHOD /path`, `/path`, or `/path/**`.
+    /// Exclusions: a resource's name, `METHOD /path`, `/path`, or `/path/**`.
     pub ignore: Vec<Placed<String>>,
     pub generate: Generate,
     /// Optional parameters that become attributes wherever a resource's operations have them.
     pub parameters: Vec<Placed<String>>,
-    /// What holds for all resources that say nothing else.
+    /// Settings for all resources that do not override them.
     pub defaults: Defaults,
     /// Overlays of the document, by paths from the mapping's folder.
     pub overlays: Vec<Placed<String>>,
@@ -84,7 +85,7 @@ pub struct Mapping {
     pub extensions: BTreeSet<String>,
 }
 
-/// What is generated of what the document offers.
+/// The `generate` section: which kinds of types and files are generated.
 #[derive(Clone, Copy, Debug)]
 pub struct Generate {
     pub resources: Extent,
@@ -106,7 +107,7 @@ impl Default for Generate {
             list: Extent::Auto,
             docs: true,
             tests: true,
-            // Nothing in a document says that somebody wants to do it with Terraform.
+            // A document does not show which operations users want as actions.
             actions: Extent::Listed,
             ephemeral: Extent::Listed,
             confidence: Confidence::Medium,
@@ -114,7 +115,7 @@ impl Default for Generate {
     }
 }
 
-/// How much.
+/// Which types of one kind are generated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Extent {
     /// All that inference is sure of.
@@ -146,7 +147,7 @@ pub struct VariableMapping {
     pub environment: Option<String>,
 }
 
-/// A part of paths that the provider block gives.
+/// A path parameter that the provider block supplies.
 #[derive(Clone, Debug, Default)]
 pub struct ParameterMapping {
     pub environment: Option<String>,
@@ -160,20 +161,20 @@ pub struct ProviderMapping {
     pub specs: Vec<Spec>,
     pub registry: Option<String>,
     pub endpoint: Option<String>,
-    /// The environment variable that stands in for the endpoint.
+    /// The environment variable for the endpoint.
     pub endpoint_environment: Option<String>,
     /// Variables of the endpoint, by the document's names.
     pub variables: BTreeMap<String, VariableMapping>,
-    /// Parts of paths that are given for all, by the document's names or Terraform's.
+    /// Path parameters that the provider block supplies, by their OpenAPI or Terraform names.
     pub parameters: BTreeMap<String, Placed<ParameterMapping>>,
     pub headers: BTreeMap<String, String>,
-    /// Ways to sign in.
+    /// Authentication schemes.
     pub auth: BTreeMap<String, AuthMapping>,
     pub connection: ConnectionMapping,
     pub hooks: HooksMapping,
 }
 
-/// What a provider block may say of connections, and what is so for all.
+/// Which TLS and header arguments the provider block offers, and the settings for all requests.
 #[derive(Clone, Debug, Default)]
 pub struct ConnectionMapping {
     pub authority: bool,
@@ -183,7 +184,7 @@ pub struct ConnectionMapping {
     pub retry_codes: Vec<u16>,
     pub retries: Option<u32>,
     pub timeout: Option<u32>,
-    /// Calls and the seconds for them.
+    /// A number of requests, and the period in seconds.
     pub rate_limit: Option<(u32, u32)>,
     pub concurrency: Option<u32>,
 }
@@ -206,23 +207,23 @@ pub struct ResourceMapping {
     pub relations: Vec<RelationMapping>,
     pub page: PageMapping,
     pub deprecated: Option<String>,
-    /// Calls that follow the making or changing of an object.
+    /// Further requests around a create, update or delete.
     pub then: Vec<ThenMapping>,
     pub parts: PartsMapping,
     pub on_destroy: Option<OnDestroy>,
     /// Whether an attribute has to be set to false before objects are destroyed.
     pub protect: bool,
-    /// Answers that say that an object does not exist, for all operations that say no other.
+    /// The responses that mean that an object does not exist, for operations that name none.
     pub gone: Vec<Gone>,
     pub soft_delete: Option<Placed<SoftDelete>>,
-    /// How one object is told from the others.
+    /// How an object is identified.
     pub identity: IdentityMapping,
     /// Imports, versions and former names.
     pub state: StateMapping,
     pub layout: LayoutMapping,
-    /// That it is part of another object.
+    /// Set if the object is an element of another object.
     pub element: Option<ElementMapping>,
-    /// Of the responses of all calls that name no other.
+    /// The response envelope of operations that name none.
     pub envelope: Option<EnvelopeMapping>,
     pub etag: Option<Placed<Etag>>,
     /// Operations that are not to be used.
@@ -232,12 +233,12 @@ pub struct ResourceMapping {
     pub variants: Option<Placed<Variants>>,
     pub waiting: WaitingMapping,
     pub attributes: BTreeMap<String, AttributeMapping>,
-    /// Places where code of the author's own steps in.
+    /// The points at which hand-written hooks run.
     pub hooks: Vec<Placed<String>>,
 }
 
 impl ResourceMapping {
-    /// Nothing is said.
+    /// An empty entry.
     pub fn at(position: &Position) -> Self {
         Self {
             position: position.clone(),

@@ -1,4 +1,4 @@
-//! One operation as the mapping names it.
+//! The mapping's settings for one operation, such as a resource's `create`. The submodules parse its keys.
 
 mod applicable_keys;
 pub(super) mod envelope;
@@ -17,9 +17,9 @@ use std::collections::BTreeMap;
 pub struct OperationMapping {
     pub position: Position,
     pub call: Option<String>,
-    /// The call of a list in which the object is found, instead of `call`.
+    /// A list operation in which the object is found, instead of `call`.
     pub list: Option<Placed<String>>,
-    /// What tells its element: the property, and the attribute that has the same value.
+    /// `where`: the properties that identify the element, each with the attribute that it must equal.
     pub same: BTreeMap<String, String>,
     pub query: BTreeMap<String, String>,
     pub headers: BTreeMap<String, String>,
@@ -29,15 +29,14 @@ pub struct OperationMapping {
     /// Whether the document describes the bodies without `wrap` and `unwrap`.
     pub undocumented: bool,
     pub body: Option<crate::model::Body>,
-    /// How a list goes on.
     pub pagination: Option<super::PagingMapping>,
-    /// The parameter or property that says which properties change.
+    /// The parameter or property that lists the changed properties.
     pub mask: Option<String>,
     pub gone: Vec<crate::model::Gone>,
 }
 
 impl OperationMapping {
-    /// Nothing is said.
+    /// An empty entry.
     pub fn at(position: &Position) -> Self {
         Self {
             position: position.clone(),

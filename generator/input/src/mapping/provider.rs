@@ -1,4 +1,4 @@
-//! The `provider` block of the mapping.
+//! Parses the mapping's `provider` section. The submodules parse its keys and the other provider-wide sections.
 
 pub(super) mod auth;
 pub(super) mod beside;
@@ -14,13 +14,13 @@ mod server;
 pub(super) mod specs;
 
 use super::read::Reader;
-use super::read::contradiction::Words;
+use super::read::contradiction::Section;
 use super::{Mapping, keys};
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {
     pub(super) fn provider(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
-        self.contradictions(Words::Provider, tree, at);
+        self.contradictions(Section::Provider, tree, at);
         self.needs(&["arguments"], "hooks", tree, at);
         let provider = &mut mapping.provider;
         provider.position = at.clone();
@@ -31,7 +31,7 @@ impl Reader<'_> {
                 "overlays" => {
                     mapping
                         .overlays
-                        .extend(self.places(value, &place, "the path of a file"))
+                        .extend(self.strings(value, &place, "the path of a file"))
                 }
                 "registry" => provider.registry = self.source_address(value, &place),
                 "endpoint" => provider.endpoint = self.endpoint(value, &place),
@@ -59,7 +59,7 @@ impl Reader<'_> {
 && !crate::naming::is_legal(name)
         {
             let place = at.child("name");
-            self.wrong(
+            self.reject(
                 &place,
                 &Tree::String(name.as_str().into()),
                 crate::naming::PROVIDER_NAME,

@@ -1,15 +1,14 @@
-//! From the tree of `mapping.yaml` to a `Mapping`.
+//! Parses the YAML tree of `mapping.yaml` into a `Mapping`, and reports every error with its position.
 
 pub(super) mod contradiction;
 pub(super) mod include;
 mod invalid;
 mod placeholders;
 pub(super) mod shape;
-mod syntax;
+pub(super) mod syntax;
 
 use super::attribute::equality::{EQUALITIES, SIMILAR, equality};
 use super::keys::{Block, FAMILIES};
-use super::resource::destroy::literal;
 use super::version::Version;
 use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
@@ -17,15 +16,18 @@ use super::{
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::model::{Fact, Presence};
 use crate::source::{Position, Tree};
-use contradiction::Words;
+use contradiction::Section;
+use shape::literal;
 use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
-/// What helps when a mapping says nothing.
+/// The advice for an empty mapping.
 pub const NOTHING: &str = "begin with `version: 4`, or remove the file: a mapping is optional";
 
 const PARAMETER: &str = "the name of a parameter in a query, header or cookie";
 
+/// The parser. Each sibling module adds the methods for its keys; they take a value and its position, report errors to
+/// `sink`, and go on.
 pub(super) struct Reader<'a> {
     pub(super) sink: &'a mut Sink,
 }
@@ -39,7 +41,7 @@ fn ordinary_spaces(call: &str) -> String {
 }
 
 impl Reader<'_> {
-    /// Adds what one file says.
+    /// Parses one file into `mapping`.
     pub(super) fn mapping(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
@@ -47,7 +49,7 @@ impl Reader<'_> {
                     Tree::Number(digits) if let Ok(number @ 1..=4) = digits.parse() => {
                         mapping.version = Some(Version::of_recorded(Some(number)))
                     }
-                    _ => self.wrong(&place, value, "`1`, `2`, `3` or `4`"),
+                    _ => self.reject(&place, value, "`1`, `2`, `3` or `4`"),
                 },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}
@@ -68,7 +70,7 @@ impl Reader<'_> {
                     {
                         let place = place.child(name);
                         if !crate::naming::is_legal(name) {
-                            self.wrong(
+                            self.reject(
                                 &place,
                                 value,
                                 "a name of lower-case letters, digits and underscores",
@@ -81,7 +83,7 @@ impl Reader<'_> {
                 }
                 "parameters" => mapping
                     .parameters
-                    .extend(self.places(value, &place, PARAMETER)),
+                    .extend(self.strings(value, &place, PARAMETER)),
                 "defaults" => self.defaults(value, &place, mapping),
                 "actions" => mapping.actions.extend(self.actions(value, &place)),
                 "custom" => mapping.custom = self.custom(value, &place),
@@ -89,14 +91,14 @@ impl Reader<'_> {
                 "overlays" => {
                     mapping
                         .overlays
-                        .extend(self.places(value, &place, "the path of a file"))
+                        .extend(self.strings(value, &place, "the path of a file"))
                 }
                 "extensions" => {
                     let wanted = format!("one of `{}`", FAMILIES.join("`, `"));
-                    for family in self.places(value, &place, &wanted) {
+                    for family in self.strings(value, &place, &wanted) {
                         if !FAMILIES.contains(&family.value.as_str()) {
                             let text = Tree::String(family.value.into());
-                            self.wrong(&family.position, &text, &wanted);
+                            self.reject(&family.position, &text, &wanted);
                             continue;
                         }
                         mapping.extensions.insert(family.value);
@@ -104,7 +106,7 @@ impl Reader<'_> {
                 }
                 _ => {
                     let wanted = "the name of a resource, a path, `METHOD /path` or `tag:NAME`";
-                    mapping.ignore.extend(self.places(value, &place, wanted));
+                    mapping.ignore.extend(self.strings(value, &place, wanted));
                 }
             }
         }
@@ -119,7 +121,7 @@ impl Reader<'_> {
             });
             return resource;
         }
-        self.contradictions(Words::Resource, tree, at);
+        self.contradictions(Section::Resource, tree, at);
         resource.page = self.page(tree, at);
         resource.envelope = self.envelope(tree, at);
         for (key, value, place) in self.members(tree, at, &keys::RESOURCE) {
@@ -160,8 +162,8 @@ impl Reader<'_> {
                 "import" | "identity" | "schema_version" | "upgrades" | "moved_from" => {
                     self.state(key, value, &place, &mut resource.state);
                 }
-                "hooks" => resource.hooks = self.places(value, &place, "the name of a hook point"),
-                "parameters" => resource.parameters = self.places(value, &place, PARAMETER),
+                "hooks" => resource.hooks = self.strings(value, &place, "the name of a hook point"),
+                "parameters" => resource.parameters = self.strings(value, &place, PARAMETER),
                 "skip" => {
                     let wanted = "a list of `update` and `delete`";
                     let elements = self.elements_of(value, &place, wanted);
@@ -203,7 +205,7 @@ impl Reader<'_> {
             operation.call = Some(ordinary_spaces(call));
             return operation;
         }
-        self.astray(tree, at);
+        self.report_inapplicable_keys(tree, at);
         if tree
             .get("wrap")
             .or(tree.get("call"))
@@ -212,7 +214,7 @@ impl Reader<'_> {
         {
             self.needs(&["undocumented"], "unwrap", tree, at);
         }
-        self.contradictions(Words::Operation, tree, at);
+        self.contradictions(Section::Operation, tree, at);
         for (key, value, place) in self.members(tree, at, &keys::CALL) {
             match key {
                 "call" => operation.call = self.text(value, &place).as_deref().map(ordinary_spaces),
@@ -250,7 +252,7 @@ impl Reader<'_> {
             reasons: vec![Fact::MappedEntry.because(keys_set(tree))],
             ..Default::default()
         };
-        self.contradictions(Words::Attribute, tree, at);
+        self.contradictions(Section::Attribute, tree, at);
         let (mut optional, mut computed) = (false, false);
         for (key, value, place) in self.members(tree, at, &keys::ATTRIBUTE) {
             match key {
@@ -261,7 +263,7 @@ impl Reader<'_> {
                 "deprecated" => match value {
                     Tree::Boolean(false) => attribute.deprecated = Some(String::new()),
                     Tree::String(text) => attribute.deprecated = Some(text.to_string()),
-                    _ => self.wrong(&place, value, "a message, or `false`"),
+                    _ => self.reject(&place, value, "a message, or `false`"),
                 },
                 "rename_from" => attribute.from = self.text(value, &place),
                 "from" => attribute.from = self.wire(value, &place),
@@ -284,7 +286,7 @@ impl Reader<'_> {
                 "read" => match value.as_str() {
                     Some("never") => attribute.returned = Some(false),
                     Some("always") => attribute.returned = Some(true),
-                    _ => self.wrong(&place, value, "`never` or `always`"),
+                    _ => self.reject(&place, value, "`never` or `always`"),
                 },
                 "default" => match value {
                     Tree::String(text) if text.as_ref() == "server" => {
@@ -296,7 +298,7 @@ impl Reader<'_> {
                 "equal" if value.as_str() == Some(SIMILAR) => {}
                 "equal" => match value.as_str().and_then(equality) {
                     Some(equality) => attribute.equality = Some(equality),
-                    None => self.wrong(&place, value, EQUALITIES),
+                    None => self.reject(&place, value, EQUALITIES),
                 },
                 "order" => match (value.as_str(), value.get("key").and_then(Tree::as_str)) {
                     (Some("ignore"), _) => attribute.order = Some(Order::Ignored),
@@ -305,7 +307,7 @@ impl Reader<'_> {
                         self.members(value, &place, &keys::ORDER);
                         attribute.order = Some(Order::Key(key.to_owned()));
                     }
-                    _ => self.wrong(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
+                    _ => self.reject(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
                 },
                 "type" => attribute.of = self.attribute_type(value, &place),
                 "undocumented" => drop(self.flag(value, &place)),
@@ -317,12 +319,12 @@ impl Reader<'_> {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=10)) => {
                         attribute.max_depth = digits.parse().ok();
                     }
-                    _ => self.wrong(&place, value, "an integer from 1 to 10"),
+                    _ => self.reject(&place, value, "an integer from 1 to 10"),
                 },
                 _ => attribute.description = self.text(value, &place),
             }
         }
-        self.hidden(&mut attribute, tree);
+        self.check_hide(&mut attribute, tree);
         match (optional, computed) {
             (true, true) => attribute.presence = Some(Presence::OptionalComputed),
             (true, false) => attribute.presence = Some(Presence::Optional),
@@ -349,7 +351,7 @@ impl Reader<'_> {
             return Vec::new();
         }
         if !matches!(tree, Tree::Object(_)) {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 &format!("an object; its keys can be `{}`", keys.join("`, `")),
@@ -361,7 +363,7 @@ impl Reader<'_> {
                 known.push((*key, value, at.child(name)));
                 continue;
             }
-            // YAML 1.1 reads `on` as a boolean, so the language has other words for it.
+            // YAML 1.1 reads `on` as a boolean, so the mapping uses other keys for it.
             let for_on = keys
                 .iter()
                 .find(|key| &**name == "on" && ["after", "codes", "when"].contains(key));
@@ -383,7 +385,7 @@ impl Reader<'_> {
     pub(super) fn text(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = tree.as_str().map(str::to_owned);
         if text.is_none() {
-            self.wrong(at, tree, "a string");
+            self.reject(at, tree, "a string");
         }
         text
     }
@@ -396,7 +398,7 @@ impl Reader<'_> {
                     texts.insert(name.to_string(), text.to_string());
                 }
                 Tree::Boolean(value) => drop(texts.insert(name.to_string(), value.to_string())),
-                other => self.wrong(&at.child(name), other, "a string"),
+                other => self.reject(&at.child(name), other, "a string"),
             }
         }
         texts
@@ -404,22 +406,22 @@ impl Reader<'_> {
 
     pub(super) fn flag(&mut self, tree: &Tree, at: &Position) -> bool {
         if tree.as_bool().is_none() {
-            self.wrong(at, tree, "`true` or `false`");
+            self.reject(at, tree, "`true` or `false`");
         }
         tree.as_bool().unwrap_or(false)
     }
 
-    pub(super) fn tell(&mut self, diagnostic: Diagnostic) {
+    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
         self.sink.push(diagnostic);
     }
 
-    /// `wanted` completes "KEY must be …". Advice after a `; ` in it becomes the help.
-    pub(super) fn wrong(&mut self, at: &Position, found: &Tree, wanted: &str) {
+    /// Reports an invalid value. `wanted` completes "KEY must be …". Advice after a `; ` in it becomes the help.
+    pub(super) fn reject(&mut self, at: &Position, found: &Tree, wanted: &str) {
         self.sink.push(invalid::value(at, found, wanted));
     }
 }
 
-/// The reason for what an attribute's entry decides.
+/// The explanation that `gen explain` prints for an attribute's entry.
 fn keys_set(entry: &Tree) -> String {
     let mut keys = Vec::from_iter(entry.members().iter().map(|(key, _)| &**key));
     keys.sort_unstable();

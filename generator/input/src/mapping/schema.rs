@@ -1,6 +1,6 @@
-//! The table of keys as a JSON Schema and as a reference page.
+//! Prints the table of mapping keys as a JSON Schema for editors, and as the Markdown reference page.
 
-use super::help::{Setting, example_settings, owner};
+use super::help::{Setting, example_settings, in_words, owner};
 use super::keys::{BLOCKS, Block, MAPPING, Value};
 use schemars::{Schema, json_schema};
 use serde_json::{Map, json};
@@ -141,32 +141,4 @@ pub fn reference() -> String {
 
 fn link(block: &Block) -> String {
     format!("[{0}](#{0})", block.name.to_lowercase())
-}
-
-/// What a key takes. `object` names a block.
-pub(super) fn in_words(value: &Value, object: &dyn Fn(&Block) -> String) -> String {
-    let in_words = |value: &Value| in_words(value, object);
-    let inner = |value: &Value| match value {
-        Value::Either(_) | Value::Words(_) => format!("({})", in_words(value)),
-        _ => in_words(value),
-    };
-    match value {
-        Value::Any => "any".to_owned(),
-        Value::Text => "string".to_owned(),
-        Value::Flag => "boolean".to_owned(),
-        Value::False => "`false`".to_owned(),
-        Value::Number => "number".to_owned(),
-        Value::Whole(_, u32::MAX) => "integer".to_owned(),
-        Value::Whole(least, most) if least == most => format!("`{least}`"),
-        Value::Whole(least, most) => format!("{least} to {most}"),
-        Value::Scalar => "scalar".to_owned(),
-        Value::Duration => "duration".to_owned(),
-        Value::Placeholder => "`\"{ATTRIBUTE}\"`".to_owned(),
-        Value::Name | Value::ProviderName => "name".to_owned(),
-        Value::Words(words) => format!("`{}`", words.join("`, `")),
-        Value::List(element) => format!("list of {}", inner(element)),
-        Value::Map(entry) => format!("map of {}", inner(entry)),
-        Value::Object(block) => object(block),
-        Value::Either(all) => all.iter().map(in_words).collect::<Vec<_>>().join(" or "),
-    }
 }

@@ -16,6 +16,7 @@ pub enum Version {
     Four = 4,
 }
 
+/// A change of behaviour that applies from some version on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Rule {
@@ -25,7 +26,7 @@ pub enum Rule {
     DescribedReadOnly,
     /// The id must fit its parameter, is no argument if the server assigns it, and may be renamed in place.
     ProvedIdentity,
-    /// A resource that waits for the task in a receipt has `timeouts`.
+    /// A resource that waits for a task named in a response has `timeouts`.
     ReceiptTimeouts,
     /// A computed `url`, free-form `metadata` and a version for optimistic locking may change with an update.
     VolatileNames,
@@ -55,7 +56,7 @@ pub enum Rule {
     CompleteRules,
     /// Digest and OpenID Connect schemes get their own attributes, and a SigV4 scheme is no API key.
     SchemeMechanisms,
-    /// An object or a value that would be unreadable or unsendable is found by where the request's fields are.
+    /// If an object or a value could not be read or sent, its location is derived from that of the request's fields.
     CorrectedFields,
     /// Operations are also chosen by their verbs, nouns and schemas, and an id may be in the query or the body.
     OperationsByEvidence,
@@ -142,7 +143,7 @@ impl Version {
         self >= rule.since()
     }
 
-    /// As the model records it.
+    /// The number that `model.yaml` records; `None` for version 1.
     pub fn recorded(self) -> Option<u8> {
         (self != Self::One).then_some(self as u8)
     }

@@ -1,10 +1,11 @@
-//! The API as the rest of the generator sees it.
+//! `Api`, the loaded OpenAPI documents as the rest of the generator sees them: operations, servers, security schemes,
+//! and schemas that are converted on demand. A schema is identified by its `Position`, a file and a JSON pointer.
 
 use super::operation::media_type;
 use super::reference::anchor;
 use super::reference::anchor::Anchors;
 use super::schema::cache::{Keep, Recent};
-use super::schema::composition::inheritance::{Extended, Heirs};
+use super::schema::composition::inheritance::{Extended, SubtypeIndex};
 use super::schema::keyword::unchecked;
 use super::schema::keyword::unchecked::Unchecked;
 use super::{Additional, Dialect, Families, Object, Schema, SecurityScheme, Server, Shape, schema};
@@ -54,54 +55,54 @@ pub struct Api {
     pub dialect: Dialect,
     pub title: String,
     pub description: String,
-    /// Where the API is, those of the first document that names any.
+    /// The servers of the first document that has any.
     pub servers: Vec<Server>,
     pub security_schemes: BTreeMap<String, SecurityScheme>,
-    /// Where they stand.
+    /// The position of each security scheme.
     pub scheme_places: BTreeMap<String, Position>,
-    /// The origins of those that belong to a document with another host than the first.
+    /// The origin of each scheme whose document has another host than the first.
     pub scheme_origins: BTreeMap<String, String>,
-    /// What calls need that say nothing else; `None` when the document says nothing.
+    /// The default security requirements; `None` if the document has none.
     pub security: Option<Vec<Vec<String>>>,
     /// Sorted by path and method.
     pub operations: Vec<Operation>,
     /// The document's path, for each one in which the mapping has put a constant in place of a parameter.
     pub narrowed: BTreeMap<String, String>,
-    /// How many of the last operations have such a path, and are therefore no source of further types.
+    /// How many of the last operations have such a path. No further types are inferred from them.
     pub withheld: usize,
-    /// Calls by methods that show no object and change none: `HEAD /beds`.
+    /// The `HEAD`, `OPTIONS` and `TRACE` operations, such as `HEAD /beds`.
     pub bodiless: Vec<String>,
-    /// What the mapping says is around the objects of all responses.
+    /// The envelope that the mapping specifies for all responses.
     pub envelope: Option<Envelope>,
-    /// Whether an envelope may have abbreviated reports, such as `msg`, beside the object.
+    /// Whether an envelope may have abbreviated status fields, such as `msg`, beside the object.
     pub has_short_reports: bool,
     /// Vendor extensions that are understood.
     pub(super) families: Families,
     schemas: RefCell<Recent>,
-    /// Places that stand for several schemas, by a pointer that no document has.
+    /// The combinations of schemas, by a synthetic position that no document has.
     joined: RefCell<HashMap<Position, Joined>>,
-    /// The `$anchor`s of each file that one was looked for in.
+    /// The `$anchor`s of each file, collected on first use.
     anchors: RefCell<HashMap<usize, Rc<Anchors>>>,
     pub(super) work: Work,
-    /// Keywords that nothing checks.
+    /// The schema keywords that the provider does not validate.
     pub(super) unchecked: RefCell<Unchecked>,
-    /// Which schemas extend which, once that was asked for.
-    pub(super) heirs: OnceCell<Heirs>,
+    /// Which schemas extend which, computed on first use.
+    pub(super) subtypes: OnceCell<SubtypeIndex>,
     pub(super) extended: RefCell<BTreeMap<Position, Rc<Extended>>>,
-    /// The files that were there before references led to more.
-    /// The objects that operations of the mapping return where the document does not describe them.
+    /// The schemas assumed for responses of the mapping's operations that the document does not describe.
     pub(super) assumed: RefCell<BTreeMap<Position, Position>>,
+    /// The number of files that were loaded before any `$ref` was followed.
     given_files: usize,
-    /// What was found wrong while schemas were converted on demand.
+    /// Diagnostics from converting schemas on demand.
     pub(super) found: RefCell<Vec<Diagnostic>>,
 }
 
-/// What is around the objects of all responses.
+/// The wrapper around the object in all responses, such as `/data`.
 #[derive(Clone, Debug)]
 pub enum Envelope {
     /// A JSON pointer, for the responses whose schemas have it.
     Documented(String),
-    /// A JSON pointer to what the schemas describe.
+    /// A JSON pointer that the schemas omit: they describe only the object inside.
     Undocumented(String),
 }
 
@@ -140,7 +141,7 @@ impl Api {
             anchors: RefCell::default(),
             work: Work::default(),
             unchecked: RefCell::default(),
-            heirs: OnceCell::new(),
+            subtypes: OnceCell::new(),
             extended: RefCell::default(),
             assumed: RefCell::default(),
             narrowed: BTreeMap::new(),
@@ -149,19 +150,18 @@ impl Api {
         }
     }
 
-    /// The files, without what was made of them.
     pub fn into_sources(self) -> Sources {
         self.sources
     }
 
     /// The schema at `position`, references followed and `allOf` merged.
     pub fn schema(&self, position: &Position) -> Rc<Schema> {
-        if let Some(schema) = self.known(position) {
+        if let Some(schema) = self.cached(position) {
             return schema;
         }
         self.work.steps.set(0);
         let cuts = self.work.cuts.get();
-        let schema = schema::read_unknown(self, position, &mut Vec::new());
+        let schema = schema::read_uncached(self, position, &mut Vec::new());
         let keep = match self.work.cuts.get() == cuts {
             true => Keep::Lately,
             false => Keep::Always,
@@ -169,7 +169,7 @@ impl Api {
         self.remember(position, schema, keep)
     }
 
-    pub(super) fn known(&self, position: &Position) -> Option<Rc<Schema>> {
+    pub(super) fn cached(&self, position: &Position) -> Option<Rc<Schema>> {
         self.schemas.borrow_mut().get(position)
     }
 
@@ -180,7 +180,7 @@ impl Api {
         schema
     }
 
-    /// Where the schema is that a file calls `name`.
+    /// Finds the schema with the `$anchor` `name` in a file.
     pub(super) fn anchor(&self, file: usize, name: &str) -> Option<Pointer> {
         let mut anchors = self.anchors.borrow_mut();
         let found = anchors
@@ -189,14 +189,14 @@ impl Api {
         found.get(name).cloned()
     }
 
-    /// A place for the schema that `first` and `second` make together.
-    pub(super) fn join(&self, how: How, first: &Position, second: &Position) -> Position {
+    /// A synthetic position for the combination of `first` and `second`.
+    pub(super) fn join(&self, kind: JoinKind, first: &Position, second: &Position) -> Position {
         let both = vec![first.clone(), second.clone()];
-        self.join_all(how, both).unwrap_or_else(|| first.clone())
+        self.join_all(kind, both).unwrap_or_else(|| first.clone())
     }
 
-    /// A place for the schema that all of `places` make together; `None` when there are none.
-    pub(super) fn join_all(&self, how: How, places: Vec<Position>) -> Option<Position> {
+    /// A synthetic position for the combination of `places`; `None` if there are none.
+    pub(super) fn join_all(&self, kind: JoinKind, places: Vec<Position>) -> Option<Position> {
         if let [only] = &places[..] {
             return Some(only.clone());
         }
@@ -204,7 +204,7 @@ impl Api {
         let mut parts = Vec::new();
         for place in places {
             let inside = match self.parts(&place) {
-                Some(joined) if joined.how == how => joined.parts.to_vec(),
+                Some(joined) if joined.kind == kind => joined.parts.to_vec(),
                 _ => vec![place],
             };
             parts.extend(inside.into_iter().filter(|part| seen.insert(part.clone())));
@@ -213,8 +213,8 @@ impl Api {
         if rest.is_empty() {
             return Some(start.clone());
         }
-        let mut name = format!("{how:?} {}", rest.len());
-        // Of many, the whole names would take longer to copy than the schemas to read.
+        let mut name = format!("{kind:?} {}", rest.len());
+        // Hash a long list: copying the whole names would take longer than reading the schemas.
         match rest.len() > 8 {
             true => {
                 let mut hasher = DefaultHasher::new();
@@ -230,11 +230,11 @@ impl Api {
         let place = start.child(&name);
         let mut joined = self.joined.borrow_mut();
         let parts = parts.into();
-        joined.insert(place.clone(), Joined { how, parts });
+        joined.insert(place.clone(), Joined { kind, parts });
         Some(place)
     }
 
-    /// The schemas that a place made by `join` stands for.
+    /// The schemas that a position from `join` combines.
     pub(super) fn parts(&self, position: &Position) -> Option<Joined> {
         self.joined.borrow().get(position).cloned()
     }
@@ -258,10 +258,10 @@ impl Api {
     /// Whether the place stands for any of several schemas.
     pub fn is_any_of(&self, position: &Position) -> bool {
         self.parts(position)
-            .is_some_and(|joined| joined.how == How::One)
+            .is_some_and(|joined| joined.kind == JoinKind::One)
     }
 
-    /// Hands over what was found wrong while schemas were converted.
+    /// Reports the problems found so far while converting schemas.
     pub fn report(&self, sink: &mut Sink) {
         for file in self.given_files..self.sources.count() {
             super::lint_syntax(&self.sources, file, sink);
@@ -269,43 +269,43 @@ impl Api {
         for diagnostic in self.found.borrow_mut().drain(..) {
             sink.push(diagnostic);
         }
-        unchecked::tell(&self.unchecked.take(), sink);
+        unchecked::report_unchecked(&self.unchecked.take(), sink);
     }
 }
 
-/// Several schemas in one place.
+/// A combination of schemas.
 #[derive(Clone, Debug)]
 pub(super) struct Joined {
-    pub how: How,
+    pub kind: JoinKind,
     pub parts: Rc<[Position]>,
 }
 
-/// How schemas come together.
+/// Whether combined schemas act as `allOf` or as `anyOf`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum How {
+pub(super) enum JoinKind {
     /// All of them apply.
     All,
     /// A value has one of them.
     One,
 }
 
-/// How much the conversion of one schema has done.
+/// Counters that bound the conversion of one schema.
 #[derive(Debug, Default)]
 pub(super) struct Work {
     /// Schemas read, members of `allOf`, `oneOf` and `anyOf` included.
     pub steps: Cell<usize>,
-    /// How often a schema was left out because it contains itself or nests without end. What was
-    /// converted meanwhile lacks it, so it must not be remembered.
+    /// How often a schema was cut off because it is recursive or nests too deep. Schemas converted meanwhile are
+    /// incomplete, and must not be cached.
     pub cuts: Cell<usize>,
 }
 
-/// One call of the API.
+/// An OpenAPI operation.
 #[derive(Clone, Debug)]
 pub struct Operation {
     pub id: Option<String>,
     pub method: Method,
     pub path: String,
-    /// Those of the path as well, unless the operation has one of the same name and place.
+    /// Includes those of the path item, unless the operation overrides them.
     pub parameters: Vec<Parameter>,
     pub request: Option<RequestBody>,
     pub responses: Vec<Response>,
@@ -314,13 +314,13 @@ pub struct Operation {
     pub description: String,
     pub deprecated: bool,
     pub position: Position,
-    /// Where it goes, when that is not where the API is.
+    /// Its own servers, if they differ from the API's.
     pub servers: Vec<Server>,
-    /// Whether it says that nobody needs to sign in.
+    /// Whether it declares that it needs no authentication.
     pub anonymous: bool,
     /// The OAuth 2 scopes that it needs: scheme and scope.
     pub scopes: Vec<(String, String)>,
-    /// What it needs, when it says so.
+    /// Its own security requirements, if any.
     pub security: Option<Vec<Vec<String>>>,
 }
 
@@ -330,27 +330,27 @@ impl Operation {
         format!("{} {}", self.method.as_str(), self.path)
     }
 
-    /// The schema of the first successful JSON answer.
+    /// The schema of the first successful JSON response.
     pub fn success(&self) -> Option<&Position> {
         self.answer().and_then(|content| content.schema.as_ref())
     }
 
-    /// The media type of the first successful JSON answer.
+    /// The media type of the first successful JSON response.
     pub fn answer(&self) -> Option<&MediaType> {
         self.responses
             .iter()
             .filter(|response| response.status.starts_with('2'))
-            .find_map(|response| media_type::read(&response.content))
+            .find_map(|response| media_type::for_response(&response.content))
     }
 
     /// The media type and schema of the request body that is sent.
     pub fn body(&self) -> Option<&MediaType> {
         self.request
             .as_ref()
-            .and_then(|request| media_type::sent(&request.content))
+            .and_then(|request| media_type::for_request(&request.content))
     }
 
-    /// The answer that is one value, when no answer is JSON.
+    /// The response that is a single text or binary value, if none is JSON.
     pub fn whole_answer(&self) -> Option<&MediaType> {
         if self.answer().is_some() {
             return None;
@@ -361,16 +361,17 @@ impl Operation {
             .find(|media| media.whole.is_some())
     }
 
-    /// A media type of its request or answer that cannot be used, when there is no other.
+    /// An unsupported media type of its request or response, if there is no alternative.
     pub fn unsupported(&self) -> Option<&str> {
         let request = self.request.iter().map(|request| &request.content);
         let sent = request.filter(|content| {
-            media_type::sent(content).is_none() && media_type::commands(content).is_none()
+            media_type::for_request(content).is_none() && media_type::commands(content).is_none()
         });
         let answers = self.responses.iter().filter(|r| r.status.starts_with('2'));
         let answers = answers.map(|response| &response.content);
         let answered = answers.filter(|content| {
-            media_type::read(content).is_none() && content.iter().all(|media| media.whole.is_none())
+            media_type::for_response(content).is_none()
+                && content.iter().all(|media| media.whole.is_none())
         });
         let mut all = sent.chain(answered).flatten();
         all.next().map(|media| media.name.as_str())
@@ -385,7 +386,7 @@ impl Operation {
     }
 }
 
-/// Where a parameter travels.
+/// Where a parameter is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Location {
     Path,
@@ -403,13 +404,13 @@ pub struct Parameter {
     pub schema: Option<Position>,
     pub description: String,
     pub position: Position,
-    /// How it is written, when that is not one text for each value.
+    /// The serialisation style, unless each value is sent as one plain string.
     pub style: Option<Style>,
-    /// Of the path: what stands before the value, and whether slashes stay in it.
+    /// The serialisation of a path parameter.
     pub written: Written,
 }
 
-/// How a parameter of a path is written there.
+/// How a path parameter is serialised.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Written {
     #[default]
@@ -429,29 +430,29 @@ pub struct RequestBody {
     pub content: Vec<MediaType>,
 }
 
-/// One form of a body.
+/// One entry of a body's `content`.
 #[derive(Clone, Debug)]
 pub struct MediaType {
     pub name: String,
     pub schema: Option<Position>,
-    /// Whether a form names what is nested with brackets: `style: deepObject`.
+    /// Whether a form body names nested fields with brackets: `style: deepObject`.
     pub brackets: bool,
     /// The media types that parts of a form have, where the document says so.
     pub types: BTreeMap<String, String>,
-    /// Where an example stands that belongs to no schema.
+    /// The position of an example that is given beside the schema.
     pub example: Option<Position>,
-    /// How a body that is one value is written.
+    /// Set if the body is a single text or binary value.
     pub whole: Option<Encoding>,
 }
 
-/// How a body that is one value is written in Terraform.
+/// How Terraform holds a body that is a single value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Encoding {
     Text,
     Base64,
 }
 
-/// An answer.
+/// A successful response.
 #[derive(Clone, Debug)]
 pub struct Response {
     /// `201`, `2XX` or `default`.

@@ -1,7 +1,7 @@
-//! An API as one self-contained OpenAPI 3 document, for the mock server.
+//! Bundles an API into one self-contained OpenAPI 3 document, for the mock server.
 //!
-//! Schemas are copied from the source files rather than from [`super::Schema`], so that a mistake in
-//! how the generator reads them is not repeated by the mock that tests it.
+//! Schemas are copied from the source files rather than from [`super::Schema`], so that a mistake in how the generator
+//! reads them is not repeated by the mock that tests it.
 
 pub(super) mod test_document;
 
@@ -54,7 +54,7 @@ pub fn bundle(api: &Api) -> Value {
     document
 }
 
-/// Hands over each operation and each schema, with the keys that lead to it.
+/// Passes each operation and each schema to `receive`, with the keys that lead to it.
 fn each_part(api: &Api, receive: &mut dyn FnMut([&str; 3], Value)) {
     let mut bundler = Bundler {
         api,
@@ -77,7 +77,7 @@ fn each_part(api: &Api, receive: &mut dyn FnMut([&str; 3], Value)) {
     }
 }
 
-/// The document without those parts.
+/// The document without operations and schemas.
 fn frame(api: &Api) -> Value {
     let mut document =
         json!({"openapi": "3.1.0", "info": {"title": api.title, "version": "0"}, "paths": {}});
@@ -307,7 +307,8 @@ impl Bundler<'_> {
     }
 }
 
-/// Generous, because the mock loses little with a default, and does not ask the model.
+/// Whether a schema's default may be a secret. It errs towards yes: the mock loses little without a default, and the
+/// model is not consulted.
 fn may_be_secret(position: &Position, node: &Tree) -> bool {
     let text = |key| node.get(key).and_then(Tree::as_str);
     let key = position.pointer.last();

@@ -1,13 +1,13 @@
-//! Vendor extensions with a clear meaning, in OpenAPI's own words. Only the families that the
-//! mapping lists under `extensions` are understood. What has no word of OpenAPI's is kept with the
-//! schema, for attributes to be made by.
+//! Translates vendor extensions such as `x-ms-secret` into the standard properties of a `Schema`. Only the families
+//! that the mapping lists under `extensions` are interpreted. An extension without a standard equivalent stays on the
+//! schema, for the rules that build attributes.
 
 mod dependencies;
 mod known;
 mod lint;
 
 pub use known::is_known as is_known_extension;
-pub use lint::tell;
+pub use lint::report_ineffective;
 
 use super::schema::{Schema, Shape};
 use super::{Api, Scalars};
@@ -15,7 +15,7 @@ use crate::source::{Position, Tree};
 use known::{CREATE_ONLY, IGNORED, KEPT, NAMES, READ_ONLY, SECRET, WRITE_ONLY};
 use std::collections::BTreeSet;
 
-/// The property that tells the elements of an array apart, once its extension is understood.
+/// The normalised extension that names the key property of an array's elements.
 pub const LIST_KEY: &str = "x-list-key";
 
 /// The families that are understood: `x-ms`, `x-speakeasy` and others.
@@ -28,13 +28,14 @@ fn is_understood(families: &Families, name: &str) -> bool {
     })
 }
 
-fn says(families: &Families, node: &Tree, names: &[&str]) -> bool {
+/// Whether one of the extensions `names` is enabled and `true` in `node`.
+fn has_flag(families: &Families, node: &Tree, names: &[&str]) -> bool {
     let mut names = names.iter().filter(|name| is_understood(families, name));
     names.any(|name| node.get(name).and_then(Tree::as_bool) == Some(true))
 }
 
 /// Adds what the values of an enumeration mean to its description.
-fn describe(families: &Families, schema: &mut Schema, node: &Tree) {
+fn describe_enum_values(families: &Families, schema: &mut Schema, node: &Tree) {
     let find = |name: &str| node.get(name).filter(|_| is_understood(families, name));
     let text = |value: &Tree| match value {
         Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
@@ -50,36 +51,37 @@ fn describe(families: &Families, schema: &mut Schema, node: &Tree) {
     match stated {
         Some(Tree::Array(list)) if list.len() == names.len() => {
             let pairs = names.iter().zip(list);
-            meanings.extend(pairs.filter_map(|(name, said)| Some((name.clone(), text(said)?))));
+            meanings
+                .extend(pairs.filter_map(|(name, meaning)| Some((name.clone(), text(meaning)?))));
         }
         Some(Tree::Object(members)) => meanings.extend(
             members
                 .iter()
-                .filter_map(|(name, said)| Some((name.to_string(), text(said)?))),
+                .filter_map(|(name, meaning)| Some((name.to_string(), text(meaning)?))),
         ),
         _ => {}
     }
     let listed = find("x-ms-enum").and_then(|of| of.get("values"));
     for value in listed.map(Tree::elements).unwrap_or_default() {
-        let (name, said) = (value.get("value"), value.get("description"));
-        if let (Some(name), Some(said)) = (name.and_then(text), said.and_then(text)) {
-            meanings.push((name, said));
+        let (name, meaning) = (value.get("value"), value.get("description"));
+        if let (Some(name), Some(meaning)) = (name.and_then(text), meaning.and_then(text)) {
+            meanings.push((name, meaning));
         }
     }
-    meanings.retain(|(name, said)| names.contains(name) && !said.trim().is_empty());
+    meanings.retain(|(name, meaning)| names.contains(name) && !meaning.trim().is_empty());
     if meanings.is_empty() {
         return;
     }
     let lines = meanings
         .iter()
-        .map(|(name, said)| format!("- `{name}`: {}", said.trim()));
+        .map(|(name, meaning)| format!("- `{name}`: {}", meaning.trim()));
     let lines = lines.collect::<Vec<_>>().join("\n");
     schema.description = format!("{}\n\n{lines}", schema.description.trim_end());
     schema.description = schema.description.trim_start().to_owned();
 }
 
 impl Api {
-    /// What the extension `name` says at `position`, when its family is understood.
+    /// The value of the extension `name` at `position`, if its family is enabled.
     pub fn stated(&self, position: &Position, name: &str) -> Option<Tree> {
         if !is_understood(&self.families, name) {
             return None;
@@ -99,8 +101,8 @@ impl Api {
     }
 }
 
-/// Keeps what the extensions of `node` say of attributes, and only those that are understood. The
-/// name of a schema that many use is that of a type, not of an attribute.
+/// Keeps on the schema the enabled extensions that affect attributes. A name override on a named schema names a type,
+/// not an attribute, and is dropped.
 fn keep(families: &Families, schema: &mut Schema, node: &Tree) {
     let is_type = schema.name().is_some() && node.get("$ref").is_none();
     let counts = |name: &str| {
@@ -115,28 +117,28 @@ fn keep(families: &Families, schema: &mut Schema, node: &Tree) {
     }
 }
 
-/// Whether the provider is to do without this property or operation.
+/// Whether an extension excludes this property or operation from the provider.
 pub fn is_ignored(families: &Families, node: &Tree) -> bool {
-    says(families, node, &IGNORED)
+    has_flag(families, node, &IGNORED)
 }
 
 /// Whether slashes in the value of a path's parameter stay as they are.
 pub fn keeps_slashes(families: &Families, parameter: &Tree) -> bool {
-    says(families, parameter, &["x-ms-skip-url-encoding"])
+    has_flag(families, parameter, &["x-ms-skip-url-encoding"])
 }
 
-/// What the extensions of `node` say of its schema.
+/// Applies the extensions of `node` to its schema.
 pub fn translate(families: &Families, schema: &mut Schema, node: &Tree) {
     if families.is_empty() {
         return;
     }
-    let says = |names: &[&str]| says(families, node, names);
-    if says(&SECRET) && matches!(schema.shape, Shape::String | Shape::Any) {
+    let has_flag = |names: &[&str]| has_flag(families, node, names);
+    if has_flag(&SECRET) && matches!(schema.shape, Shape::String | Shape::Any) {
         schema.format = "password".to_owned();
     }
-    schema.read_only |= says(&READ_ONLY);
-    schema.write_only |= says(&WRITE_ONLY);
-    schema.create_only |= says(&CREATE_ONLY);
+    schema.read_only |= has_flag(&READ_ONLY);
+    schema.write_only |= has_flag(&WRITE_ONLY);
+    schema.create_only |= has_flag(&CREATE_ONLY);
     if is_understood(families, "x-ms-mutability")
         && let Some(Tree::Array(allowed)) = node.get("x-ms-mutability")
     {
@@ -145,22 +147,22 @@ pub fn translate(families: &Families, schema: &mut Schema, node: &Tree) {
         schema.write_only |= !may("read") && (may("create") || may("update"));
         schema.create_only |= may("create") && !may("update");
     }
-    if says(&["x-kubernetes-int-or-string"]) {
+    if has_flag(&["x-kubernetes-int-or-string"]) {
         schema.shape = Shape::Scalar(Scalars {
             text: true,
             integer: true,
             ..Scalars::default()
         });
     }
-    if says(&["x-kubernetes-preserve-unknown-fields"]) && schema.properties().is_empty() {
+    if has_flag(&["x-kubernetes-preserve-unknown-fields"]) && schema.properties().is_empty() {
         schema.shape = Shape::Any;
     }
-    if says(&["x-kubernetes-embedded-resource"]) && schema.properties().is_empty() {
+    if has_flag(&["x-kubernetes-embedded-resource"]) && schema.properties().is_empty() {
         schema.shape = Shape::Any;
     }
     dependencies::read(families, schema, node);
     keep(families, schema, node);
-    describe(families, schema, node);
+    describe_enum_values(families, schema, node);
     let text = |name: &str| node.get(name).filter(|_| is_understood(families, name));
     if text("x-speakeasy-type-override").and_then(Tree::as_str) == Some("any") {
         schema.shape = Shape::Any;
@@ -170,7 +172,7 @@ pub fn translate(families: &Families, schema: &mut Schema, node: &Tree) {
     }
     if text("x-kubernetes-list-type").and_then(Tree::as_str) == Some("map")
         && let Some(keys) = text("x-kubernetes-list-map-keys")
-        // Elements that only several keys tell apart are told apart by their order.
+        // With several keys, elements are matched by their order.
         && let [key] = keys.elements()
     {
         schema.extensions.insert(LIST_KEY.to_owned(), key.clone());

@@ -1,8 +1,7 @@
-//! OpenAPI documents, 2.0 to 3.2, as one `Api`.
+//! Loads OpenAPI documents, Swagger 2.0 to OpenAPI 3.2, as one `Api`.
 //!
-//! Operations are brought to 3.0's form and read through `openapiv3`; schemas stay where they are
-//! and are converted when [`Api::schema`] first asks for them, so what is odd elsewhere in a
-//! document does no harm.
+//! Operations are normalised to 3.0 and read through `openapiv3`. Schemas are converted only when [`Api::schema`] first
+//! asks for them, so a defect in an unused one does no harm.
 
 mod api;
 mod bundle;
@@ -17,7 +16,7 @@ pub use api::{
     Api, Encoding, Envelope, Extensions, Location, MediaType, Method, Operation, Parameter,
     RequestBody, Response, Written,
 };
-use api::{How, Joined};
+use api::{JoinKind, Joined};
 pub use bundle::bundle;
 pub use bundle::test_document::test_document;
 pub use document::dialect::Dialect;
@@ -66,9 +65,9 @@ pub fn load_prefixed(
     for file in files {
         dialects.push((*file, document::dialect::recognise(&sources, *file, sink)?));
         lint_syntax(&sources, *file, sink);
-        document::unsupported::tell(&sources, *file, sink);
+        document::unsupported::report_unsupported(&sources, *file, sink);
     }
-    extension::tell(&sources, files, &families, sink);
+    extension::report_ineffective(&sources, files, &families, sink);
     let (first, dialect) = *dialects.first()?;
     let mut api = Api::new(sources, first, dialect);
     api.documents = files.to_vec();

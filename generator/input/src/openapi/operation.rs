@@ -1,5 +1,5 @@
-//! Operations: each is brought to 3.0's form with its schemas left as references to their places,
-//! and read through `openapiv3`.
+//! Reads the operations under a document's `paths`. Each is normalised to OpenAPI 3.0, with its schemas left as
+//! references to their positions, and parsed through `openapiv3`.
 
 mod duplicate;
 mod example;
@@ -8,7 +8,7 @@ mod normalise;
 mod path_template;
 mod style;
 
-pub use style::{catch_all, impossible_key, separator};
+pub use style::{catch_all, invalid_api_key, separator};
 
 use super::api::{Location, MediaType, Method, Operation, Parameter, RequestBody, Response};
 use super::document::{security, server};
@@ -25,7 +25,7 @@ const METHODS: [(&str, Method); 5] = [
     ("delete", Method::Delete),
 ];
 
-/// Methods that show no object and change none.
+/// Methods that a provider has no use for.
 const BODILESS: [&str; 3] = ["head", "options", "trace"];
 
 /// Fills in [`Api::operations`].
@@ -73,7 +73,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             continue;
         };
         let mut items = vec![item];
-        // What stands beside the reference is added to what it leads to.
+        // Keys beside the `$ref` add to its target.
         let written = paths.child(path);
         if !items.contains(&written) {
             items.insert(0, written);
@@ -85,10 +85,10 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             .filter_map(|(item, file)| Some((item, file.at(&item.pointer)?)))
             .collect();
         for (place, node) in &item {
-            misspelled(place, node, sink);
-            server::tell(place, node, sink);
+            report_uppercase_methods(place, node, sink);
+            server::report_invalid(place, node, sink);
         }
-        let apart = path_template::apart(path, &paths.child(path), sink);
+        let unique = path_template::unique(path, &paths.child(path), sink);
         let others = BODILESS
             .iter()
             .filter(|key| item.iter().any(|(_, node)| node.get(key).is_some()));
@@ -99,7 +99,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
                 continue;
             };
             if let Some((other, _)) = having.next() {
-                sink.push(twice(owner, other, key));
+                sink.push(duplicate_method(owner, other, key));
             }
             // Some documents keep each operation in a file of its own.
             let Some(position) = reference::resolve_or_report(
@@ -129,11 +129,11 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
                 );
                 continue;
             }
-            server::tell(&position, node, sink);
-            let path = apart.path.as_str();
+            server::report_invalid(&position, node, sink);
+            let path = unique.path.as_str();
             match operation(api, path, method, &item, &position, node, sink) {
                 Ok(mut operation) => {
-                    apart.declare(&mut operation);
+                    unique.declare(&mut operation);
                     operations.push(operation);
                 }
                 Err(diagnostic) => sink.push(*diagnostic),
@@ -141,18 +141,18 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
         }
     }
     let declares = |operation: &Operation| declared(operation).next().is_some();
-    // A document that declares no parameter of any path leaves all of them to its paths.
+    // If a document declares no path parameter at all, the path templates are enough.
     if operations.iter().any(declares) {
         for operation in &operations {
-            undeclared(operation, &paths.child(&operation.path), sink);
+            report_undeclared(operation, &paths.child(&operation.path), sink);
         }
     }
     api.operations.extend(operations);
     api.bodiless.extend(bodiless);
 }
 
-/// Tells of methods in capital letters, which no version of OpenAPI knows.
-fn misspelled(item: &Position, node: &Tree, sink: &mut Sink) {
+/// Reports method keys that are not in lower case.
+fn report_uppercase_methods(item: &Position, node: &Tree, sink: &mut Sink) {
     for (key, _) in node.members() {
         let lower = key.to_ascii_lowercase();
         if METHODS
@@ -185,7 +185,7 @@ fn has_whole_parameters(path: &str) -> bool {
     name.is_none()
 }
 
-/// The names of the parameters that it says travel in its path.
+/// The names of the operation's declared path parameters.
 fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
     let parameters = operation.parameters.iter();
     parameters
@@ -193,8 +193,8 @@ fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
         .map(|parameter| parameter.name.as_str())
 }
 
-/// Tells of parameters that a path names and its operation does not declare.
-fn undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
+/// Reports parameters that the path has and the operation does not declare.
+fn report_undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
     let declared: Vec<&str> = declared(operation).collect();
     let named: Vec<&str> = operation
         .path
@@ -226,8 +226,8 @@ fn undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
     }
 }
 
-/// Tells of a call that a path has beside its reference and in what that leads to.
-fn twice(here: &Position, there: &Position, key: &str) -> Diagnostic {
+/// The warning for a method that a path item has both beside its `$ref` and in the target.
+fn duplicate_method(here: &Position, there: &Position, key: &str) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
         format!("`{key}` is defined both in this path item and in the target of its `$ref`"),
@@ -360,23 +360,24 @@ fn operation(
         description: read.description.unwrap_or_default(),
         deprecated: read.deprecated,
         position: position.clone(),
-        servers: match server::of(node, fetched(position).as_ref()) {
+        servers: match server::declared_in(node, fetched(position).as_ref()) {
             own if own.is_empty() => {
                 let all = item.iter();
-                let all = all.map(|(place, node)| server::of(node, fetched(place).as_ref()));
+                let all =
+                    all.map(|(place, node)| server::declared_in(node, fetched(place).as_ref()));
                 all.into_iter()
                     .find(|own| !own.is_empty())
                     .unwrap_or_default()
             }
             own => own,
         },
-        anonymous: security::says_nobody(node),
+        anonymous: security::is_anonymous(node),
         security: security::requirements(node),
         scopes: security::scopes(node),
     })
 }
 
-/// Schemas were left as references to a number in `places`.
+/// The position of a schema, which `normalise` has replaced by a reference to an index in `places`.
 fn place(
     places: &normalise::Places,
     reference: &ReferenceOr<openapiv3::Schema>,

@@ -1,4 +1,5 @@
-//! OpenAPI Overlay 1.0: targets by JSONPath (RFC 9535), each updated or removed.
+//! Applies OpenAPI Overlays 1.0 to the documents before they are read. Each action selects nodes by JSONPath (RFC
+//! 9535), and updates or removes them.
 
 mod cost;
 
@@ -8,7 +9,7 @@ use serde_json::Value;
 use serde_json_path::JsonPath;
 use std::cmp::Ordering;
 
-/// A document while it is being changed: exact, and as JSONPath sees it.
+/// A document being edited: the exact `tree`, and a copy as `value` for JSONPath queries.
 struct Document {
     file: usize,
     tree: Tree,
@@ -16,8 +17,7 @@ struct Document {
     changed: bool,
 }
 
-/// Applies overlays, one after the other, to all documents. What the result has from an overlay
-/// is shown where the overlay says it.
+/// Applies the overlays in order to all documents. Diagnostics about a value from an overlay point into that overlay.
 pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &mut Sink) {
     if overlays.is_empty() {
         return;
@@ -35,7 +35,7 @@ pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &
         })
         .collect();
     for overlay in overlays {
-        one(sources, &mut documents, *overlay, sink);
+        apply_overlay(sources, &mut documents, *overlay, sink);
     }
     for document in documents {
         if document.changed {
@@ -44,7 +44,7 @@ pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &
     }
 }
 
-fn one(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut Sink) {
+fn apply_overlay(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut Sink) {
     let source = sources.file(overlay);
     let root = Position {
         file: overlay,
@@ -76,13 +76,13 @@ fn one(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut
     let place = root.child("actions");
     for (index, action) in actions.unwrap_or_default().iter().enumerate() {
         let position = place.child(&index.to_string());
-        if let Err(message) = act(sources, documents, action, &position, sink) {
+        if let Err(message) = apply_action(sources, documents, action, &position, sink) {
             sink.push(*message);
         }
     }
 }
 
-fn act(
+fn apply_action(
     sources: &Sources,
     documents: &mut [Document],
     action: &Tree,
@@ -98,13 +98,13 @@ fn act(
         return Err(problem(position, message, "add one: `target: $.info`"));
     };
     let place = position.child("target");
-    let reach = cost::of(target);
-    if reach.is_too_deep() {
+    let cost = cost::of(target);
+    if cost.is_too_deep() {
         let message = "the JSONPath in `target` nests too deep".to_owned();
         return Err(problem(
             &place,
             message,
-            &format!("nest at most {} brackets", cost::DEEPEST),
+            &format!("nest at most {} brackets", cost::MAX_NESTING),
         ));
     }
     let path = JsonPath::parse(target).map_err(|error| {
@@ -131,10 +131,10 @@ fn act(
     let mut matched = false;
     let whole = Pointer::root();
     for document in documents {
-        if reach.is_too_wide(&document.tree) {
+        if cost.is_too_wide(&document.tree) {
             let message = format!(
                 "the JSONPath in `target` would visit too many values: the limit is {}",
-                cost::MOST
+                cost::MAX_VISITS
             );
             let help =
                 "write a more specific path, such as `$.paths.*.get`, or use fewer `..` and `*`";
@@ -210,7 +210,7 @@ impl Document {
         }
     }
 
-    /// What JSONPath sees of a node that has changed.
+    /// Copies a changed node from `tree` to `value`.
     fn refresh(&mut self, pointer: &Pointer) {
         let changed = self.tree.at(pointer).map(Tree::to_value);
         if let (Some(place), Some(changed)) = (self.value.pointer_mut(pointer.as_str()), changed) {
@@ -218,7 +218,7 @@ impl Document {
         }
     }
 
-    /// An object takes the members, a list one more element. The error is what the target is.
+    /// Merges `update` into an object, or appends it to a list. The error is the type of any other target.
     fn update(
         &mut self,
         sources: &Sources,
@@ -246,7 +246,7 @@ impl Document {
     }
 }
 
-/// Objects member by member, lists one after the other; anything else replaces what was there.
+/// Merges objects by member and concatenates lists; anything else is replaced.
 fn merge(sources: &Sources, target: &mut Tree, here: &Position, update: &Tree, origin: &Position) {
     match (target, update) {
         (Tree::Object(members), Tree::Object(updates)) => {

@@ -1,7 +1,7 @@
-//! Follows `$ref`: within a file, into others beside it, and to other machines where that is allowed.
+//! Resolves `$ref`: within a file, to neighbouring files, and to URLs where that is allowed.
 //!
-//! A reference without a target is a warning, and costs only what it stands for. A target that exists
-//! but cannot be read or fetched is an error: a network failure must not change a provider.
+//! A reference without a target is a warning, and only the referenced item is lost. A target that exists but cannot be
+//! read or fetched is an error: a network failure must not change a provider.
 
 pub(super) mod anchor;
 
@@ -15,22 +15,22 @@ const LONGEST_CHAIN: usize = 256;
 /// The consequence of a dangling reference to a schema.
 pub const ANY_VALUE: &str = "read as any JSON value";
 
-/// Where `$ref` of the node at `position` leads, one step; `None` when there is none.
+/// Follows the `$ref` of the node at `position` by one step; `None` if it has none.
 ///
 /// # Errors
-/// A reference that leads nowhere, with its place.
+/// The reference cannot be resolved.
 pub fn step(
     api: &Api,
     position: &Position,
     node: &Tree,
 ) -> Option<Result<Position, Box<Diagnostic>>> {
-    // Nothing here extends a schema from outside, so a dynamic reference leads where it says.
+    // Dynamic scopes are not supported, so `$dynamicRef` resolves like `$ref`.
     let reference = node.get("$ref").or_else(|| node.get("$dynamicRef"))?;
     Some(target(api, position, reference.as_str()?))
 }
 
-/// Parts of a document that are no schemas, by the key that they stand under.
-const OTHERS: [(&str, &str); 9] = [
+/// The sections of `components` that do not hold schemas, with the words for messages.
+const NON_SCHEMAS: [(&str, &str); 9] = [
     ("callbacks", "callbacks"),
     ("examples", "an example"),
     ("headers", "a header"),
@@ -42,7 +42,7 @@ const OTHERS: [(&str, &str); 9] = [
     ("securitySchemes", "a security scheme"),
 ];
 
-/// What `target` is, when that is no schema.
+/// Describes `target` for a message, if it is not a schema.
 pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
     let file = api.sources.file(target.file);
     match file.at(&target.pointer)? {
@@ -54,7 +54,7 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
     match segments.as_slice() {
         [] => file.tree.get("paths").map(|_| "the whole document"),
         [components, part, _] if components == "components" => {
-            let mut others = OTHERS.iter();
+            let mut others = NON_SCHEMAS.iter();
             others.find(|(key, _)| key == part).map(|(_, words)| *words)
         }
         // A parameter of 2.0 is read as a schema.
@@ -68,13 +68,13 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
     }
 }
 
-/// The node that `position` means once all references are followed.
+/// Follows all references from `position`.
 ///
 /// # Errors
-/// A reference that leads nowhere, round in a circle, or too far.
+/// A reference cannot be resolved, or the chain is a cycle or too long.
 pub fn resolve(api: &Api, position: &Position) -> Result<Position, Box<Diagnostic>> {
     let mut here = position.clone();
-    // Where the chain was some steps ago: in a circle, it comes there again.
+    // An earlier step of the chain, which a cycle reaches again (Brent's algorithm).
     let mut mark = None;
     for count in 1..=LONGEST_CHAIN {
         let file = api.sources.file(here.file);
@@ -99,7 +99,7 @@ pub fn resolve(api: &Api, position: &Position) -> Result<Position, Box<Diagnosti
     Err(endless(position, &message, help))
 }
 
-/// Where `position` is, and each place that its references lead through, up to the schema itself.
+/// `position`, and each position that its references lead through.
 pub fn steps(api: &Api, position: &Position) -> Vec<Position> {
     let mut steps = vec![position.clone()];
     while let Some(here) = steps.last()
@@ -115,8 +115,7 @@ pub fn steps(api: &Api, position: &Position) -> Vec<Position> {
     steps
 }
 
-/// The schema that a value of a discriminator's mapping names: by what the document calls it, or as
-/// `$ref` does.
+/// Resolves a value of a discriminator's `mapping`: a schema name or a reference.
 pub fn named(api: &Api, place: &Position, name: &str) -> Option<Position> {
     let file = api.sources.file(place.file);
     let kept = [&["components", "schemas"][..], &["definitions"]];
@@ -178,17 +177,17 @@ pub fn resolve_or_report(
         .ok()
 }
 
-/// The document that calls itself so: `$self` of 3.2.
-fn own_name(api: &Api, name: &str) -> Option<usize> {
-    let says = |file: &&usize| {
+/// Finds the document whose `$self` (OpenAPI 3.2) is `name`.
+fn find_by_self(api: &Api, name: &str) -> Option<usize> {
+    let has_name = |file: &&usize| {
         let source = api.sources.file(**file);
         source.tree.get("$self").and_then(Tree::as_str) == Some(name)
     };
-    api.documents.iter().find(says).copied()
+    api.documents.iter().find(has_name).copied()
 }
 
-/// The schema that calls itself so: an `$id`, which need not be where the schema is.
-fn identified(api: &Api, here: usize, name: &str) -> Option<Position> {
+/// Finds the schema whose `$id` is `name`, which need not be its location.
+fn find_by_id(api: &Api, here: usize, name: &str) -> Option<Position> {
     let name = anchor::address(name);
     let mut files = std::iter::once(here).chain(api.documents.iter().copied());
     files.find_map(|file| {
@@ -197,8 +196,8 @@ fn identified(api: &Api, here: usize, name: &str) -> Option<Position> {
     })
 }
 
-/// The file or the document on another machine that a reference names.
-fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Diagnostic>> {
+/// Loads the other file or URL that a reference names.
+fn load_external(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Diagnostic>> {
     let problem = |code, message, help: &str| problem(position, code, message, help);
     let base = api.sources.file(position.file);
     let read = match destination(&base, name) {
@@ -230,7 +229,7 @@ fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Di
         }
     };
     read.map_err(|error| match error.code {
-        // It has its own place, in the file that is wrong.
+        // This error already points into the invalid file.
         Code::Syntax => error,
         Code::RemoteReference => problem(
             Code::RemoteReference,
@@ -255,14 +254,14 @@ fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Di
 fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, Box<Diagnostic>> {
     let (document, fragment) = reference.split_once('#').unwrap_or((reference, ""));
     let named = (!document.is_empty())
-        .then(|| identified(api, position.file, document))
+        .then(|| find_by_id(api, position.file, document))
         .flatten();
     let file = match (&named, document.is_empty()) {
         (Some(schema), _) => schema.file,
         (None, true) => position.file,
-        (None, false) => match own_name(api, document) {
+        (None, false) => match find_by_self(api, document) {
             Some(file) => file,
-            None => elsewhere(api, position, document)?,
+            None => load_external(api, position, document)?,
         },
     };
     let mut pointer = Pointer::from_fragment(fragment);
@@ -295,6 +294,7 @@ fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, B
     Ok(Position { file, pointer })
 }
 
+/// The help for an unresolved pointer.
 fn nearest(tree: &Tree, pointer: &Pointer) -> String {
     let segments: Vec<String> = pointer.segments().collect();
     let Some((last, parents)) = segments.split_last() else {

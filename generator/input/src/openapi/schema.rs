@@ -1,4 +1,5 @@
-//! One schema, with all dialects' spellings brought to one form.
+//! Converts one JSON Schema of any OpenAPI version into a [`Schema`], with references followed and `allOf` merged.
+//! `keyword` reads single keywords, and `composition` combines schemas.
 
 pub(super) mod cache;
 pub(super) mod composition;
@@ -16,16 +17,16 @@ use composition::{all_of, conditional, inheritance, union};
 use keyword::bounds::{bound, format, number};
 use keyword::{enumeration, members, properties, ref_siblings, relation, unchecked, unsatisfiable};
 
-/// Levels of combined schemas. Real documents have fewer than ten.
-const DEEPEST: usize = 64;
-/// Schemas that one schema may combine.
-const LONGEST: usize = 20_000;
+/// The maximum nesting of compositions. Real documents have fewer than ten levels.
+const MAX_DEPTH: usize = 64;
+/// The maximum number of schemas that one schema combines.
+const MAX_STEPS: usize = 20_000;
 const UNEVALUATED: &str = "unevaluatedProperties";
 
-/// A schema. Its members are positions, read when asked for, so circles do no harm.
+/// A schema. Its members are positions that are read on demand, so cycles do no harm.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Schema {
-    /// Where it stands once references are followed: the same schema has the same position.
+    /// Its position after following references, which identifies the schema.
     pub position: Position,
     pub shape: Shape,
     pub nullable: bool,
@@ -46,7 +47,7 @@ pub struct Schema {
     /// Inclusive bounds in digits.
     pub minimum: Option<String>,
     pub maximum: Option<String>,
-    /// Exclusive bounds of numbers that are not whole.
+    /// Exclusive bounds of non-integers.
     pub above: Option<String>,
     pub below: Option<String>,
     pub multiple_of: Option<String>,
@@ -59,9 +60,9 @@ pub struct Schema {
     pub unique_items: bool,
     pub min_properties: Option<u64>,
     pub max_properties: Option<u64>,
-    /// What the names of an object's members must be.
+    /// The schema of `propertyNames`.
     pub names: Option<Position>,
-    /// Which properties go together.
+    /// Constraints between properties.
     pub relations: Vec<Relation>,
     pub extensions: Extensions,
     /// Why no value can satisfy it.
@@ -77,11 +78,11 @@ pub enum Shape {
     Integer,
     Number,
     String,
-    /// Single values of several types.
+    /// A scalar of one of several types.
     Scalar(Scalars),
     Array(Option<Position>),
     Object(Object),
-    /// One of several that are not alike; null left out.
+    /// A `oneOf` or `anyOf` of different variants, without null.
     Union(Box<Choice>),
 }
 
@@ -90,12 +91,12 @@ pub enum Shape {
 pub struct Object {
     /// Sorted by name.
     pub properties: Vec<Property>,
-    /// All names that must be there. Some may belong to another member of an `allOf`.
+    /// All required names. Some may belong to another member of an `allOf`.
     pub required: Vec<String>,
     pub additional: Additional,
     /// A pattern that the names of the additional members have.
     pub keys: Option<String>,
-    /// Of these forms it also has one.
+    /// Variants that add to the object's own properties.
     pub choice: Option<Box<Choice>>,
 }
 
@@ -107,7 +108,7 @@ pub struct Property {
     pub schema: Position,
 }
 
-/// Members beside the named ones.
+/// `additionalProperties`
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Additional {
     /// The document says nothing.
@@ -119,7 +120,6 @@ pub enum Additional {
 }
 
 impl Additional {
-    /// This, or the other where this says nothing.
     fn or(self, other: Self) -> Self {
         match self {
             Self::Unstated => other,
@@ -129,7 +129,7 @@ impl Additional {
 }
 
 impl Schema {
-    /// The name under which the document keeps it, unless it is written where it is used.
+    /// Its name under `components/schemas` or `definitions`; `None` for an inline schema.
     pub fn name(&self) -> Option<String> {
         let pointer = self.position.pointer.as_str();
         let name = pointer
@@ -154,18 +154,17 @@ impl Schema {
     }
 }
 
-/// Reads the schema at `position`. `open` holds the schemas being read further up, so that an
-/// `allOf` that contains itself ends.
+/// Reads the schema at `position`. `open` is the stack of schemas being read, by which cycles are detected.
 pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
-    match api.known(position) {
+    match api.cached(position) {
         Some(known) => Schema::clone(&known),
-        None => read_unknown(api, position, open),
+        None => read_uncached(api, position, open),
     }
 }
 
-pub(super) fn read_unknown(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
+pub(super) fn read_uncached(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     let (steps, cuts) = (api.work.steps.get(), api.work.cuts.get());
-    if open.len() >= DEEPEST || steps >= LONGEST {
+    if open.len() >= MAX_DEPTH || steps >= MAX_STEPS {
         api.work.cuts.set(cuts + 1);
         api.found.borrow_mut().push(
             Diagnostic::warning(
@@ -173,7 +172,7 @@ pub(super) fn read_unknown(api: &Api, position: &Position, open: &mut Vec<Positi
                 "the compositions of this schema nest too deep, so the innermost are ignored",
             )
             .at(open.first().unwrap_or(position), "read from here")
-            .help(format!("use at most {DEEPEST} levels of `allOf`, `oneOf` and `anyOf`, with {LONGEST} schemas in all")),
+            .help(format!("use at most {MAX_DEPTH} levels of `allOf`, `oneOf` and `anyOf`, with {MAX_STEPS} schemas in all")),
         );
         return Schema {
             position: position.clone(),
@@ -185,7 +184,7 @@ pub(super) fn read_unknown(api: &Api, position: &Position, open: &mut Vec<Positi
         Some(joined) => all_of::joined(api, &joined, open),
         None => convert(api, position, open),
     };
-    // Leaves are as quickly read as copied.
+    // Cache only large compositions: a leaf is as quickly read as copied.
     if api.work.cuts.get() == cuts && api.work.steps.get() > steps + 8 {
         api.remember(position, schema.clone(), Keep::Lately);
     }
@@ -211,7 +210,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
                 if next == target {
                     lint::target(api, position, node, &target);
                 }
-                // Step by step: something may stand beside each reference.
+                // Follow one reference at a time: each may have sibling keywords.
                 let mut schema = read(api, &next, open);
                 ref_siblings::read(api, &mut schema, position, node, open);
                 extension::translate(&api.families, &mut schema, node);
@@ -219,7 +218,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
             }
             Ok((_, target)) => {
                 api.work.cuts.set(api.work.cuts.get() + 1);
-                all_of::refuse_circle(api, position, &target, open);
+                all_of::report_cycle(api, position, &target, open);
                 Schema {
                     position: target,
                     ..Schema::default()
@@ -242,7 +241,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
         return form_data::read(api, position, list);
     }
     open.push(position.clone());
-    let mut schema = own(position, node);
+    let mut schema = own_keywords(position, node);
     properties::follow(api, &mut schema, node);
     unsatisfiable::read(&mut schema, node);
     unchecked::read(api, position, node);
@@ -250,9 +249,9 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     lint::keywords(position, node, &mut api.found.borrow_mut());
     lint::types(position, node, &mut api.found.borrow_mut());
     lint::bounds(&mut schema, node, &mut api.found.borrow_mut());
-    enumeration::settle(&mut schema, node, &mut api.found.borrow_mut());
+    enumeration::normalise(&mut schema, node, &mut api.found.borrow_mut());
     extension::translate(&api.families, &mut schema, node);
-    ignore(api, &mut schema, node);
+    remove_ignored(api, &mut schema, node);
     all_of::all_of(api, &mut schema, node, open);
     if node.get("allOf").is_some() {
         lint::bounds(&mut schema, node, &mut api.found.borrow_mut());
@@ -265,7 +264,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
 }
 
 /// Leaves out the properties that a vendor extension takes out of the provider.
-fn ignore(api: &Api, schema: &mut Schema, node: &Tree) {
+fn remove_ignored(api: &Api, schema: &mut Schema, node: &Tree) {
     if let (false, Shape::Object(object)) = (api.families.is_empty(), &mut schema.shape) {
         let properties = node.get("properties");
         let stays = |name: &String| {
@@ -278,7 +277,7 @@ fn ignore(api: &Api, schema: &mut Schema, node: &Tree) {
 }
 
 /// The keywords of the schema itself, without its `allOf`, `oneOf` and `anyOf`.
-pub(super) fn own(position: &Position, node: &Tree) -> Schema {
+pub(super) fn own_keywords(position: &Position, node: &Tree) -> Schema {
     let text = |name: &str| {
         node.get(name)
             .and_then(Tree::as_str)
@@ -291,7 +290,7 @@ pub(super) fn own(position: &Position, node: &Tree) -> Schema {
         _ => None,
     };
     let (types, null_type) = types(node);
-    // Both hold, and one value is fewer.
+    // `const` is narrower than `enum`, so it wins.
     let mut values: Vec<Tree> = match node.get("const") {
         Some(constant) => vec![constant.clone()],
         None => node
@@ -361,7 +360,7 @@ pub(super) fn own(position: &Position, node: &Tree) -> Schema {
     }
 }
 
-/// The types stated, null apart: `type: [string, "null"]` of 3.1 included.
+/// The declared types without `null`, and whether `null` is among them.
 fn types(node: &Tree) -> (Vec<&str>, bool) {
     let mut types: Vec<&str> = match node.get("type") {
         Some(Tree::String(one)) => vec![one],
@@ -390,8 +389,8 @@ fn shape(position: &Position, node: &Tree, types: &[&str], values: &[Tree]) -> S
     }
 }
 
-/// Formats of texts and of nothing else.
-const TEXTS: [&str; 14] = [
+/// Formats that imply the type `string`.
+const STRING_FORMATS: [&str; 14] = [
     "date",
     "date-time",
     "time",
@@ -426,7 +425,7 @@ fn untyped(position: &Position, node: &Tree, values: &[Tree]) -> Shape {
     ]) {
         Shape::Array(items(position, node))
     } else if any(&["pattern", "minLength", "maxLength", "contentEncoding"])
-        || TEXTS.contains(&format)
+        || STRING_FORMATS.contains(&format)
     {
         Shape::String
     } else if matches!(format, "int32" | "int64") {
@@ -451,7 +450,7 @@ fn items(position: &Position, node: &Tree) -> Option<Position> {
     }
 }
 
-/// What neither this schema nor one beside it names. `false` leaves to them what they allow.
+/// Reads a schema under `unevaluatedProperties`. `false` is ignored, since composed schemas may allow more.
 fn unevaluated(position: &Position, node: &Tree) -> Additional {
     match node.get(UNEVALUATED) {
         Some(Tree::Object(members)) if !members.is_empty() => {

@@ -1,8 +1,9 @@
-//! Descriptions that call a value a secret: by a phrase, or because the first thing that they name is one.
+//! Detects from an attribute's description that it is a secret: by a phrase such as "keep it secret", or because the
+//! description begins by naming one, as "The API key for…" does.
 
 use crate::is_listed;
 
-/// What authors write of secrets.
+/// Phrases that mark a secret wherever they appear.
 const PHRASES: &[&str] = &[
     "keep it secret",
     "kept secret",
@@ -13,7 +14,7 @@ const PHRASES: &[&str] = &[
     "confidential",
 ];
 
-/// Ends of what names a secret.
+/// Nouns for secrets.
 const NOUNS: &[&str] = &[
     "access key",
     "access token",
@@ -34,14 +35,14 @@ const NOUNS: &[&str] = &[
     "signing key",
 ];
 
-/// What follows the first thing that is named.
+/// Words that end the description's first noun phrase.
 const AFTER: &str = "as at by can chosen for from generated given if in is must needed of on or \
     required sent that to used when which will with";
 
-/// Beginnings of what asks or does something.
+/// First words of descriptions of a flag or an action.
 const NO_NAMES: &str = "disable enable if indicates reset validate when whether";
 
-/// Ends of names of what only leads to a secret.
+/// Last words of attribute names that only refer to a secret.
 const POINTERS: &str = "arn hint id name path policy ref type version";
 
 /// Whether the `description` of the attribute `name` calls it a secret.
@@ -70,10 +71,10 @@ pub fn is_described(name: &str, description: &str) -> bool {
     {
         return false;
     }
-    let thing = words.join(" ");
-    let thing = thing.trim_matches(|c: char| !c.is_alphanumeric());
+    let subject = words.join(" ");
+    let subject = subject.trim_matches(|c: char| !c.is_alphanumeric());
     NOUNS.iter().any(|noun| {
-        let rest = thing.strip_suffix(noun);
+        let rest = subject.strip_suffix(noun);
         rest.is_some_and(|rest| rest.is_empty() || rest.ends_with([' ', '-', '/']))
     })
 }

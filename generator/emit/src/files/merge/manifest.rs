@@ -28,7 +28,7 @@ const LEGACY_KEYS: &str = "
     lints.workspace = 0
     profile.release = { opt-level = 0, lto = 0, codegen-units = 0, strip = 0 }";
 
-/// `own` with the changes from `base`, the manifest that the last run generated, to `generated`.
+/// Applies to `own`, the user's manifest, the changes from `base`, which the last run generated, to `generated`.
 pub fn manifest(
     own: &str,
     base: Option<&DocumentMut>,

@@ -39,7 +39,7 @@ pub fn gitignore(own: &str, generated: &str) -> String {
     })
 }
 
-/// Appends the generated lines, except for patterns of which the user says how a review shows them.
+/// Appends the generated lines, except for patterns that the user has given a `linguist-` attribute.
 pub fn gitattributes(own: &str, generated: &str) -> String {
     with_missing_lines(own, generated, |line| {
         let (pattern, attributes) = line.trim().split_once([' ', '\t'])?;
@@ -49,7 +49,7 @@ pub fn gitattributes(own: &str, generated: &str) -> String {
     })
 }
 
-/// `pattern_of` tells what a line is about.
+/// Appends each generated line whose pattern, by `pattern_of`, the user's file lacks.
 fn with_missing_lines(own: &str, generated: &str, pattern_of: fn(&str) -> Option<&str>) -> String {
     let mut text = with_current_header(own, generated);
     for line in generated.lines().filter(|line| !line.starts_with('#')) {

@@ -1,10 +1,11 @@
-//! One more test for each attribute, which sets it and, if it can change in place, changes it.
+//! Derives one more lifecycle test for each attribute, which sets it and, if it can change in place, changes it.
 
 use super::case;
 use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Validator};
 use tfsdk_cases::Case;
 
-/// The tests of attributes down to `depth` levels, by path. They inherit the owner's overrides from `base`.
+/// The tests of attributes down to `depth` levels, by path. They inherit the user's overrides from `base`, the
+/// resource's main case.
 pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(String, Case)> {
     let generated = case(resource);
     let cases = paths(&resource.attributes, depth)
@@ -74,7 +75,7 @@ fn focus(attributes: &mut AttributeMap, path: &str) {
     }
 }
 
-/// Repeats in `own` what the owner changed from `generated` to `base`.
+/// Applies to `own` the user's overrides: the changes from `generated` to `base`.
 fn inherit(own: &mut Case, generated: &Case, base: &Case) {
     for name in generated.create.keys().chain(base.create.keys()) {
         if own.create.get(name) == generated.create.get(name) {

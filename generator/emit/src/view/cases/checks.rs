@@ -1,6 +1,7 @@
-//! What the test of each resource adds to its case: a removal, data sources, and its values on a real server.
+//! Computes `tests/checks.yaml`, the additions to each resource's lifecycle test: an argument to remove, data sources
+//! to read, and the values to use on a real server.
 
-use super::present;
+use super::wrap_blocks;
 use crate::infer::{key, parameters};
 use crate::model::{
     self, Attribute, AttributeMap, Authentication, DataSource, Kind, Method, OnDestroy, Presence,
@@ -46,13 +47,13 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
         .filter(|_| resource.operations.update.is_some() && resource.operations.read.is_some())
         .filter(|(name, _)| wanted(name) && !is_part_of_id(name));
     let chosen = candidates.take(1).map(|(name, mut value)| {
-        present(resource, name, &mut value);
+        wrap_blocks(resource, name, &mut value);
         (name.clone(), value)
     });
     chosen.collect()
 }
 
-/// The arguments that requests have and no response shows, so that their drift is not detected.
+/// The arguments that are sent but never returned, so that their drift is not detected.
 pub fn never_read(resource: &Resource) -> Vec<String> {
     fn collect(attributes: &AttributeMap, prefix: &str, found: &mut Vec<String>) {
         for (name, one) in attributes {
@@ -72,15 +73,18 @@ pub fn never_read(resource: &Resource) -> Vec<String> {
     found
 }
 
-/// The variables of URLs that default to a host of the document, with the path of that default.
+/// The environment variables of URLs that default to a host of the document, with the path of that default.
 fn other_urls(provider: &Provider) -> BTreeMap<String, String> {
     let servers = provider.servers.values();
-    let tokens = provider.authentication.iter().filter_map(|way| match way {
-        Authentication::Granted(grant) => {
-            Some((&grant.address.as_ref()?.environment, &grant.default_address))
-        }
-        _ => None,
-    });
+    let tokens = provider
+        .authentication
+        .iter()
+        .filter_map(|scheme| match scheme {
+            Authentication::Granted(grant) => {
+                Some((&grant.address.as_ref()?.environment, &grant.default_address))
+            }
+            _ => None,
+        });
     let all = servers.map(|server| (&server.environment, &server.default));
     let issuers = provider.extensions.schemes.values().filter_map(|scheme| {
         let discovery = scheme.discovery.as_ref()?;
@@ -119,7 +123,7 @@ fn data_sources(
     lookups.collect()
 }
 
-/// `None` if the resource does not have all arguments of the data source.
+/// Maps the data source's arguments to the resource's attributes. `None` if the resource lacks one.
 fn lookup(resource: &Resource, call: &model::Operation, source: &DataSource) -> Option<Lookup> {
     let read = &source.read;
     let mut lookup = Lookup::default();
@@ -155,7 +159,7 @@ fn lookup(resource: &Resource, call: &model::Operation, source: &DataSource) -> 
     lookup.arguments.keys().all(is_known).then_some(lookup)
 }
 
-/// `None` unless the test can delete its object, and that object is surely a new one.
+/// The settings for a test on a real server. `None` unless the test surely creates a new object, and can delete it.
 fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) -> Option<Live> {
     let operations = &resource.operations;
     let (create, config) = (&operations.create, Json::from(case.create.clone()));
@@ -198,6 +202,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     (is_deleted && (is_new || references.keys().any(|name| in_path(name)))).then_some(live)
 }
 
+/// Whether the attribute is a free string, so that a test can prefix its value.
 fn takes_prefix(attribute: &Attribute) -> bool {
     let is_fixed = |validator: &Validator| match validator {
         Validator::Form(form) => *form != model::Form::DnsName,

@@ -1,4 +1,5 @@
-//! How the sweeper lists the objects of a resource, and by which attribute it recognises test objects.
+//! Computes, for the test cases, how the sweeper (which deletes leftover test objects) lists a resource's objects, and
+//! by which attribute it recognises test objects.
 
 use crate::infer::{key, parameters};
 use crate::model::{Kind, OnDestroy, Operation, Presence, Provider, Resource, Returned};
@@ -6,7 +7,7 @@ use std::collections::BTreeMap;
 use tfsdk_cases::Listing;
 use tfsdk_conventions::id;
 
-/// Type names and read operations of the resources that can be listed, by the key of their path.
+/// The type name and read operation of each listable resource, by its path without parameter names.
 pub struct Parents<'a>(BTreeMap<String, (&'a String, &'a Operation)>);
 
 impl<'a> Parents<'a> {
@@ -19,6 +20,7 @@ impl<'a> Parents<'a> {
         Self(listed.collect())
     }
 
+    /// `None` if the resource cannot be listed, or a parameter of its list has no source.
     pub fn listing(&self, resource: &Resource) -> Option<Listing> {
         let list = resource.queryable_list()?;
         let mut listing = Listing {
@@ -46,7 +48,7 @@ impl<'a> Parents<'a> {
     }
 }
 
-/// A name that the object's creator chooses, and that is not the name of its parent.
+/// The attribute that holds a name chosen by the object's creator, and not its parent's name.
 fn name(resource: &Resource) -> Option<String> {
     let parents = &resource.operations.list.as_ref()?.path_parameters;
     let mut own = id::swept().filter(|name| parents.values().all(|parent| parent != name));

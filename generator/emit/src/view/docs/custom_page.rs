@@ -3,7 +3,7 @@
 use crate::model;
 use crate::view::name;
 
-/// The registry page that the author of a hand-written object begins with.
+/// A skeleton page, which the author of the hand-written type completes.
 #[derive(Clone, Debug, serde::Serialize)]
 pub struct CustomPageView {
     pub path: String,

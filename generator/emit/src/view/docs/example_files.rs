@@ -7,13 +7,13 @@ use crate::view::{ExampleView, name};
 use std::collections::BTreeMap;
 
 /// A type, with the names of its folder of examples and of its page.
-struct Owner<'a> {
+struct TypeFiles<'a> {
     type_name: &'a str,
     folder: String,
     page: String,
 }
 
-impl Owner<'_> {
+impl TypeFiles<'_> {
     fn file(&self, kind: &str, name: &str, text: String) -> ExampleView {
         ExampleView {
             path: format!("examples/{kind}/{}/{name}", self.folder),
@@ -23,18 +23,19 @@ impl Owner<'_> {
     }
 }
 
-fn owners<'a, T>(provider: &Provider, types: &'a BTreeMap<String, T>) -> Vec<Owner<'a>> {
+/// The folder and page of each type in `types`.
+fn type_files<'a, T>(provider: &Provider, types: &'a BTreeMap<String, T>) -> Vec<TypeFiles<'a>> {
     let short = |type_name| name::without_prefix(&provider.name, type_name);
     let names = types.keys().map(String::as_str);
     let pages = name::files(names.clone().map(short));
     // A folder is named exactly like its type, so it keeps the hyphens of the provider's name.
     let prefix = provider.name.replace('-', "_");
-    let owner = |(type_name, folder): (&'a str, String)| Owner {
+    let of_type = |(type_name, folder): (&'a str, String)| TypeFiles {
         type_name,
         folder: folder.replacen(&prefix, &provider.name, 1),
         page: pages[short(type_name)].clone(),
     };
-    name::files(names).into_iter().map(owner).collect()
+    name::files(names).into_iter().map(of_type).collect()
 }
 
 pub fn files(docs: &Documentation<'_>) -> Vec<ExampleView> {
@@ -44,11 +45,11 @@ pub fn files(docs: &Documentation<'_>) -> Vec<ExampleView> {
         page: "docs/index.md".to_owned(),
         text: example::provider(provider),
     }];
-    for owner in owners(provider, &provider.resources) {
-        let resource = &provider.resources[owner.type_name];
-        let mut add = |name, text| files.push(owner.file("resources", name, text));
-        add("resource.tf", usage.resource(owner.type_name));
-        if let Some(import) = import::examples(owner.type_name, resource) {
+    for of_type in type_files(provider, &provider.resources) {
+        let resource = &provider.resources[of_type.type_name];
+        let mut add = |name, text| files.push(of_type.file("resources", name, text));
+        add("resource.tf", usage.resource(of_type.type_name));
+        if let Some(import) = import::examples(of_type.type_name, resource) {
             add("import.sh", import.commands.join("\n"));
             add("import-by-string-id.tf", import.by_id);
             for identity in import.identities {
@@ -56,20 +57,20 @@ pub fn files(docs: &Documentation<'_>) -> Vec<ExampleView> {
             }
         }
         if let Some(arguments) = listed::arguments(resource) {
-            let text = example::list(&provider.name, owner.type_name, &arguments);
-            files.push(owner.file("list-resources", "list-resource.tfquery.hcl", text));
+            let text = example::list(&provider.name, of_type.type_name, &arguments);
+            files.push(of_type.file("list-resources", "list-resource.tfquery.hcl", text));
         }
     }
-    for owner in owners(provider, &provider.data_sources) {
-        let text = usage.data_source(owner.type_name);
-        files.push(owner.file("data-sources", "data-source.tf", text));
+    for of_type in type_files(provider, &provider.data_sources) {
+        let text = usage.data_source(of_type.type_name);
+        files.push(of_type.file("data-sources", "data-source.tf", text));
     }
-    for owner in owners(provider, &provider.actions) {
-        files.push(owner.file("actions", "action.tf", usage.action(owner.type_name)));
+    for of_type in type_files(provider, &provider.actions) {
+        files.push(of_type.file("actions", "action.tf", usage.action(of_type.type_name)));
     }
-    for owner in owners(provider, &provider.ephemeral) {
-        let text = usage.ephemeral(owner.type_name);
-        files.push(owner.file("ephemeral-resources", "ephemeral-resource.tf", text));
+    for of_type in type_files(provider, &provider.ephemeral) {
+        let text = usage.ephemeral(of_type.type_name);
+        files.push(of_type.file("ephemeral-resources", "ephemeral-resource.tf", text));
     }
     files
 }

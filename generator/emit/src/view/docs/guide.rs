@@ -1,4 +1,4 @@
-//! The authentication guide.
+//! Computes the provider's authentication guide, `docs/guides/authentication.md`: a section for each security scheme.
 
 use super::prose::code;
 use super::provider_block;
@@ -26,7 +26,7 @@ pub fn authentication_guide(provider: &Provider) -> GuideView {
     let methods = provider.authentication.iter();
     let methods = methods.filter(|one| provider.extensions.offers(one.name()));
     let methods = methods.map(|one| method(provider, one));
-    let of_hook = Vec::from_iter(provider_block::of_hook(provider));
+    let of_hook = Vec::from_iter(provider_block::hook_arguments(provider));
     let signing = (!of_hook.is_empty())
         .then(|| section(&provider.name, "Request signing", &of_hook, of_hook.len()));
     GuideView {
@@ -37,7 +37,7 @@ pub fn authentication_guide(provider: &Provider) -> GuideView {
 
 fn introduction(provider: &Provider) -> String {
     if let Some(old) = &provider.extensions.beside {
-        return provider_block::of_old(old);
+        return provider_block::old_provider_note(old);
     }
     if provider.authentication.is_empty() && provider.extensions.arguments.is_empty() {
         let consequence = match provider.extensions.before_request {
@@ -78,14 +78,14 @@ fn method(provider: &Provider, scheme: &Authentication) -> MethodView {
     section(&provider.name, title, &arguments, needed)
 }
 
-/// The arguments that the first way to authenticate needs.
+/// The provider arguments that the preferred authentication method needs, for the index page.
 pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
     let offered = provider
         .authentication
         .iter()
         .filter(|one| provider.extensions.offers(one.name()));
     let mut offered = Vec::from_iter(offered);
-    // A cookie is a browser's session.
+    // Cookies come last: they are usually browser sessions.
     offered.sort_by_key(|one| {
         matches!(
             one,
@@ -132,7 +132,7 @@ pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
     let mut all = Vec::from_iter(
         needed
             .map(|(_, one)| one)
-            .chain(provider_block::of_hook(provider)),
+            .chain(provider_block::hook_arguments(provider)),
     );
     all.dedup_by_key(|one| one.source.0);
     all

@@ -1,4 +1,4 @@
-//! The three ways to import a resource: by command, by block, and by identity.
+//! Computes the "Import" section of a resource's registry page: by command, by `import` block, and by identity.
 
 use super::attribute::Owner;
 use super::prose::plain;
@@ -14,7 +14,7 @@ struct Part<'a> {
     required: bool,
 }
 
-/// Nothing if the resource cannot be imported.
+/// `None` if the resource cannot be imported.
 pub fn import(owner: &Owner<'_>, resource: &Resource) -> Option<ImportView> {
     let mut import = examples(owner.type_name, resource)?;
     for (identity, parts) in import.identities.iter_mut().zip(parts(resource)) {
@@ -23,7 +23,7 @@ pub fn import(owner: &Owner<'_>, resource: &Resource) -> Option<ImportView> {
     Some(import)
 }
 
-/// The same without the identity's schema.
+/// Like [`import`], without the identity's schema.
 pub fn examples(type_name: &str, resource: &Resource) -> Option<ImportView> {
     let formats = resource.import_formats().into_iter();
     let ids = Vec::from_iter(formats.map(|id| plain(&id.replace('{', "<").replace('}', ">"))));

@@ -1,4 +1,5 @@
-//! The provider's own page: what it manages, a configuration that works, how to authenticate, and links.
+//! Computes the provider's registry page, `docs/index.md`: an introduction, a working configuration, authentication and
+//! links.
 
 use super::lead::{is_one_of_many, plural};
 use super::markdown::{Block, print};
@@ -12,10 +13,10 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// So many resources are named in the first sentence.
+/// The most resources that the first sentence names.
 const MOST_NAMED: usize = 6;
 
-/// The sections that [`IndexView`], which is released, has no fields for.
+/// Further sections: [`IndexView`] is public, and cannot gain fields.
 #[derive(Clone, Debug, Serialize)]
 pub struct IndexSections {
     authentication: String,
@@ -32,7 +33,7 @@ pub fn index(docs: &Documentation<'_>) -> IndexView {
             .extensions
             .beside
             .as_ref()
-            .map(|old| Block::Paragraph(provider_block::of_old(old))),
+            .map(|old| Block::Paragraph(provider_block::old_provider_note(old))),
     );
     IndexView {
         page_title: quoted(&format!("{} Provider", docs.vendor())),
@@ -137,7 +138,8 @@ fn ranked<'a>(docs: &Documentation<'a>) -> Vec<&'a str> {
     all
 }
 
-/// Requires and configures the provider, and uses one type. It has no version, which only a release knows.
+/// A configuration that requires and configures the provider, and uses one type. It has no version, which only a
+/// release knows.
 fn example(docs: &Documentation<'_>) -> String {
     let provider = docs.provider;
     let mut blocks = vec![required_provider(provider)];
@@ -185,13 +187,13 @@ fn needed_arguments<'a>(docs: &Documentation<'a>) -> Vec<(&'a str, &'static str)
         .into_iter()
         .map(|one| (one.source.0, one.options));
     let all = addresses
-        .map(|name| (name, provider_block::OPEN))
+        .map(|name| (name, provider_block::STRING))
         .chain(credentials);
     all.filter(|(name, _)| provider.extensions.offers(name))
         .collect()
 }
 
-/// The example that needs the least: a resource that a destroy removes again, or else a data source.
+/// The simplest example: a resource that a destroy removes again, or else a data source.
 fn first_use(docs: &Documentation<'_>) -> Option<String> {
     let provider = docs.provider;
     let is_generated = |name: &str| {
@@ -208,8 +210,8 @@ fn first_use(docs: &Documentation<'_>) -> Option<String> {
             && one.deprecated.is_empty()
             && is_generated(name)
     };
-    // What has to be waited for is infrastructure, which costs money.
-    let demands = |name: &&str| {
+    // A resource with waits is probably infrastructure that costs money.
+    let complexity = |name: &&str| {
         let (text, waits) = (
             docs.usage.resource(name),
             &provider.resources[*name].waiting.waits,
@@ -226,7 +228,7 @@ fn first_use(docs: &Documentation<'_>) -> Option<String> {
     let resource = ranked(docs)
         .into_iter()
         .filter(is_harmless)
-        .min_by_key(demands)
+        .min_by_key(complexity)
         .map(|name| docs.usage.resource(name));
     resource.or_else(|| {
         let mut sources = provider

@@ -1,4 +1,5 @@
-//! The page about listing the objects of a resource that exist, for `list` blocks.
+//! Computes the registry page of a list resource, which `list` blocks and `terraform query` use to find existing
+//! objects.
 
 use super::Documentation;
 use super::lead::plural;
@@ -9,12 +10,12 @@ use crate::model::{self, Argument, Attribute, AttributeMap, PlanRule, Presence};
 use crate::view::PageView;
 use crate::view::examples::example;
 
-/// The page; nothing where the objects cannot be listed.
+/// `None` if the objects cannot be listed.
 pub fn listed(docs: &Documentation<'_>, type_name: &str, file: &str) -> Option<PageView> {
     let provider = docs.provider;
     let arguments = arguments(&provider.resources[type_name])?;
     let owner = docs.resource_owner(type_name);
-    let text = schema::text(&owner, &schema::shelf(&arguments, Shown::Configured));
+    let text = schema::text(&owner, &schema::show_all(&arguments, Shown::Configured));
     let lead = format!(
         "Lists {} in {}, so that `terraform query` can generate the configuration that imports them as {}. Requires Terraform 1.14 or later.",
         plural(&owner.noun),
@@ -37,7 +38,7 @@ pub fn listed(docs: &Documentation<'_>, type_name: &str, file: &str) -> Option<P
     })
 }
 
-/// The arguments of the `list` block; nothing where the objects cannot be listed.
+/// The arguments of the `list` block. `None` if the objects cannot be listed.
 pub fn arguments(resource: &model::Resource) -> Option<AttributeMap> {
     let list = resource.queryable_list()?;
     let parents = list.path_parameters.values();
@@ -45,11 +46,11 @@ pub fn arguments(resource: &model::Resource) -> Option<AttributeMap> {
         true => (name, Presence::Optional),
         false => (name, Presence::Required),
     });
-    let asked = list.query.values().filter_map(|argument| match argument {
+    let filters = list.query.values().filter_map(|argument| match argument {
         Argument::Attribute(name) => Some((name, Presence::Optional)),
         _ => None,
     });
-    let all = asked.chain(parents).filter_map(|(name, presence)| {
+    let all = filters.chain(parents).filter_map(|(name, presence)| {
         let attribute = resource.attributes.get(name)?;
         Some((name.clone(), argument(attribute, presence)))
     });

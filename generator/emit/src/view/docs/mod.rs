@@ -1,4 +1,7 @@
-//! The registry documentation: pages, guides, and the example files that pages show.
+//! Computes the registry documentation from the model alone: pages, guides, and the example files that pages show.
+//!
+//! Anything else that pages need of the OpenAPI document was recorded in the model by `gen-lower`'s `lower/pages/`. A
+//! description reaches a page only through `markdown`, which parses it and prints it again with all text escaped.
 
 pub mod addition;
 mod attribute;
@@ -54,7 +57,7 @@ impl<'a> Documentation<'a> {
         }
     }
 
-    /// What the API's vendor or product is called.
+    /// The name of the API's vendor or product.
     pub fn vendor(&self) -> &str {
         &self.leads.vocabulary.vendor
     }

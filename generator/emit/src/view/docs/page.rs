@@ -1,4 +1,4 @@
-//! Pages of the registry: what a practitioner reads.
+//! Computes the registry pages of resources, data sources, actions and ephemeral resources.
 
 use super::attribute::Owner;
 use super::lead::plural;
@@ -12,10 +12,11 @@ use crate::view::examples::parents::Subject;
 use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 use tfsdk_conventions::default_values;
 
-const UNREAD: &str = "~> Terraform cannot read this resource back, so it does not detect changes or a removal made elsewhere.";
+const NO_READ_NOTE: &str = "~> Terraform cannot read this resource back, so it does not detect changes or a removal made elsewhere.";
 const BEHAVIOR: &str = "The [resource behavior guide](../guides/resource-behavior.md) explains what happens when you omit, change or remove an argument.\n\n";
 
-/// The computed attribute with the entries of the one at `address`, and the provider's defaults.
+/// Builds the computed attribute, such as `labels_all`, that merges the entries at `address` with the provider's
+/// defaults.
 fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attribute> {
     let own = resource.attributes.find(address)?;
     let mut outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);
@@ -47,13 +48,13 @@ fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attri
 /// The page of a resource.
 pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let (provider, resource) = (docs.provider, &docs.provider.resources[type_name]);
-    let mut all = timeouts::shown(resource);
+    let mut all = timeouts::resource_attributes(resource);
     for name in provider.extensions.defaulted(type_name) {
         let with_defaults = all_entries(resource, name);
         all.extend(with_defaults.map(|one| (default_values::all_name(name), one)));
     }
-    let all = schema::provided(
-        schema::shelf(&all, Shown::Configured),
+    let all = schema::mark_provider_defaults(
+        schema::show_all(&all, Shown::Configured),
         &resource.from_provider,
     );
     let owner = docs.resource_owner(type_name);
@@ -71,18 +72,18 @@ pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageVi
             .operations
             .read
             .is_none()
-            .then(|| UNREAD.to_owned()),
+            .then(|| NO_READ_NOTE.to_owned()),
     );
     let on_destroy = super::destroy_note::note(resource);
     page.descriptions
         .extend((!on_destroy.is_empty()).then(|| on_destroy.trim().to_owned()));
     page.descriptions
         .extend(wait_note::resource(&resource.waiting));
-    page.show(docs.usage.resource(type_name));
+    page.set_example(docs.usage.resource(type_name));
     with_additions(page, provider.pages.get(type_name))
 }
 
-/// The note that an update of the API is not used, which explains a replacement.
+/// The note that explains replacements where the provider does not use an update operation of the API.
 pub fn unused_update(resource: &model::Resource, operations: Option<&String>) -> Option<String> {
     let doubt = resource
         .doubts
@@ -129,7 +130,7 @@ fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageVi
 
 impl PageView {
     /// Sets the example, in a fence that nothing in it can close.
-    fn show(&mut self, example: String) {
+    fn set_example(&mut self, example: String) {
         self.fence = super::fence::around(&example);
         self.example = example;
     }
@@ -156,23 +157,23 @@ pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> Pag
         .leads
         .resource_of(type_name, source)
         .unwrap_or(type_name);
-    let mut all = schema::shelf(&source.arguments, Shown::Configured);
-    let mut list = found(source, &owner.noun);
+    let mut all = schema::show_all(&source.arguments, Shown::Configured);
+    let mut list = result_list(source, &owner.noun);
     if let Some(value) = source.single_value() {
         list.kind = model::Kind::List(Box::new(value.kind.clone()));
         list.sensitive = value.sensitive;
         list.description.clone_from(&value.description);
     }
-    let controls = missing_controls(source);
+    let controls = not_found_attributes(source);
     all.extend((controls.iter()).map(|(name, one)| (*name, (one, Shown::Configured))));
     match &source.lookup {
         model::Lookup::One => {
-            for (name, attribute) in schema::shelf(&source.attributes, Shown::Answered) {
+            for (name, attribute) in schema::show_all(&source.attributes, Shown::ReadOnly) {
                 all.entry(name).or_insert(attribute);
             }
         }
         model::Lookup::Many(name) => {
-            all.insert(name, (&list, Shown::Answered));
+            all.insert(name, (&list, Shown::ReadOnly));
             owner.root = name;
         }
     }
@@ -183,13 +184,13 @@ pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> Pag
         schema: schema::text(&owner, &all),
         ..page(provider, type_name, file, "Data Source", &lead)
     };
-    page.show(docs.usage.data_source(type_name));
+    page.set_example(docs.usage.data_source(type_name));
     let alone = !provider.resources.contains_key(type_name);
     with_additions(page, provider.pages.get(type_name).filter(|_| alone))
 }
 
 /// The attributes by which the runtime reports a missing object, unless the API has one of their names.
-fn missing_controls(source: &model::DataSource) -> Vec<(&'static str, model::Attribute)> {
+fn not_found_attributes(source: &model::DataSource) -> Vec<(&'static str, model::Attribute)> {
     let controls = [
         (IGNORE_NOT_FOUND, model::Presence::Optional),
         (EXISTS, model::Presence::Computed),
@@ -217,24 +218,24 @@ fn missing_controls(source: &model::DataSource) -> Vec<(&'static str, model::Att
 /// The page of an action.
 pub fn action(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let action = &docs.provider.actions[type_name];
-    let shown = timeouts::shown_in_action(action);
+    let shown = timeouts::action_arguments(action);
     let owner = docs.owner(&Subject::of_action(type_name, action), String::new());
     let lead = parse(&action.description, Links::Resolvable);
     let mut page = PageView {
-        schema: schema::text(&owner, &schema::shelf(&shown, Shown::Configured)),
+        schema: schema::text(&owner, &schema::show_all(&shown, Shown::Configured)),
         ..page(docs.provider, type_name, file, "Action", &lead)
     };
     page.deprecate(&action.deprecated, "action");
     page.descriptions.extend(wait_note::action(action));
-    page.show(docs.usage.action(type_name));
+    page.set_example(docs.usage.action(type_name));
     page
 }
 
 /// The page of an ephemeral resource.
 pub fn ephemeral(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let one = &docs.provider.ephemeral[type_name];
-    let all = schema::provided(
-        schema::shelf(&one.attributes, Shown::Configured),
+    let all = schema::mark_provider_defaults(
+        schema::show_all(&one.attributes, Shown::Configured),
         &one.from_provider,
     );
     let owner = docs.owner(&Subject::of_ephemeral(type_name, one), String::new());
@@ -244,12 +245,12 @@ pub fn ephemeral(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageV
         ..page(docs.provider, type_name, file, "Ephemeral Resource", &lead)
     };
     page.deprecate(&one.deprecated, "ephemeral resource");
-    page.show(docs.usage.ephemeral(type_name));
+    page.set_example(docs.usage.ephemeral(type_name));
     page
 }
 
-/// The list of all that a data source found.
-fn found(source: &model::DataSource, noun: &str) -> model::Attribute {
+/// The attribute in which a plural data source returns its objects.
+fn result_list(source: &model::DataSource, noun: &str) -> model::Attribute {
     let element = model::Kind::Object(source.attributes.clone());
     model::Attribute {
         kind: model::Kind::List(Box::new(element)),
@@ -269,6 +270,7 @@ pub fn summary(lead: &[Block]) -> String {
     quoted(&unformatted(first.unwrap_or_default()).replace(['<', '>'], ""))
 }
 
+/// The parts that all pages have. `what` is the kind of type, such as "Data Source".
 pub fn page(
     provider: &model::Provider,
     type_name: &str,

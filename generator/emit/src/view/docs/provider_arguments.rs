@@ -1,4 +1,4 @@
-//! The arguments of the provider block, as the index page lists them.
+//! Lists the arguments of the `provider` block for the registry's index page.
 
 use super::prose::{code, line};
 use super::provider_block::{self, item};
@@ -6,6 +6,7 @@ use crate::model::{Kind, Provider};
 use std::collections::BTreeSet;
 use tfsdk_conventions::{control, default_values};
 
+/// One line of Markdown for each argument.
 pub fn items(provider: &Provider) -> Vec<String> {
     let mut arguments = addresses(provider);
     let mut seen = BTreeSet::new();

@@ -1,30 +1,33 @@
-//! Descriptions of the arguments of the provider block.
+//! Describes the authentication and connection arguments of the `provider` block, for the index page and the
+//! authentication guide.
 
 use super::prose::{code, line};
 use crate::model::{Authentication, Beside, Connection, Flow, Grant, KeyLocation, Provider};
 
 /// An attribute of the provider block, for its page.
 pub struct Argument<'a> {
+    /// The argument's name and its environment variable.
     pub source: (&'a str, &'a str),
+    /// The type as the page shows it, such as [`SECRET`].
     pub options: &'static str,
     pub text: String,
 }
 
 pub const SECRET: &str = "String, Sensitive";
-pub const OPEN: &str = "String";
+pub const STRING: &str = "String";
 pub const STRINGS: &str = "List of String";
 
 /// The attributes of all authentication schemes and of the hook. Schemes may share one.
 pub fn credentials(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
     let schemes = provider.authentication.iter();
     let schemes = schemes.flat_map(|scheme| authentication(provider, scheme));
-    schemes.chain(of_hook(provider))
+    schemes.chain(hook_arguments(provider))
 }
 
 /// The attributes that the `before_request` hook reads.
-pub fn of_hook(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
+pub fn hook_arguments(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
     provider.extensions.arguments.iter().map(|(name, one)| {
-        let options = if one.sensitive { SECRET } else { OPEN };
+        let options = if one.sensitive { SECRET } else { STRING };
         let text = match one.description.as_str() {
             "" => "Used to authenticate requests.".to_owned(),
             text => line(text),
@@ -35,7 +38,7 @@ pub fn of_hook(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
 
 /// The attributes of one authentication scheme.
 pub fn authentication<'a>(provider: &'a Provider, scheme: &'a Authentication) -> Vec<Argument<'a>> {
-    let mut arguments = plain(scheme);
+    let mut arguments = base_arguments(scheme);
     let format = provider.extensions.formats.get(scheme.name());
     if let Some((format, first)) = format.zip(arguments.first_mut()) {
         first.text = format!("{} {}", first.text, line(format));
@@ -47,11 +50,11 @@ pub fn authentication<'a>(provider: &'a Provider, scheme: &'a Authentication) ->
         for secret in arguments.iter_mut().filter(|one| one.text == CLIENT_SECRET) {
             PRIVATE_KEY.clone_into(&mut secret.text);
         }
-        arguments.push(argument(key_id.pair(), OPEN, KEY_ID));
+        arguments.push(argument(key_id.pair(), STRING, KEY_ID));
     }
     if let Some(discovery) = &extension.discovery {
         let text = format!("{DISCOVERY}{}", default_url(&discovery.default));
-        arguments.push(argument(discovery.url.pair(), OPEN, text));
+        arguments.push(argument(discovery.url.pair(), STRING, text));
     }
     arguments
 }
@@ -66,7 +69,8 @@ fn default_url(default: &str) -> String {
     }
 }
 
-fn plain(scheme: &Authentication) -> Vec<Argument<'_>> {
+/// The scheme's arguments, before extensions add to them.
+fn base_arguments(scheme: &Authentication) -> Vec<Argument<'_>> {
     match scheme {
         Authentication::ApiKey {
             attribute,
@@ -97,10 +101,10 @@ fn plain(scheme: &Authentication) -> Vec<Argument<'_>> {
             password,
             password_environment,
         } => vec![
-            argument((username, username_environment), OPEN, USER),
+            argument((username, username_environment), STRING, USER),
             argument((password, password_environment), SECRET, PASSWORD),
         ],
-        Authentication::Granted(grant) => of_grant(grant),
+        Authentication::Granted(grant) => grant_arguments(grant),
     }
 }
 
@@ -128,17 +132,17 @@ fn argument<'a>(
     }
 }
 
-fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
+fn grant_arguments(grant: &Grant) -> Vec<Argument<'_>> {
     let first = (
         grant.first.attribute.as_str(),
         grant.first.environment.as_str(),
     );
     let mut arguments = vec![match grant.flow {
-        Flow::ClientCredentials => argument(first, OPEN, ID),
-        Flow::Password | Flow::Login => argument(first, OPEN, USER),
+        Flow::ClientCredentials => argument(first, STRING, ID),
+        Flow::Password | Flow::Login => argument(first, STRING, USER),
         Flow::RefreshToken => argument(first, SECRET, "The OAuth refresh token."),
         Flow::Command => argument(first, STRINGS, PROGRAM),
-        Flow::File => argument(first, OPEN, "The path of a file that holds the token."),
+        Flow::File => argument(first, STRING, "The path of a file that holds the token."),
     }];
     let second = match grant.flow {
         Flow::ClientCredentials => CLIENT_SECRET,
@@ -147,7 +151,7 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
     let client = grant.client.as_ref();
     let optional = [
         (grant.second.as_ref(), SECRET, second),
-        (client.map(|client| &client.id), OPEN, ID),
+        (client.map(|client| &client.id), STRING, ID),
         (client.map(|client| &client.secret), SECRET, CLIENT_SECRET),
     ];
     for (source, options, text) in optional {
@@ -161,7 +165,7 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
         let default = default_url(&grant.default_address);
         arguments.push(argument(
             source,
-            OPEN,
+            STRING,
             format!("The URL of the token endpoint.{default}"),
         ));
     }
@@ -205,8 +209,9 @@ pub fn connection(connection: &Connection) -> Vec<Argument<'_>> {
     given.collect()
 }
 
-/// The pages list only what is added to the block of an old provider.
-pub fn of_old(old: &Beside) -> String {
+/// The note for a provider that runs beside an old one: the pages list only the arguments added to the old provider's
+/// block.
+pub fn old_provider_note(old: &Beside) -> String {
     format!(
         "The `provider` block also has all arguments of {}. Some of those apply only to its types.",
         code(&old.executable)

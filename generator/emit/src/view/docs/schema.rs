@@ -1,4 +1,5 @@
-//! The attributes of a page of the registry: groups by who sets them, nested objects after them.
+//! Prints the "Schema" section of a registry page: attributes grouped as required, optional and read-only, and then the
+//! nested objects.
 
 use super::attribute::{Entry, Owner, append};
 use super::markdown::{Block, print_item};
@@ -8,53 +9,56 @@ use crate::view::examples::references::Site;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// Whose page it is.
+/// How a page presents an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shown {
-    /// As a resource takes and has it.
+    /// With its own presence, as in a resource.
     Configured,
-    /// The same, with the provider's value where it is left out.
-    Provided,
-    /// As a data source answers it.
-    Answered,
+    /// Like `Configured`, but the provider block supplies the default.
+    FromProvider,
+    /// Read-only, as the result of a data source.
+    ReadOnly,
 }
 
 /// The attributes of one object by name.
-type Shelf<'a> = BTreeMap<&'a str, (&'a Attribute, Shown)>;
+type ShownAttributes<'a> = BTreeMap<&'a str, (&'a Attribute, Shown)>;
 
 /// Nesting modes by address.
 type Blocks = BTreeMap<String, Nesting>;
 
 /// All of `attributes`, shown in one way.
-pub fn shelf(attributes: &AttributeMap, shown: Shown) -> Shelf<'_> {
+pub fn show_all(attributes: &AttributeMap, shown: Shown) -> ShownAttributes<'_> {
     let all = attributes
         .iter()
         .filter(|(_, one)| one.presence != Presence::Constant)
-        // A data source has what answers tell and nothing else.
+        // A data source has only the attributes that responses contain.
         .filter(|(_, one)| {
-            shown != Shown::Answered || one.returned == Returned::Always && !one.write_only
+            shown != Shown::ReadOnly || one.returned == Returned::Always && !one.write_only
         });
     all.map(|(name, one)| (name.as_str(), (one, shown)))
         .collect()
 }
 
-/// The same, where the provider block has values for some.
-pub fn provided<'a>(mut shelf: Shelf<'a>, from: &BTreeMap<String, String>) -> Shelf<'a> {
+/// Marks the attributes whose default comes from the provider block.
+pub fn mark_provider_defaults<'a>(
+    mut all: ShownAttributes<'a>,
+    from: &BTreeMap<String, String>,
+) -> ShownAttributes<'a> {
     for name in from.keys() {
-        if let Some((_, shown)) = shelf.get_mut(name.as_str()) {
-            *shown = Shown::Provided;
+        if let Some((_, shown)) = all.get_mut(name.as_str()) {
+            *shown = Shown::FromProvider;
         }
     }
-    shelf
+    all
 }
 
 /// The Markdown below `## Schema`.
-pub fn text(owner: &Owner<'_>, attributes: &Shelf) -> String {
+pub fn text(owner: &Owner<'_>, attributes: &ShownAttributes) -> String {
     with_blocks(owner, attributes, &Blocks::new())
 }
 
 /// The same for a resource, some of whose attributes are blocks.
-pub fn with_blocks(owner: &Owner<'_>, attributes: &Shelf, blocks: &Blocks) -> String {
+pub fn with_blocks(owner: &Owner<'_>, attributes: &ShownAttributes, blocks: &Blocks) -> String {
     let mut writer = Writer {
         owner,
         blocks,
@@ -73,7 +77,7 @@ pub fn with_blocks(owner: &Owner<'_>, attributes: &Shelf, blocks: &Blocks) -> St
 
 /// Name, type and description, without the rules for configuring the attribute.
 pub fn brief(owner: &Owner<'_>, name: &str, attribute: &Attribute) -> String {
-    let none = Shelf::new();
+    let none = ShownAttributes::new();
     let mut writer = Writer {
         owner,
         blocks: &Blocks::new(),
@@ -89,7 +93,7 @@ pub fn brief(owner: &Owner<'_>, name: &str, attribute: &Attribute) -> String {
         },
         name,
         attribute,
-        Shown::Answered,
+        Shown::ReadOnly,
     );
     writer.text.trim_end().to_owned()
 }
@@ -97,8 +101,8 @@ pub fn brief(owner: &Owner<'_>, name: &str, attribute: &Attribute) -> String {
 struct Object<'a> {
     /// Dotted; empty for the type itself.
     address: &'a str,
-    attributes: &'a Shelf<'a>,
-    /// Whether an attribute around it has said that every change replaces the resource.
+    attributes: &'a ShownAttributes<'a>,
+    /// Whether an enclosing attribute is already marked "Forces new resource".
     is_replaced: bool,
     /// The name of the nearest shared object, and the address in it.
     shared: Option<&'a str>,
@@ -116,7 +120,7 @@ impl Object<'_> {
 struct Writer<'a> {
     owner: &'a Owner<'a>,
     blocks: &'a Blocks,
-    root: &'a Shelf<'a>,
+    root: &'a ShownAttributes<'a>,
     text: String,
 }
 
@@ -145,7 +149,7 @@ impl Writer<'_> {
                 let shared = own.or_else(|| Some(format!("{}.{name}", object.shared?)));
                 self.object(&Object {
                     address: &address,
-                    attributes: &shelf(members, *shown),
+                    attributes: &show_all(members, *shown),
                     is_replaced: object.is_replaced || attribute.replaces,
                     shared: shared.as_deref(),
                 });
@@ -153,6 +157,7 @@ impl Writer<'_> {
         }
     }
 
+    /// Notes which attributes are mutually exclusive variants of a `oneOf`.
     fn variants(&mut self, object: &Object<'_>) {
         let variants = Vec::from_iter(
             object
@@ -250,7 +255,7 @@ fn is_argument(attribute: &Attribute, shown: Shown) -> bool {
 
 fn group(attribute: &Attribute, shown: Shown) -> &'static str {
     match (shown, attribute.presence) {
-        (Shown::Answered, _) | (_, Presence::Computed) => "Read-Only",
+        (Shown::ReadOnly, _) | (_, Presence::Computed) => "Read-Only",
         (_, Presence::Required) => "Required",
         (_, Presence::Optional | Presence::OptionalComputed | Presence::Constant) => "Optional",
     }

@@ -1,11 +1,12 @@
-//! `timeouts` and derived attributes, which pages show and the API does not have.
+//! Adds to a registry page the attributes that the provider has and the API does not: `timeouts`, and those derived
+//! from a template.
 
 use crate::model::{self, Attribute, Attributes};
 
 const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`), not as a block.";
 
-/// The attributes as the page of a resource shows them: with `timeouts`, which is none of the API's.
-pub fn shown(resource: &model::Resource) -> Attributes {
+/// The resource's attributes, with those additions.
+pub fn resource_attributes(resource: &model::Resource) -> Attributes {
     let mut all = resource.attributes.clone();
     for (name, template) in &resource.state.derived {
         let mut derived = optional(
@@ -21,7 +22,7 @@ pub fn shown(resource: &model::Resource) -> Attributes {
     }
     let members = limits.iter().map(|(step, seconds)| {
         let name = step.as_str();
-        let default = spelled(*seconds);
+        let default = format_duration(*seconds);
         let text = format!(
             "Time limit for the {name} operation, such as `1h30m`. Defaults to `{default}`."
         );
@@ -37,12 +38,12 @@ pub fn shown(resource: &model::Resource) -> Attributes {
 }
 
 /// The arguments as the page of an action shows them.
-pub fn shown_in_action(action: &model::Action) -> Attributes {
+pub fn action_arguments(action: &model::Action) -> Attributes {
     let mut all = action.arguments.clone();
     if let Some(seconds) = action.limit {
         let text = format!(
             "Time limit for the action, such as `1h30m`. Defaults to `{}`.",
-            spelled(seconds)
+            format_duration(seconds)
         );
         let limit = ("invoke".to_owned(), optional(model::Kind::String, text));
         let members = model::Kind::Object([limit].into_iter().collect());
@@ -52,7 +53,7 @@ pub fn shown_in_action(action: &model::Action) -> Attributes {
     all
 }
 
-fn spelled(seconds: u64) -> String {
+fn format_duration(seconds: u64) -> String {
     match seconds % 60 {
         0 => format!("{}m", seconds / 60),
         _ => format!("{seconds}s"),

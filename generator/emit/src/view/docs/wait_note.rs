@@ -9,7 +9,7 @@ const OPERATION: &str = "the API's asynchronous operation has finished";
 const MOST_STATES: usize = 3;
 
 pub fn resource(waiting: &Waiting) -> Option<String> {
-    // Steps that wait for the same share a sentence.
+    // Steps with the same condition share a sentence.
     let mut groups: Vec<(Vec<&str>, String)> = Vec::new();
     for step in [LifeStep::Create, LifeStep::Update, LifeStep::Delete] {
         let waits = waiting

@@ -1,43 +1,43 @@
-//! The arguments that an example sets besides the required ones.
+//! Chooses the optional arguments that a documentation example sets besides the required ones.
 
-use super::literals::{self, allowed};
+use super::literals;
 use super::references::is_id;
-use super::sample::{Member, members_with};
+use super::sample::{Member, allowed, members_with};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent, Validator};
 use std::collections::BTreeSet;
 
-/// Optional arguments for which the document has examples fill the main block up to so many.
+/// Optional arguments with an OpenAPI example are added until the main block has this many.
 const MOST_ILLUSTRATED: usize = 3;
 /// An object without required values sets at most so many optional ones.
 const MOST_FILLED: usize = 2;
 
-/// The members of an object, with their smallest valid values. `key` names the new object, and
-/// `is_main` holds for the block that the page is about.
+/// The members to show of an object, with their smallest valid values. `key` is the attribute that identifies the new
+/// object, and `is_main` holds for the block that the page is about.
 pub fn members(
     attributes: &AttributeMap,
     noun: &str,
     key: Option<&str>,
     is_main: bool,
 ) -> Vec<Member> {
-    let open = independent(attributes);
+    let optional = independent(attributes);
     // Examples of different properties need not go together, so they are shown only where little else is.
     let is_content = |one: &Attribute| !one.is(Fact::FillsParent) && !one.is(Fact::PathParameter);
     let required = attributes
         .values()
         .filter(|one| one.presence == Presence::Required && is_content(one));
     let room = MOST_ILLUSTRATED.saturating_sub(required.count());
-    let illustrated = open
+    let illustrated = optional
         .iter()
-        .filter(|(name, one)| is_main && is_illustrated(name, one))
+        .filter(|(name, one)| is_main && has_usable_example(name, one))
         .take(room);
     let is_pair = attributes.contains_key("key") || attributes.contains_key("name");
-    let essential = open.iter().filter(|(name, one)| {
+    let essential = optional.iter().filter(|(name, one)| {
         key == Some(name) && !is_id(name, one)
             || is_pair && matches!(*name, "key" | "value") && attributes.contains_key("value")
             || is_main && !is_pair && *name == "enabled" && one.kind == Kind::Boolean
             || is_said_to_be_required(one)
     });
-    let names = open
+    let names = optional
         .iter()
         .filter(|(name, one)| one.kind == Kind::String && literals::is_own_name(name, noun));
     let named = names.min_by_key(|(name, _)| *name != "name").into_iter();
@@ -54,17 +54,17 @@ pub fn members(
     {
         return members;
     }
-    let mut best = open;
-    best.sort_by_key(|(name, one)| plainness(name, one));
+    let mut best = optional;
+    best.sort_by_key(|(name, one)| rank(name, one));
     let good = best
         .iter()
         .enumerate()
-        .filter(|(at, (name, one))| *at == 0 || plainness(name, one) < 3);
+        .filter(|(at, (name, one))| *at == 0 || rank(name, one) < 3);
     wanted.extend(good.take(MOST_FILLED).map(|(_, (name, _))| *name));
     members_with(attributes, &wanted, 0)
 }
 
-/// The schema may serve the update too, so that only the description has it.
+/// Whether the description calls the argument required. A schema that also serves the update may not declare that.
 fn is_said_to_be_required(attribute: &Attribute) -> bool {
     let mut sentences = attribute
         .description
@@ -84,7 +84,7 @@ fn is_said_to_be_required(attribute: &Attribute) -> bool {
 }
 
 /// Whether the document's example can be used as it is, and differs from what an omitted argument gives.
-fn is_illustrated(name: &str, attribute: &Attribute) -> bool {
+fn has_usable_example(name: &str, attribute: &Attribute) -> bool {
     let is_default = |value: &String| {
         attribute.default == attribute.example
             || attribute.description_and_default().1 == Some(value)
@@ -100,12 +100,12 @@ fn is_illustrated(name: &str, attribute: &Attribute) -> bool {
                 .is_some_and(|value| !is_default(&value) && !literals::is_time(name, &value))
 }
 
-/// The lower, the more its value shows without explanation.
-fn plainness(name: &str, attribute: &Attribute) -> u8 {
+/// Ranks an argument: the lower, the more self-explanatory its value.
+fn rank(name: &str, attribute: &Attribute) -> u8 {
     match &attribute.kind {
         _ if attribute.sensitive => 7,
         _ if is_id(name, attribute) => 5,
-        _ if is_illustrated(name, attribute) || name == "description" => 0,
+        _ if has_usable_example(name, attribute) || name == "description" => 0,
         Kind::Boolean if name == "enabled" => 1,
         _ if allowed(attribute).is_some() => 2,
         Kind::Boolean => 3,
@@ -119,7 +119,7 @@ fn plainness(name: &str, attribute: &Attribute) -> u8 {
 fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
     let related = related(attributes);
     let all = attributes.iter().map(|(name, one)| (name.as_str(), one));
-    let open = all.filter(|(name, one)| {
+    let optional = all.filter(|(name, one)| {
         matches!(
             one.presence,
             Presence::Optional | Presence::OptionalComputed
@@ -128,7 +128,7 @@ fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
             && (!one.sensitive || one.example.is_none())
     });
     let (on_update, on_create): (Vec<_>, Vec<_>) =
-        open.partition(|(_, one)| one.sent == Sent::OnUpdate);
+        optional.partition(|(_, one)| one.sent == Sent::OnUpdate);
     if on_create.is_empty() {
         on_update
     } else {
@@ -136,6 +136,7 @@ fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
     }
 }
 
+/// The arguments that a validator relates to others.
 fn related(attributes: &AttributeMap) -> BTreeSet<&str> {
     let mut related = BTreeSet::new();
     for (name, attribute) in attributes {

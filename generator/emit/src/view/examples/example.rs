@@ -1,4 +1,4 @@
-//! Blocks of example configurations, as text.
+//! Prints the blocks of example configurations as HCL.
 
 use super::hcl::{self, assignments, block, quoted};
 use super::sample::{Member, Sample, members};
@@ -6,8 +6,8 @@ use super::variables::Variables;
 use crate::model;
 use std::collections::BTreeMap;
 
-/// Requires and configures the provider, so that any other example can stand beside it.
-/// It has no version, which only a release knows.
+/// Requires and configures the provider, so that any other example works with it. It has no version, which only a
+/// release knows.
 pub fn provider(provider: &model::Provider) -> String {
     let default = &provider.endpoint.default;
     let is_needed = default.is_empty() || default.starts_with('/');

@@ -1,4 +1,4 @@
-//! The Terraform language, laid out as `terraform fmt` does, for examples and for `gen import`.
+//! Prints HCL, laid out as `terraform fmt` does, for examples and for `gen import`.
 
 use crate::source::is_invisible;
 
@@ -57,7 +57,7 @@ pub fn key(name: &str) -> String {
 /// Lines of `name = value`: first those of one line, aligned, then a paragraph for each other.
 pub fn assignments(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> String {
     // Terraform aligns by grapheme clusters. A name that stands alone needs no counting.
-    let (short, apart): (Vec<_>, Vec<_>) = all
+    let (short, separate): (Vec<_>, Vec<_>) = all
         .into_iter()
         .partition(|(name, value)| name.as_ref().is_ascii() && !value.contains('\n'));
     let width = short
@@ -70,7 +70,7 @@ pub fn assignments(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> 
         let name = name.as_ref();
         text += &format!("{name}{} = {value}\n", " ".repeat(width - name.len()));
     }
-    for (name, value) in &apart {
+    for (name, value) in &separate {
         paragraph(&mut text, &format!("{} = {value}\n", name.as_ref()));
     }
     text

@@ -1,16 +1,16 @@
-//! Literals that a reader could use as they are. Each comes from the document, from a format, or is a name or a text that
-//! anyone may choose. A value that merely passes the validators is no example.
+//! Chooses realistic literals for documentation examples: from the OpenAPI example, the default, the format, or the
+//! argument's name (`my-pet` for `name`). A value that merely passes the validators is not used.
 
-use super::sample::{self, Sample};
+use super::sample::{self, Sample, allowed};
 use super::{hcl, references};
 use crate::model::{Attribute, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 
-/// A scalar, JSON or a collection of those in place of the smallest valid `sample`. `None` if only the user can know the
-/// value. `noun` is that of the object.
-pub fn shown(name: &str, noun: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> {
+/// A realistic scalar, JSON or collection to replace the smallest valid `sample`. `None` if only the user can know the
+/// value. `noun` names the enclosing object.
+pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> {
     let passes = |one: &Sample| sample::passes(one, &attribute.kind, &attribute.validators);
     if let Some(listed) = allowed(attribute) {
         return of_enum(sample, listed).filter(passes);
@@ -18,15 +18,15 @@ pub fn shown(name: &str, noun: &str, attribute: &Attribute, sample: &Sample) -> 
     // An example's date will have passed, and its mailbox may be somebody's.
     let is_usable = |one: &Sample| !matches!(one, Sample::Text(text) | Sample::Number(text) if is_time(name, text) || name.ends_with("email"));
     let better = match (
-        documented(name, attribute).filter(is_usable),
+        real_example(name, attribute).filter(is_usable),
         &attribute.kind,
         sample,
     ) {
-        (Some(own), kind, _) => encoded(own, kind.innermost())?,
+        (Some(own), kind, _) => with_jsonencode(own, kind.innermost())?,
         (_, Kind::List(kind) | Kind::Set(kind), Sample::List(all)) if !all.is_empty() => {
             let elements = all
                 .iter()
-                .map(|one| chosen(name, noun, attribute, kind, one));
+                .map(|one| fallback_scalar(name, noun, attribute, kind, one));
             Sample::List(elements.collect::<Option<_>>()?)
         }
         (_, Kind::Map(kind), _) if **kind == Kind::String => {
@@ -35,7 +35,7 @@ pub fn shown(name: &str, noun: &str, attribute: &Attribute, sample: &Sample) -> 
                 .any(|one| name.ends_with(one));
             is_tags.then(|| Sample::Map(vec![("environment".to_owned(), text("production"))]))?
         }
-        (_, kind, one) => chosen(name, noun, attribute, kind, one)?,
+        (_, kind, one) => fallback_scalar(name, noun, attribute, kind, one)?,
     };
     Some(better).filter(passes)
 }
@@ -45,7 +45,7 @@ pub fn illustration(name: &str, attribute: &Attribute) -> Option<String> {
     let example = attribute.example.as_ref()?;
     let is_key = references::is_in_path(attribute) || references::is_id(name, attribute);
     match (
-        documented(name, attribute).filter(|_| !is_key && allowed(attribute).is_none())?,
+        real_example(name, attribute).filter(|_| !is_key && allowed(attribute).is_none())?,
         example,
     ) {
         (Sample::Text(text) | Sample::Number(text), _) => Some(text),
@@ -56,7 +56,7 @@ pub fn illustration(name: &str, attribute: &Attribute) -> Option<String> {
 
 /// Whether the document shows an id that a user would choose.
 pub fn is_documented_key(name: &str, attribute: &Attribute) -> bool {
-    matches!(documented(name, attribute), Some(Sample::Text(text)) if !is_opaque(&text))
+    matches!(real_example(name, attribute), Some(Sample::Text(text)) if !is_opaque(&text))
 }
 
 /// Whether an example should treat it as a secret, even if the schema does not.
@@ -66,16 +66,8 @@ pub fn is_credential(name: &str) -> bool {
         .any(|one| name.ends_with(one))
 }
 
-/// The values of its enum.
-pub fn allowed(attribute: &Attribute) -> Option<&Vec<String>> {
-    attribute.validators.iter().find_map(|one| match one {
-        Validator::OneOf(values) => Some(values),
-        _ => None,
-    })
-}
-
 /// The document's example, unless it is a placeholder.
-fn documented(name: &str, attribute: &Attribute) -> Option<Sample> {
+fn real_example(name: &str, attribute: &Attribute) -> Option<Sample> {
     let own = match sample::documented(attribute)? {
         // Some documents give the JSON of their examples.
         Sample::Text(own) if attribute.kind != Kind::Json => {
@@ -88,7 +80,7 @@ fn documented(name: &str, attribute: &Attribute) -> Option<Sample> {
         Sample::Text(json) if is_json => {
             serde_json::from_str(json).is_ok_and(|json| has_content(&json))
         }
-        // Lowering gives the id of a path a number that suits its parameter.
+        // `gen-lower` makes up a numeric example for an id that fills a path parameter.
         Sample::Text(text) if attribute.is(Fact::FillsId) && is_opaque(text) => false,
         Sample::Text(text) => !is_placeholder(name, text) && !is_placeholder(&attribute.wire, text),
         // Generators write 0 for every number.
@@ -104,7 +96,7 @@ fn documented(name: &str, attribute: &Attribute) -> Option<Sample> {
 }
 
 /// JSON text as a call of `jsonencode`.
-fn encoded(sample: Sample, innermost: &Kind) -> Option<Sample> {
+fn with_jsonencode(sample: Sample, innermost: &Kind) -> Option<Sample> {
     Some(match sample {
         _ if *innermost != Kind::Json => sample,
         Sample::Text(json) => Sample::Expression(format!(
@@ -113,20 +105,20 @@ fn encoded(sample: Sample, innermost: &Kind) -> Option<Sample> {
         )),
         Sample::List(all) => Sample::List(
             all.into_iter()
-                .map(|one| encoded(one, innermost))
+                .map(|one| with_jsonencode(one, innermost))
                 .collect::<Option<_>>()?,
         ),
         Sample::Map(all) => {
             let entries = all
                 .into_iter()
-                .map(|(key, one)| Some((key, encoded(one, innermost)?)));
+                .map(|(key, one)| Some((key, with_jsonencode(one, innermost)?)));
             Sample::Map(entries.collect::<Option<_>>()?)
         }
         _ => return None,
     })
 }
 
-/// The sample, unless it is the value that stands for none, as the zero value of Protocol Buffers does.
+/// The sample of an enum, with a value that means "unset", such as `STATE_UNSPECIFIED`, replaced by a real one.
 fn of_enum(sample: &Sample, listed: &[String]) -> Option<Sample> {
     let is_unset = |value: &str| {
         let last = value.rsplit('_').next().unwrap_or_default();
@@ -151,7 +143,7 @@ fn of_enum(sample: &Sample, listed: &[String]) -> Option<Sample> {
 }
 
 /// A scalar where the document has no example: the default, a value of the format, or one that suits the name.
-fn chosen(
+fn fallback_scalar(
     name: &str,
     noun: &str,
     attribute: &Attribute,
@@ -225,7 +217,7 @@ fn text(text: &str) -> Sample {
     Sample::Text(text.to_owned())
 }
 
-/// Whether the string says no more than that it is one, or stands for a value that it does not show.
+/// Whether the text is a placeholder, such as `string`, `<token>` or the attribute's own name.
 fn is_placeholder(name: &str, text: &str) -> bool {
     let folded = naming::fold(text);
     let word = folded.trim_end_matches(|one: char| one.is_ascii_digit());
@@ -269,7 +261,7 @@ pub fn is_time(name: &str, text: &str) -> bool {
             .is_some_and(|start| start.iter().enumerate().all(digit_or))
 }
 
-/// The name to choose a value by, for the argument that names a new object.
+/// Returns `name` for a user-chosen key such as `slug`, so that it gets a name-like value.
 pub fn as_key<'n>(name: &'n str, noun: &str) -> &'n str {
     let (stem, last) = name.rsplit_once('_').unwrap_or(("", name));
     if id::UNIQUE.contains(&last) && noun.ends_with(stem) && !noun.ends_with("key") {
@@ -286,6 +278,7 @@ pub fn is_own_name(name: &str, noun: &str) -> bool {
         && (noun.ends_with(stem) || ["display", "friendly"].contains(&stem))
 }
 
+/// A literal that suits the argument's name.
 fn by_name(name: &str, noun: &str) -> Option<String> {
     let is_host = ["domain", "hostname"].iter().any(|one| noun.ends_with(one));
     let singular = naming::singular(name);

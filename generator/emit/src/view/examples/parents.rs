@@ -1,4 +1,5 @@
-//! Which arguments of an example refer to another resource.
+//! Finds a type's parent resources from its path, for examples, pages and tests. In `POST /hives/{hive_id}/frames`,
+//! `hive_id` refers to the resource that is read at `/hives/{id}`.
 
 use crate::model::{
     Action, AttributeMap, DataSource, Ephemeral, Kind, Operation, Presence, Provider, Resource,
@@ -85,7 +86,7 @@ impl<'a> Parents<'a> {
         }
     }
 
-    /// By argument: the path parameters that address a resource.
+    /// Maps each argument that fills a path parameter to the resource that it addresses.
     pub fn of<'s>(&self, subject: &Subject<'s>) -> BTreeMap<&'s str, Target<'a>> {
         let mut path = shape(subject.operation);
         if subject.owns_path {
@@ -105,7 +106,7 @@ impl<'a> Parents<'a> {
             .collect()
     }
 
-    /// The resource in whose path that of `resource` lies.
+    /// The nearest resource whose path is a prefix of that of `resource`.
     pub fn nearest(&self, type_name: &str, resource: &Resource) -> Option<&'a str> {
         self.above(
             type_name,
@@ -114,7 +115,7 @@ impl<'a> Parents<'a> {
         )
     }
 
-    /// The resource in whose path that of `operation` lies, or which has that very path if `may_be_same`.
+    /// The nearest resource whose path is a prefix of that of `operation`, or equals it if `may_be_same`.
     pub fn above(
         &self,
         type_name: &str,

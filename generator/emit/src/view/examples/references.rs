@@ -1,8 +1,9 @@
-//! The resource that an argument refers to. That needs evidence: the schema of the referenced object, a collection of that
-//! name beside or above the argument's own, or a key of the same name. A mere namesake is none.
+//! Finds the resource that an argument such as `team_id` refers to, for examples and for links on pages. A matching
+//! name is not enough: it takes the schema of the referenced object, a collection of that name beside or above the
+//! argument's own, or a key of the same name.
 
-use super::literals;
 use super::parents::{Target, converts, shape};
+use super::sample;
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Provider, Resource, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
@@ -67,7 +68,7 @@ impl<'a> References<'a> {
     /// The target of the attribute at `site` in the type `owner`.
     pub fn target(&self, owner: &str, site: Site<'_>, attribute: &Attribute) -> Option<Target<'a>> {
         let is_possible = site.object.is_empty() || may_refer_when_nested(site.name, attribute);
-        if !is_possible || !is_key(&attribute.kind) || literals::allowed(attribute).is_some() {
+        if !is_possible || !is_key(&attribute.kind) || sample::allowed(attribute).is_some() {
             return None;
         }
         let name = Name::of(site);
@@ -88,7 +89,7 @@ impl<'a> References<'a> {
         name: &Name,
         attribute: &Attribute,
     ) -> Option<&'a str> {
-        let type_name = self.called(owner, name.stem(), &name.whole)?;
+        let type_name = self.find_by_noun(owner, name.stem(), &name.whole)?;
         // Deeper down, `project_id` is as often that of a cloud or another service.
         let is_own_api =
             name.holder.is_empty() || name.holder == name.stem() || is_collapsed(attribute);
@@ -104,7 +105,7 @@ impl<'a> References<'a> {
         let is_own_key = site.object.is_empty()
             && attribute.presence == Presence::Computed
             && own_key.is_some_and(|key| key == site.name);
-        // `service_uuid` is not the `id` of a service.
+        // `service_uuid` does not refer to a service whose key is `id`.
         let mut attributes = self.provider.resources[type_name].attributes.keys();
         let is_its_key = match name.key() {
             Some(key) => key == "id" || attributes.any(|one| one.ends_with(key)),
@@ -146,9 +147,9 @@ impl<'a> References<'a> {
         Some(self.provider.resources.get_key_value(target?)?.0)
     }
 
-    /// The one resource whose name ends in `noun`, and whose collection lies beside or above that of `owner`, or else
-    /// whose key is called `name` too, or whose whole name of several words is `noun`.
-    fn called(&self, owner: &str, noun: &str, name: &str) -> Option<&'a str> {
+    /// Finds the one resource whose name ends in `noun` and whose collection lies beside or above that of `owner`.
+    /// Otherwise its whole name must be `noun`, and either have several words or its key be called `name`.
+    fn find_by_noun(&self, owner: &str, noun: &str, name: &str) -> Option<&'a str> {
         if without_prefix(&self.provider.name, owner) == noun {
             return None;
         }
@@ -210,7 +211,7 @@ impl<'a> References<'a> {
     }
 }
 
-/// The key that an attribute holds by its place in responses or by its description, if that is no id.
+/// The name-like key that an attribute holds, judging by its JSON pointer or its description. `None` for an id.
 fn implied_key(attribute: &Attribute) -> Option<&str> {
     let projected = attribute
         .wire
@@ -245,7 +246,7 @@ fn is_key(kind: &Kind) -> bool {
     )
 }
 
-/// Whether the API has an object in its place, of which it holds the id.
+/// Whether the attribute holds only the id of an object that the API nests, such as `/team/id`.
 pub fn is_collapsed(attribute: &Attribute) -> bool {
     let ends_in_id = |pointer: &str| {
         let steps = pointer
@@ -273,7 +274,8 @@ fn is_bare_key(attribute: &Attribute) -> bool {
         || is_described_as_id(attribute)
 }
 
-/// The attribute of `resource` that fits `argument`, whose name may end in the word `key`.
+/// The attribute of `resource` that `argument` should refer to. `key` is the last word of the argument's name, if that
+/// names a key.
 fn key_for<'r>(resource: &'r Resource, key: Option<&str>, argument: &Attribute) -> Option<&'r str> {
     let address = resource.import.last().map(String::as_str);
     let ids = id::OPAQUE.iter().copied();

@@ -1,4 +1,5 @@
-//! Values for example configurations: the document's own, or made ones that pass the checks.
+//! Builds the smallest valid values of attributes, for test cases and examples: the OpenAPI example if it passes the
+//! validators, else a generated value.
 
 mod change;
 mod members;
@@ -12,13 +13,13 @@ pub use members::{Member, members, with as members_with};
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};
 use serde_json::Value as Json;
 
-/// Elements of a longer list, and members of a longer map, are not shown.
-const MOST: usize = 4;
+/// An example list or map with more entries is not used.
+const MAX_EXAMPLE_ELEMENTS: usize = 4;
 
-/// So many elements are made where the checks want them.
-const MOST_MADE: u64 = 16;
+/// The most elements generated to satisfy a minimum size.
+const MAX_GENERATED: u64 = 16;
 
-/// A value that passes the checks.
+/// A value that passes the attribute's validators.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sample {
     Text(String),
@@ -38,7 +39,7 @@ pub enum Sample {
 }
 
 impl Sample {
-    /// A single value as text.
+    /// A scalar as a string.
     fn single(&self) -> Option<String> {
         match self {
             Sample::Text(text) | Sample::Number(text) => Some(text.clone()),
@@ -61,7 +62,7 @@ impl Sample {
         }
     }
 
-    /// The value as the JSON of a configuration; nothing where no value of a member was found.
+    /// The value as the JSON of a configuration. `None` if a member has no value.
     pub fn to_json(&self) -> Option<Json> {
         Some(match self {
             Sample::Text(text) => Json::String(text.clone()),
@@ -93,28 +94,29 @@ impl Sample {
     }
 }
 
-/// The smallest valid configuration; nothing where no value was found that passes the checks.
+/// The smallest valid configuration. `None` if some required attribute has no valid sample.
 pub fn configuration(attributes: &AttributeMap) -> Option<Json> {
     Sample::Object(members(attributes, 0)).to_json()
 }
 
-/// One of several different values of the attribute: the document's own comes first.
-fn of(attribute: &Attribute, which: usize) -> Option<Sample> {
+/// The attribute's sample number `which`; different numbers give different values where possible. The first is the
+/// document's example.
+fn nth(attribute: &Attribute, which: usize) -> Option<Sample> {
     ((which == 0).then(|| documented(attribute)).flatten())
-        .or_else(|| made(&attribute.kind, attribute, which, Level::Outermost))
+        .or_else(|| generate(&attribute.kind, attribute, which, Level::Outermost))
         .map(|mut sample| {
             add_nulls(&attribute.kind, &mut sample, false);
             sample
         })
 }
 
-/// The document's example, if it passes the checks.
+/// The document's example, if it passes the validators.
 pub fn documented(attribute: &Attribute) -> Option<Sample> {
     let example = attribute
         .example
         .as_ref()
         .filter(|_| !attribute.description.ends_with(crate::model::BYTES))?;
-    shown(example, &attribute.kind)
+    from_example(example, &attribute.kind)
         .filter(|sample| passes(sample, &attribute.kind, &attribute.validators))
 }
 
@@ -155,20 +157,22 @@ fn add_nulls(kind: &Kind, sample: &mut Sample, is_plain: bool) {
     }
 }
 
-/// Sizes are checked of the outermost collection alone.
+/// Size validators apply only to the outermost collection.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Level {
     Outermost,
     Inner,
 }
 
-fn made(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> Option<Sample> {
+/// Generates a value of `kind` from the attribute's validators.
+fn generate(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> Option<Sample> {
     let elements = |element: &Kind| {
         let count = match level {
             Level::Outermost => size(&attribute.validators)?,
             Level::Inner => 1,
         };
-        let all = (0..count).map(|one| made(element, attribute, which * count + one, Level::Inner));
+        let all =
+            (0..count).map(|one| generate(element, attribute, which * count + one, Level::Inner));
         all.collect::<Option<Vec<_>>>()
     };
     Some(match kind {
@@ -209,7 +213,7 @@ fn made(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> Optio
     })
 }
 
-/// How many elements a collection shows; nothing where that would be too many.
+/// The number of elements to generate. `None` if the validators require too many.
 fn size(validators: &[Validator]) -> Option<usize> {
     let mut least = 1;
     let mut most = u64::MAX;
@@ -220,8 +224,10 @@ fn size(validators: &[Validator]) -> Option<usize> {
             _ => {}
         }
     }
-    let count = least.min(most).min(MOST_MADE + 1);
-    usize::try_from(count).ok().filter(|_| count <= MOST_MADE)
+    let count = least.min(most).min(MAX_GENERATED + 1);
+    usize::try_from(count)
+        .ok()
+        .filter(|_| count <= MAX_GENERATED)
 }
 
 fn keys(validators: &[Validator]) -> impl Iterator<Item = &Validator> {
@@ -236,7 +242,7 @@ fn are_different<T: PartialEq>(all: &[T]) -> bool {
     rest.all(|(index, one)| !all[..index].contains(one))
 }
 
-/// Whether the document's own value passes the checks, which the mapping may have changed.
+/// Whether a value passes the validators, which the mapping may have changed.
 pub fn passes(sample: &Sample, kind: &Kind, validators: &[Validator]) -> bool {
     let sized = |count: usize| {
         validators.iter().all(|validator| match validator {
@@ -271,8 +277,8 @@ pub fn fits(sample: &Sample, validators: &[Validator]) -> bool {
     })
 }
 
-/// The document's example, where that is readable on one line.
-fn shown(example: &Literal, kind: &Kind) -> Option<Sample> {
+/// Converts the document's example, unless it is too long for one line.
+fn from_example(example: &Literal, kind: &Kind) -> Option<Sample> {
     match (kind, example) {
         (Kind::Json, Literal::Json(text) | Literal::String(text))
         | (Kind::String | Kind::Scalar(_), Literal::String(text)) => {
@@ -289,7 +295,7 @@ fn shown(example: &Literal, kind: &Kind) -> Option<Sample> {
             let values: Option<Vec<_>> =
                 values.iter().map(|value| single(value, element)).collect();
             values
-                .filter(|values| values.len() <= MOST)
+                .filter(|values| values.len() <= MAX_EXAMPLE_ELEMENTS)
                 .map(Sample::List)
         }
         (Kind::Map(element), Literal::Json(text)) => {
@@ -301,7 +307,7 @@ fn shown(example: &Literal, kind: &Kind) -> Option<Sample> {
                 .map(|(key, value)| Some((key.clone(), single(value, element)?)))
                 .collect();
             members
-                .filter(|members| (1..=MOST).contains(&members.len()))
+                .filter(|members| (1..=MAX_EXAMPLE_ELEMENTS).contains(&members.len()))
                 .map(Sample::Map)
         }
         _ => None,
@@ -322,9 +328,17 @@ fn single(value: &Json, kind: &Kind) -> Option<Sample> {
     }
 }
 
-/// The one that is allowed, else both in turn.
+/// The only allowed boolean, or else the two in turn.
 fn boolean(validators: &[Validator], which: usize) -> Option<Sample> {
     let both = [which.is_multiple_of(2), !which.is_multiple_of(2)];
     let mut samples = both.into_iter().map(Sample::Boolean);
     samples.find(|sample| passes(sample, &Kind::Boolean, validators))
+}
+
+/// The values of the attribute's enum.
+pub fn allowed(attribute: &Attribute) -> Option<&Vec<String>> {
+    attribute.validators.iter().find_map(|one| match one {
+        Validator::OneOf(values) => Some(values),
+        _ => None,
+    })
 }

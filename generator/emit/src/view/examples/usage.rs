@@ -1,4 +1,5 @@
-//! The example of each type, with the resources that it refers to and the variables that it needs.
+//! Writes the "Example Usage" configuration of each type, with the resources that it refers to and the variables that
+//! it needs.
 
 use super::example::{self, named};
 use super::parents::{Parents, Subject, Target};
@@ -12,10 +13,10 @@ use crate::view::name::without_prefix;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// An example declares at most so many resources, and so many before one that is no parent.
+/// An example declares parents up to this many resources, and other referenced ones up to the next limit.
 const MOST_RESOURCES: usize = 8;
 const MOST_BEFORE_REFERENCE: usize = 4;
-/// Deeper objects set only what they must.
+/// Deeper objects set only their required attributes.
 const DEEPEST_FILLED: usize = 4;
 
 /// The examples of a provider.
@@ -23,7 +24,7 @@ pub struct Usage<'a> {
     provider: &'a model::Provider,
     pub parents: Parents<'a>,
     pub references: References<'a>,
-    /// A resource's example is in a file and on its page.
+    /// Cached, since a resource's example is both in a file and on its page.
     resources: BTreeMap<&'a str, OnceLock<String>>,
 }
 
@@ -96,10 +97,10 @@ impl<'a> Usage<'a> {
             let noun = without_prefix(&self.provider.name, owner);
             let attribute = &arguments[member.name.as_str()];
             let listed = member.value.as_ref().filter(|_| {
-                literals::allowed(attribute).is_some() || attribute.kind == Kind::Boolean
+                sample::allowed(attribute).is_some() || attribute.kind == Kind::Boolean
             });
-            let literal =
-                listed.and_then(|sample| literals::shown(&member.name, noun, attribute, sample));
+            let literal = listed
+                .and_then(|sample| literals::realistic(&member.name, noun, attribute, sample));
             member.value = literal.or_else(|| {
                 Some(Sample::Expression(configuration.variables.refer(
                     &member.name,
@@ -180,7 +181,7 @@ impl Configuration<'_> {
         self.finished.insert(type_name.to_owned(), true);
     }
 
-    /// The `members` of a block as they are shown, and its parents.
+    /// Gives the `members` of a block their final values, and declares its parents.
     fn arguments(
         &mut self,
         subject: &Subject<'_>,
@@ -199,7 +200,7 @@ impl Configuration<'_> {
                 }
             }
         }
-        // What a parent has of the same path, such as the owner of a repository, is the child's too.
+        // The child takes shared path parameters, such as a repository's owner, from its parent.
         for (_, (parent, _)) in self.usage.parents.of(subject) {
             let attributes = &self.usage.provider.resources[parent].attributes;
             for name in subject.operation.path_parameters.values() {
@@ -225,13 +226,14 @@ impl Configuration<'_> {
         for member in &mut members {
             match given.remove(&member.name) {
                 Some(expression) => member.value = Some(Sample::Expression(expression)),
-                None => self.show(member, subject.attributes, place),
+                None => self.make_realistic(member, subject.attributes, place),
             }
         }
         members
     }
 
-    /// Declares the target unless `most` resources are declared. `None` if it is not, or is still being written.
+    /// Returns a reference to the target, and declares it if fewer than `most` resources are declared. `None` if there
+    /// is no room, or on a cycle.
     fn refer(&mut self, (type_name, key): Target<'_>, most: usize) -> Option<String> {
         if !self.finished.contains_key(type_name) && self.finished.len() < most {
             self.declare(type_name, false);
@@ -239,12 +241,12 @@ impl Configuration<'_> {
         (self.finished.get(type_name) == Some(&true)).then(|| format!("{type_name}.example.{key}"))
     }
 
-    /// Replaces the smallest valid value of a member by one that explains itself.
-    fn show(&mut self, member: &mut Member, siblings: &AttributeMap, place: Place<'_>) {
+    /// Replaces a member's smallest valid value by a realistic one.
+    fn make_realistic(&mut self, member: &mut Member, siblings: &AttributeMap, place: Place<'_>) {
         let (name, attribute) = (member.name.as_str(), &siblings[member.name.as_str()]);
         match (attribute.kind.object(), &mut member.value) {
             (Some(attributes), Some(value)) => {
-                self.show_object(name, attribute, attributes, value, place)
+                self.make_object_realistic(name, attribute, attributes, value, place)
             }
             (Some(_), None) => {}
             (None, value) => {
@@ -259,8 +261,8 @@ impl Configuration<'_> {
         }
     }
 
-    /// Objects that must differ from each other, or have a plain type, stay as they are.
-    fn show_object(
+    /// The same for a nested object. Those in a collection with several elements, or of collections, stay as they are.
+    fn make_object_realistic(
         &mut self,
         name: &str,
         attribute: &Attribute,
@@ -290,7 +292,7 @@ impl Configuration<'_> {
             *members = choice::members(attributes, &noun, None, false);
         }
         for member in members {
-            self.show(member, attributes, place);
+            self.make_realistic(member, attributes, place);
         }
     }
 
@@ -309,7 +311,7 @@ impl Configuration<'_> {
         {
             return reference;
         }
-        let is_listed = literals::allowed(attribute).is_some();
+        let is_listed = sample::allowed(attribute).is_some();
         let is_open = is_listed || !is_known_only_to_user(name, attribute, is_own_key);
         let called = if is_own_key {
             literals::as_key(name, place.noun)
@@ -318,7 +320,7 @@ impl Configuration<'_> {
         };
         let literal = sample
             .filter(|_| is_open)
-            .and_then(|sample| literals::shown(called, place.noun, attribute, sample));
+            .and_then(|sample| literals::realistic(called, place.noun, attribute, sample));
         literal.unwrap_or_else(|| {
             Sample::Expression(self.variables.refer(name, place.noun, attribute))
         })

@@ -1,4 +1,5 @@
-//! `model::Attribute` → one element of an `ATTRIBUTES` slice, and the statics of nested objects.
+//! Prints attributes as Rust declarations, such as `string("name").required()`: an `ATTRIBUTES` slice, and a static for
+//! each nested object.
 
 use super::expression::{Expression, atom, call, reference, slice, string};
 use super::layout::right_side;
@@ -7,7 +8,7 @@ use crate::view::ObjectView;
 use crate::view::name;
 use std::collections::BTreeMap;
 
-/// A tree of attributes: the right side of its root, and its nested objects.
+/// The printed value of the root static, and the statics of its nested objects.
 pub struct Tree {
     pub attributes: String,
     pub objects: Vec<ObjectView>,
@@ -15,13 +16,13 @@ pub struct Tree {
 
 type Attributes = model::AttributeMap;
 
-/// Spells attributes, and names the nested objects that are spelled elsewhere.
-pub struct Speller<'a> {
+/// Prints attributes. Shared objects are referred to by their module.
+pub struct AttributePrinter<'a> {
     /// Modules of shared objects by name.
     modules: BTreeMap<&'a str, String>,
 }
 
-impl<'a> Speller<'a> {
+impl<'a> AttributePrinter<'a> {
     pub fn new(model: &'a model::Provider) -> Self {
         Self {
             modules: name::modules(model.objects.keys().map(String::as_str)),
@@ -33,13 +34,13 @@ impl<'a> Speller<'a> {
         self.modules.get(object).map_or("", String::as_str)
     }
 
-    /// Spells `attributes` for a static that begins with `left`. Nested objects are named by
+    /// Prints `attributes` as the value of the static whose declaration begins with `left`. Nested objects are named by
     /// their path, which begins with `prefix`.
     pub fn tree(&self, left: &str, prefix: &str, attributes: &Attributes) -> Tree {
         let mut nested = Vec::new();
         collect(prefix, attributes, &mut nested);
         let names = name::statics(nested.iter().map(|(path, _)| path.as_str()));
-        let spell = |left: &str, path: &str, attributes: &Attributes| {
+        let print = |left: &str, path: &str, attributes: &Attributes| {
             let elements = attributes.iter().map(|(name, attribute)| {
                 let object = attribute.kind.object().map(|object| match object.shared() {
                     Some(name) => format!("crate::objects::{}::ATTRIBUTES", self.module(name)),
@@ -50,14 +51,14 @@ impl<'a> Speller<'a> {
             right_side(left, &slice(elements.collect()))
         };
         Tree {
-            attributes: spell(left, prefix, attributes),
+            attributes: print(left, prefix, attributes),
             objects: nested
                 .iter()
                 .map(|(path, attributes)| {
                     let name = names[path.as_str()].clone();
                     let left = format!("static {name}: &[Attribute] =");
                     ObjectView {
-                        attributes: spell(&left, path, attributes),
+                        attributes: print(&left, path, attributes),
                         name,
                     }
                 })
@@ -74,7 +75,7 @@ fn below(path: &str, name: &str) -> String {
     }
 }
 
-/// Nested objects that are spelled here, with their paths.
+/// Collects the nested objects that are not shared, with their paths.
 fn collect<'a>(path: &str, attributes: &'a Attributes, nested: &mut Vec<(String, &'a Attributes)>) {
     for (name, attribute) in attributes {
         if let Some(object) = attribute.kind.object()
@@ -87,6 +88,7 @@ fn collect<'a>(path: &str, attributes: &'a Attributes, nested: &mut Vec<(String,
     }
 }
 
+/// One attribute. `object` is the path of the static with its nested attributes.
 fn element(name: &str, attribute: &model::Attribute, object: String) -> Expression {
     let object = || atom(object.clone());
     let collection = |constructor, element| {
@@ -95,7 +97,7 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
             [string(name), reference(element_kind(element, &object))],
         )
     };
-    let mut words = match &attribute.kind {
+    let mut chain = match &attribute.kind {
         model::Kind::String => call("string", [string(name)]),
         model::Kind::Integer => call("integer", [string(name)]),
         model::Kind::Number => call("number", [string(name)]),
@@ -108,90 +110,84 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         model::Kind::Map(element) => collection("map", element),
         model::Kind::Object(_) => call("object", [string(name), object()]),
     };
-    words = match attribute.presence {
-        model::Presence::Required => words.method("required", []),
-        model::Presence::Optional => words.method("optional", []),
-        model::Presence::Computed => words.method("computed", []),
-        model::Presence::OptionalComputed => words.method("optional", []).method("computed", []),
-        model::Presence::Constant => words,
+    chain = match attribute.presence {
+        model::Presence::Required => chain.method("required", []),
+        model::Presence::Optional => chain.method("optional", []),
+        model::Presence::Computed => chain.method("computed", []),
+        model::Presence::OptionalComputed => chain.method("optional", []).method("computed", []),
+        model::Presence::Constant => chain,
     };
     if attribute.whole {
-        words = words.method("whole", []);
+        chain = chain.method("whole", []);
     } else if attribute.inline {
-        words = words.method("inline", []);
+        chain = chain.method("inline", []);
     }
-    words = match attribute.plan {
-        model::PlanRule::AsConfigured => words,
-        model::PlanRule::KeepsPriorValue => words.method("keeps_prior_value", []),
-        model::PlanRule::ChangesOnUpdate => words.method("changes_on_update", []),
+    chain = match attribute.plan {
+        model::PlanRule::AsConfigured => chain,
+        model::PlanRule::KeepsPriorValue => chain.method("keeps_prior_value", []),
+        model::PlanRule::ChangesOnUpdate => chain.method("changes_on_update", []),
     };
     if attribute.is(model::Fact::Key) {
-        words = words.method("identifies", []);
+        chain = chain.method("identifies", []);
     }
     if attribute.is(model::Fact::MaybeReturned) {
-        words = words.method("maybe_returned", []);
+        chain = chain.method("maybe_returned", []);
     }
     if attribute.is(model::Fact::AcceptsSimilar) {
-        words = words.method("accepts_similar", []);
+        chain = chain.method("accepts_similar", []);
     }
     if attribute.is(model::Fact::SurvivesRenames) {
-        words = words.method("survives_renames", []);
+        chain = chain.method("survives_renames", []);
     }
     if attribute.replaces {
-        words = words.method("forces_replacement", []);
+        chain = chain.method("forces_replacement", []);
     }
     if let Some(places) = attribute.places() {
         let places = places.iter().map(|place| string(place)).collect();
-        words = words.method("read_and_sent_at", [slice(places)]);
+        chain = chain.method("read_and_sent_at", [slice(places)]);
     } else if attribute.wire != name && !attribute.inline && !attribute.wire.is_empty() {
-        words = words.method("wire", [string(&attribute.wire)]);
+        chain = chain.method("wire", [string(&attribute.wire)]);
     }
-    words = match attribute.sent {
-        model::Sent::Always => words,
-        model::Sent::OnCreate => words.method("sent_on_create", []),
-        model::Sent::OnUpdate => words.method("sent_on_update", []),
-        model::Sent::Never => words.method("not_sent", []),
+    chain = match attribute.sent {
+        model::Sent::Always => chain,
+        model::Sent::OnCreate => chain.method("sent_on_create", []),
+        model::Sent::OnUpdate => chain.method("sent_on_update", []),
+        model::Sent::Never => chain.method("not_sent", []),
     };
-    words = match attribute.returned {
-        model::Returned::Always => words,
-        model::Returned::Never => words.method("not_returned", []),
+    chain = match attribute.returned {
+        model::Returned::Always => chain,
+        model::Returned::Never => chain.method("not_returned", []),
     };
     if attribute.sensitive {
-        words = words.method("sensitive", []);
+        chain = chain.method("sensitive", []);
     }
     if attribute.write_only {
-        words = words.method("write_only", []);
+        chain = chain.method("write_only", []);
     }
-    words = match attribute.effective_clear() {
-        model::Clear::ByBody => words,
-        clear => words.method("clear", [atom(format!("Clear::{clear:?}"))]),
+    chain = match attribute.effective_clear() {
+        model::Clear::ByBody => chain,
+        clear => chain.method("clear", [atom(format!("Clear::{clear:?}"))]),
     };
     if let Some(equality) = equality(attribute) {
-        words = words.method("equality", [equality]);
+        chain = chain.method("equality", [equality]);
     }
     if !attribute.validators.is_empty() {
         let validators = attribute.validators.iter().map(validator).collect();
-        words = words.method("validate", [slice(validators)]);
+        chain = chain.method("validate", [slice(validators)]);
     }
     if let Some(default) = &attribute.default {
         let word = match attribute.presence {
             model::Presence::Constant => "constant",
             _ => "default",
         };
-        words = words.method(word, [reference(literal(default))]);
+        chain = chain.method(word, [reference(literal(default))]);
     }
-    words = match attribute.effective_reset() {
-        Some(model::Reset::To(value)) => words.method("resets_to", [reference(literal(value))]),
-        Some(_) => words.method("resets", []),
-        None => words,
+    chain = match attribute.effective_reset() {
+        Some(model::Reset::To(value)) => chain.method("resets_to", [reference(literal(value))]),
+        Some(_) => chain.method("resets", []),
+        None => chain,
     };
-    if !attribute.deprecated.is_empty() {
-        words = words.method("deprecated", [string(&attribute.deprecated)]);
-    }
-    if !attribute.description.is_empty() {
-        words = words.method("doc", [string(&attribute.description)]);
-    }
-    words
+    described(chain, &attribute.deprecated, &attribute.description)
 }
 
 fn element_kind(kind: &model::Kind, object: &impl Fn() -> Expression) -> Expression {
@@ -221,7 +217,7 @@ fn scalar(of: model::Scalar) -> &'static str {
     }
 }
 
-/// Stated only where it is not what the kind says.
+/// `None` if the attribute's type implies its equality.
 fn equality(attribute: &model::Attribute) -> Option<Expression> {
     match &attribute.equality {
         model::Equality::Exact => attribute
@@ -232,7 +228,7 @@ fn equality(attribute: &model::Attribute) -> Option<Expression> {
         model::Equality::JsonText => Some(atom("Equality::JsonText")),
         model::Equality::Subset => Some(atom("Equality::Subset")),
         model::Equality::CaseInsensitive => Some(atom("Equality::CaseInsensitive")),
-        model::Equality::Form(form) => Some(call("Equality::Form", [spelled(*form)])),
+        model::Equality::Form(form) => Some(call("Equality::Form", [string_format(*form)])),
         model::Equality::Unordered => Some(atom("Equality::Unordered")),
         model::Equality::KeyedBy(property) => Some(call("Equality::KeyedBy", [string(property)])),
         model::Equality::MatchedBy(property) => {
@@ -245,7 +241,7 @@ pub fn texts(values: &[String]) -> Expression {
     slice(values.iter().map(|value| string(value)).collect())
 }
 
-fn spelled(form: model::Form) -> Expression {
+fn string_format(form: model::Form) -> Expression {
     atom(format!("Form::{form:?}"))
 }
 
@@ -271,7 +267,7 @@ fn validator(check: &model::Validator) -> Expression {
         }
         model::Validator::GreaterThan(bound) => call("greater_than", [string(bound)]),
         model::Validator::LessThan(bound) => call("less_than", [string(bound)]),
-        model::Validator::Form(form) => call("form", [spelled(*form)]),
+        model::Validator::Form(form) => call("form", [string_format(*form)]),
         model::Validator::Keys(check) => call("keys", [reference(validator(check))]),
         model::Validator::Requires(others) => names("requires", others),
         model::Validator::ConflictsWith(others) => names("conflicts_with", others),
@@ -287,4 +283,15 @@ pub fn literal(literal: &model::Literal) -> Expression {
         model::Literal::Boolean(value) => call("boolean_value", [atom(value.to_string())]),
         model::Literal::Json(json) => call("json_value", [string(json)]),
     }
+}
+
+/// Appends the deprecation message and the description.
+pub fn described(mut chain: Expression, deprecated: &str, description: &str) -> Expression {
+    if !deprecated.is_empty() {
+        chain = chain.method("deprecated", [string(deprecated)]);
+    }
+    if !description.is_empty() {
+        chain = chain.method("doc", [string(description)]);
+    }
+    chain
 }

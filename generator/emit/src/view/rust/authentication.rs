@@ -1,9 +1,8 @@
-//! `model::Authentication` → a call such as `bearer("token", "ACME_TOKEN")`.
+//! Prints a `model::Authentication` as a Rust builder call, such as `bearer("token", "ACME_TOKEN")`.
 
 use super::expression::{Expression, call, reference, slice, string, tuple};
 use crate::model::{self, Authentication, Flow, Grant, KeyLocation, Source};
 
-/// One way.
 pub fn scheme(scheme: &Authentication) -> Expression {
     match scheme {
         Authentication::ApiKey {
@@ -39,7 +38,7 @@ pub fn scheme(scheme: &Authentication) -> Expression {
     }
 }
 
-/// Alternatives of what goes together.
+/// Security requirements: alternatives, each a list of schemes that are used together.
 pub fn signing(signing: &[Vec<String>]) -> Expression {
     let alternatives = signing.iter().map(|names| {
         let names = names.iter().map(|name| string(name));
@@ -49,7 +48,7 @@ pub fn signing(signing: &[Vec<String>]) -> Expression {
 }
 
 fn placement(location: KeyLocation, name: &str, prefix: &str) -> Expression {
-    let word = match (location, prefix) {
+    let builder = match (location, prefix) {
         (KeyLocation::Header, "") => "Placement::Header",
         (KeyLocation::Header, prefix) => {
             return call("Placement::Prefixed", [string(name), string(prefix)]);
@@ -57,20 +56,22 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> Expression {
         (KeyLocation::Query, _) => "Placement::Query",
         (KeyLocation::Cookie, _) => "Placement::Cookie",
     };
-    call(word, [string(name)])
+    call(builder, [string(name)])
 }
 
+/// The pair of a provider argument and its environment variable.
 pub fn source(source: &Source) -> Expression {
     tuple([string(&source.attribute), string(&source.environment)])
 }
 
+/// A flow that obtains a token.
 fn granted(grant: &Grant) -> Expression {
     let first = source(&grant.first);
-    let pair = |word| {
+    let pair = |builder| {
         let second = grant.second.as_ref().unwrap_or(&grant.first);
-        call(word, [first.clone(), source(second)])
+        call(builder, [first.clone(), source(second)])
     };
-    let mut words = match grant.flow {
+    let mut chain = match grant.flow {
         Flow::ClientCredentials => pair("client_credentials"),
         Flow::Password => pair("user_password"),
         Flow::RefreshToken => call("refresh_token", [first]),
@@ -83,32 +84,32 @@ fn granted(grant: &Grant) -> Expression {
         Flow::File => call("token_file", [first]),
     };
     if let Some(client) = &grant.client {
-        words = words.method("client", [source(&client.id), source(&client.secret)]);
+        chain = chain.method("client", [source(&client.id), source(&client.secret)]);
     }
     if let Some(address) = &grant.address {
         let default = string(&grant.default_address);
-        words = words.method("asked_at", [source(address), default]);
+        chain = chain.method("asked_at", [source(address), default]);
     }
     if !grant.scopes.is_empty() {
         let scopes = grant.scopes.iter().map(|scope| string(scope));
-        words = words.method("scopes", [slice(scopes.collect())]);
+        chain = chain.method("scopes", [slice(scopes.collect())]);
     }
     if !grant.fields.is_empty() {
         let fields = grant.fields.iter();
         let fields = fields.map(|(name, value)| tuple([string(name), string(value)]));
-        words = words.method("fields", [slice(fields.collect())]);
+        chain = chain.method("fields", [slice(fields.collect())]);
     }
     if grant.client_in_body {
-        words = words.method("client_in_body", []);
+        chain = chain.method("client_in_body", []);
     }
     if let Some(names) = &grant.names {
-        words = words.method("names", [string(&names.username), string(&names.password)]);
+        chain = chain.method("names", [string(&names.username), string(&names.password)]);
     }
     if grant.form {
-        words = words.method("as_form", []);
+        chain = chain.method("as_form", []);
     }
     if let Some(token) = &grant.token {
-        words = words.method("token", [string(token)]);
+        chain = chain.method("token", [string(token)]);
     }
     if let Some(model::Placement {
         location,
@@ -116,7 +117,7 @@ fn granted(grant: &Grant) -> Expression {
         prefix,
     }) = &grant.placement
     {
-        words = words.method("placed", [placement(*location, name, prefix)]);
+        chain = chain.method("placed", [placement(*location, name, prefix)]);
     }
-    words
+    chain
 }

@@ -1,4 +1,5 @@
-//! The old provider, as the crate declares it and as its release script reads it.
+//! Prints the declaration of an old provider, which serves some types beside the generated one during a migration, and
+//! the list of its packages for the release script.
 
 use super::expression::{call, slice, string, tuple};
 use super::layout::right_side;

@@ -1,41 +1,40 @@
-//! What the author writes by hand: where it is registered, and the files that it begins with.
+//! Prints the registration of hand-written resources, data sources and functions, and names their stub files.
 
 use super::expression::{atom, call, slice};
 use super::layout::right_side;
 use crate::model;
 use crate::view::{CustomStubView, CustomView, name};
 
-/// One kind of what is written by hand: a word of the declaration, how its modules end, and the function
-/// that makes one.
+/// One kind of hand-written type.
 struct Kind {
-    word: &'static str,
-    ending: &'static str,
-    makes: &'static str,
+    builder: &'static str,
+    suffix: &'static str,
+    constructor: &'static str,
     template: &'static str,
 }
 
 const KINDS: [Kind; 3] = [
     Kind {
-        word: "resources",
-        ending: "resource",
-        makes: "resource_type",
+        builder: "resources",
+        suffix: "resource",
+        constructor: "resource_type",
         template: "src/custom/resource.rs",
     },
     Kind {
-        word: "data_sources",
-        ending: "data_source",
-        makes: "data_source_type",
+        builder: "data_sources",
+        suffix: "data_source",
+        constructor: "data_source_type",
         template: "src/custom/data_source.rs",
     },
     Kind {
-        word: "functions",
-        ending: "function",
-        makes: "function",
+        builder: "functions",
+        suffix: "function",
+        constructor: "function",
         template: "src/custom/function.rs",
     },
 ];
 
-/// Modules with the names that they stand for, by kind.
+/// For each of [`KINDS`], the module names with their Terraform names.
 fn modules(model: &model::Provider) -> [Vec<(String, &str)>; 3] {
     let custom = &model.custom;
     let all = [
@@ -45,35 +44,35 @@ fn modules(model: &model::Provider) -> [Vec<(String, &str)>; 3] {
     ];
     let mut kinds = KINDS.iter();
     all.map(|(names, prefix)| {
-        let ending = kinds.next().map_or("", |kind| kind.ending);
+        let suffix = kinds.next().map_or("", |kind| kind.suffix);
         let short = |full| name::without_prefix(prefix, full);
         let modules = name::modules(names.iter().map(|full| short(full)));
         let named = names.iter().map(|full| {
-            let module = format!("{}_{ending}", modules[short(full)]);
+            let module = format!("{}_{suffix}", modules[short(full)]);
             (module, full.as_str())
         });
         named.collect()
     })
 }
 
-/// `src/custom/mod.rs`; none where nothing is written by hand.
+/// `src/custom/mod.rs`; empty if there are no hand-written types.
 pub fn list(model: &model::Provider) -> Vec<CustomView> {
     let modules = modules(model);
-    let mut words = call("custom", []);
+    let mut chain = call("custom", []);
     for (kind, modules) in KINDS.iter().zip(&modules) {
-        let makers = modules
+        let constructors = modules
             .iter()
-            .map(|(module, _)| atom(format!("{module}::{}", kind.makes)));
-        let makers: Vec<_> = makers.collect();
-        if !makers.is_empty() {
-            words = words.method(kind.word, [slice(makers)]);
+            .map(|(module, _)| atom(format!("{module}::{}", kind.constructor)));
+        let constructors: Vec<_> = constructors.collect();
+        if !constructors.is_empty() {
+            chain = chain.method(kind.builder, [slice(constructors)]);
         }
     }
     let mut all: Vec<String> = modules.into_iter().flatten().map(|(one, _)| one).collect();
     all.sort();
     let view = CustomView {
         modules: all,
-        declaration: right_side("pub static CUSTOM: Custom =", &words),
+        declaration: right_side("pub static CUSTOM: Custom =", &chain),
     };
     (!model.custom.is_empty())
         .then_some(view)
@@ -81,7 +80,6 @@ pub fn list(model: &model::Provider) -> Vec<CustomView> {
         .collect()
 }
 
-/// The files that the author begins with.
 pub fn stubs(model: &model::Provider) -> Vec<CustomStubView> {
     let of_kinds = KINDS.iter().zip(modules(model));
     let stubs = of_kinds.flat_map(|(kind, modules)| {

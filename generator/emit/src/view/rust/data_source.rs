@@ -1,14 +1,13 @@
-//! `model::DataSource` → the file of a data source.
+//! Prints a `model::DataSource` as the Rust declaration in `src/data_sources/`.
 
-use super::attribute::Speller;
+use super::attribute::AttributePrinter;
 use super::expression::{Expression, atom, call, reference, slice, string};
 use super::layout::right_side;
 use super::{operation, path_parameter};
 use crate::model;
 use crate::view::DataSourceView;
 
-/// Spells a data source. `owner` is the module of the resource that has the same attributes, `hooked` of
-/// the one whose hooks step in.
+/// `owner` is the module of the resource with the same attributes, and `hooked` that of the resource whose hooks apply.
 pub fn data_source(
     type_name: &str,
     module: &str,
@@ -16,10 +15,10 @@ pub fn data_source(
     data_source: &model::DataSource,
     owner: Option<&str>,
     hooked: Option<&str>,
-    speller: &Speller,
+    printer: &AttributePrinter,
 ) -> DataSourceView {
     let arguments = (!data_source.arguments.is_empty()).then(|| {
-        speller.tree(
+        printer.tree(
             "static ARGUMENTS: &[Attribute] =",
             "arguments.",
             &data_source.arguments,
@@ -32,7 +31,7 @@ pub fn data_source(
             Vec::new(),
         ),
         None => {
-            let tree = speller.tree(
+            let tree = printer.tree(
                 "static ATTRIBUTES: &[Attribute] =",
                 "",
                 &data_source.attributes,
@@ -79,7 +78,7 @@ fn declaration(
 ) -> Expression {
     let read = operation::operation(&data_source.read);
     let type_name = string(type_name);
-    let words = match &data_source.lookup {
+    let chain = match &data_source.lookup {
         model::Lookup::One => call("DataSource::one", [type_name, attributes, arguments, read]),
         model::Lookup::Many(name) => call(
             "DataSource::many",
@@ -88,22 +87,22 @@ fn declaration(
     };
     let search = data_source.search.as_ref();
     let calls = std::iter::once(&data_source.read).chain(search.map(|search| &search.list));
-    let mut words = operation::with_path_parameters(words, calls);
-    words = path_parameter::given(words, &data_source.from_provider);
+    let mut chain = operation::with_path_parameters(chain, calls);
+    chain = path_parameter::with_provider_defaults(chain, &data_source.from_provider);
     if let Some(search) = search {
         let by = search.by.iter().map(|name| string(name)).collect();
         let found = call("search", [operation::operation(&search.list), slice(by)]);
-        words = words.method("found_by", [reference(found)]);
+        chain = chain.method("found_by", [reference(found)]);
     }
     if let Some(sign) = &data_source.soft_delete {
-        words = words.method("soft_delete", [super::destroy::soft_delete(sign)]);
+        chain = chain.method("soft_delete", [super::destroy::soft_delete(sign)]);
     }
     if let Some(module) = hooked {
         let hooks = atom(format!("crate::resources::{module}::HOOKS"));
-        words = words.method("hooks", [reference(hooks)]);
+        chain = chain.method("hooks", [reference(hooks)]);
     }
     if data_source.description.is_empty() {
-        return words;
+        return chain;
     }
-    words.method("doc", [string(&data_source.description)])
+    chain.method("doc", [string(&data_source.description)])
 }

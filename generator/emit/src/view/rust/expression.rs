@@ -1,7 +1,7 @@
-//! The expressions that a declaration is made of: calls, chains of calls, arrays, texts.
+//! A small syntax tree for the Rust expressions of generated declarations: calls, method chains, slices and literals.
+//! `layout` breaks them into lines.
 
-use super::layout::columns;
-use super::literal;
+use super::literal::{self, columns};
 
 /// An expression that has not been laid out in lines yet.
 #[derive(Clone, Debug)]

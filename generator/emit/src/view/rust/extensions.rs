@@ -1,4 +1,5 @@
-//! The layout of a resource, and the provider's `EXTENSIONS`.
+//! Prints two statics of the generated crate: a resource's `LAYOUT` (blocks, derived attributes, attribute hooks), and
+//! the provider's `EXTENSIONS` (settings that the released `Provider` struct has no fields for).
 
 use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
@@ -27,10 +28,10 @@ pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<Stri
         }))
     };
     let mut layout = call("Layout::of", [string(type_name)]);
-    layout = listing(layout, "blocks", blocks.collect());
-    layout = listing(layout, "derived", derived.collect());
-    layout = listing(layout, "validators", hooks("validate"));
-    layout = listing(layout, "plan_modifiers", hooks("plan"));
+    layout = with_list(layout, "blocks", blocks.collect());
+    layout = with_list(layout, "derived", derived.collect());
+    layout = with_list(layout, "validators", hooks("validate"));
+    layout = with_list(layout, "plan_modifiers", hooks("plan"));
     if let Some(predecessor) = state.takes_over {
         layout = layout.method(
             "takes_over",
@@ -54,13 +55,13 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         Some(tuple([string(name), source(one.private_key_jwt.as_ref()?)]))
     });
     let mut all = call("Extensions::new", []).method("controls", []);
-    all = listing(all, "layouts", layouts);
+    all = with_list(all, "layouts", layouts);
     let listed = provider.refreshed_from_list().map(string).collect();
-    all = listing(all, "refreshed_from_list", listed);
+    all = with_list(all, "refreshed_from_list", listed);
     let unused = unused
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));
-    all = listing(all, "unused_updates", unused.collect());
+    all = with_list(all, "unused_updates", unused.collect());
     let defaults = model.default_values.iter();
     let defaults = defaults.map(|(name, types)| {
         tuple([
@@ -68,15 +69,15 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
             slice(types.iter().map(|one| string(one)).collect::<Vec<_>>()),
         ])
     });
-    all = listing(all, "default_values", defaults.collect());
-    all = listing(all, "digest", model.digest().map(string).collect());
-    all = listing(all, "discovery", discovery.collect());
-    all = listing(all, "private_key_jwt", keys.collect());
+    all = with_list(all, "default_values", defaults.collect());
+    all = with_list(all, "digest", model.digest().map(string).collect());
+    all = with_list(all, "discovery", discovery.collect());
+    all = with_list(all, "private_key_jwt", keys.collect());
     if model.before_request {
         let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
         all = all.method("before_request", [atom(function)]);
     }
-    all = listing(
+    all = with_list(
         all,
         "arguments",
         model.arguments.iter().map(argument).collect(),
@@ -95,7 +96,7 @@ fn argument((name, one): (&String, &HookArgument)) -> Expression {
     argument
 }
 
-fn listing(receiver: Expression, method: &'static str, elements: Vec<Expression>) -> Expression {
+fn with_list(receiver: Expression, method: &'static str, elements: Vec<Expression>) -> Expression {
     match elements.is_empty() {
         true => receiver,
         false => receiver.method(method, [slice(elements)]),

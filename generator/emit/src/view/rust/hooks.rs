@@ -1,5 +1,5 @@
-//! Hooks of a resource: where they are called, the file that their author begins with, and the keys of
-//! the attributes.
+//! Prints the code for a resource's hooks, which are hand-written functions that the runtime calls at points such as
+//! `before_create`: their registration, a stub file, and typed keys for the attributes.
 
 use super::expression::{call, string};
 use super::layout::right_side;
@@ -20,8 +20,8 @@ pub fn are_declared(resource: &model::Resource) -> bool {
     !resource.hooks.iter().all(point)
 }
 
-/// Places that are not of one attribute.
-fn whole(resource: &model::Resource) -> impl Iterator<Item = &str> {
+/// The hook points that apply to the whole resource, and not to one attribute.
+fn resource_points(resource: &model::Resource) -> impl Iterator<Item = &str> {
     let places = resource.hooks.iter().map(String::as_str);
     places.filter(|place| !place.contains('.'))
 }
@@ -37,7 +37,7 @@ pub fn hooks(module: &str, resource: &model::Resource) -> Option<String> {
         format!(" // Define it in src/hooks/{module}.rs."),
     );
     let mut lines = Vec::new();
-    for place in whole(resource) {
+    for place in resource_points(resource) {
         lines.push((format!(".{place}({path}::{place})"), hint.as_str()));
     }
     for of in ["encode", "decode"] {
@@ -91,10 +91,10 @@ fn words(code: &str) -> Vec<&str> {
     all.filter(|word| !word.is_empty()).collect()
 }
 
-/// The file that the author of hooks begins with.
+/// The stub file, with an empty function for each hook.
 pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookView {
     let (mut types, mut functions) = (vec!["Outcome"], Vec::new());
-    for place in whole(resource) {
+    for place in resource_points(resource) {
         let (when, arguments, needs): (_, _, &[_]) = match place {
             "plan" => (
                 "Checks or adjusts a plan.",
@@ -216,7 +216,7 @@ pub fn keys(module: &str, type_name: &str, resource: &model::Resource) -> KeysVi
     }
 }
 
-/// Where an attribute is: its whole path, of which a key names what comes after the last collection.
+/// An attribute's dotted path. Its key is relative to the innermost collection, and begins at the byte `from`.
 #[derive(Clone, Debug, Default)]
 struct Place {
     path: String,
@@ -239,7 +239,7 @@ fn collect(at: &Place, attributes: &model::AttributeMap, found: &mut Vec<(Place,
             continue;
         }
         let mut place = at.child(name);
-        found.push((place.clone(), holds(&attribute.kind)));
+        found.push((place.clone(), rust_type(&attribute.kind)));
         if let Some(object) = attribute.kind.object() {
             if !matches!(attribute.kind, model::Kind::Object(_)) {
                 place.from = place.path.len() + 1;
@@ -249,7 +249,8 @@ fn collect(at: &Place, attributes: &model::AttributeMap, found: &mut Vec<(Place,
     }
 }
 
-fn holds(kind: &model::Kind) -> String {
+/// The Rust type of an attribute's value.
+fn rust_type(kind: &model::Kind) -> String {
     use model::Kind;
     match kind {
         Kind::String | Kind::Scalar(_) | Kind::Json => "String".to_owned(),
@@ -257,13 +258,13 @@ fn holds(kind: &model::Kind) -> String {
         Kind::Boolean => "bool".to_owned(),
         Kind::Dynamic => "Value".to_owned(),
         Kind::Object(_) => "Nested".to_owned(),
-        Kind::List(element) => format!("Vec<{}>", holds(element)),
-        Kind::Set(element) => format!("Set<{}>", holds(element)),
-        Kind::Map(element) => format!("BTreeMap<String, {}>", holds(element)),
+        Kind::List(element) => format!("Vec<{}>", rust_type(element)),
+        Kind::Set(element) => format!("Set<{}>", rust_type(element)),
+        Kind::Map(element) => format!("BTreeMap<String, {}>", rust_type(element)),
     }
 }
 
-/// The modules of one kind of files; none where there are none.
+/// The view of a `mod.rs`; empty without modules.
 pub fn lists(modules: Vec<String>) -> Vec<ObjectsView> {
     let list = ObjectsView { modules };
     (!list.modules.is_empty())

@@ -1,4 +1,4 @@
-//! Any text → a Rust string literal, continued over lines when it is long.
+//! Prints any text as a Rust string literal, continued over several lines if it is long.
 
 pub use crate::source::is_invisible;
 use std::borrow::Cow;
@@ -20,7 +20,7 @@ pub fn lines(text: &str) -> Vec<String> {
     escaped_lines(text)
 }
 
-/// What [`escaped_lines`] gives for a long text of plain words, as most descriptions are.
+/// A fast path of [`escaped_lines`] for long text without escapes, as most descriptions are.
 fn plain_lines(text: &str) -> Vec<String> {
     let (mut lines, mut rest) = (Vec::new(), text);
     loop {
@@ -54,12 +54,12 @@ fn escaped_lines(text: &str) -> Vec<String> {
     lines
 }
 
-/// What stands for itself and takes one column.
+/// Whether the byte needs no escape and takes one column.
 fn is_plain(byte: u8) -> bool {
     matches!(byte, b' '..=b'~') && byte != b'"' && byte != b'\\'
 }
 
-/// A part of a literal that must not be torn apart.
+/// A character or an escape sequence, which a line break must not split.
 struct Unit<'a> {
     text: Cow<'a, str>,
     width: usize,
@@ -140,6 +140,15 @@ fn escaped(character: char) -> String {
     match character {
         '"' | '\\' | '\n' | '\r' | '\t' | '\0' => character.escape_default().collect(),
         _ => character.escape_unicode().collect(),
+    }
+}
+
+/// How many columns a text takes.
+pub(super) fn columns(text: &str) -> usize {
+    let plain = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
+    match text.bytes().fold(true, |all, byte| all & plain(byte)) {
+        true => text.len(),
+        false => text.width(),
     }
 }
 

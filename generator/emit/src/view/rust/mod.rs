@@ -1,4 +1,7 @@
-//! The Rust source of a crate: builder expressions, laid out as rustfmt would.
+//! Prints the model as the Rust source of a provider crate: `static` declarations made of `tfsdk-rest`'s builder calls,
+//! laid out as rustfmt would.
+//!
+//! Each module turns a part of the model into an `Expression`, and `layout` breaks that into lines.
 
 pub mod action;
 pub mod attribute;
@@ -12,7 +15,6 @@ pub mod ephemeral;
 pub mod expression;
 pub mod extensions;
 pub mod hooks;
-mod identity;
 pub mod layout;
 pub mod literal;
 mod operation;

@@ -1,12 +1,11 @@
-//! `model::Operation` → a call such as `post("/pets").wraps("pet")`.
+//! Prints a `model::Operation` as a Rust builder chain, such as `post("/pets").wraps("pet")`.
 
-use super::expression::{Expression, atom, call, slice, string, tuple};
-use super::identity;
+use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::paging;
 use crate::model;
 use std::collections::BTreeMap;
 
-/// Spells one call. What the method says already is not repeated.
+/// Omits the settings that the HTTP method implies.
 pub fn operation(operation: &model::Operation) -> Expression {
     let method = match operation.method {
         model::Method::Get => "get",
@@ -15,28 +14,28 @@ pub fn operation(operation: &model::Operation) -> Expression {
         model::Method::Patch => "patch",
         model::Method::Delete => "delete",
     };
-    let mut words = call(method, [string(&operation.path)]);
+    let mut chain = call(method, [string(&operation.path)]);
     if !operation.query.is_empty() {
-        words = words.method("query", [arguments(&operation.query)]);
+        chain = chain.method("query", [arguments(&operation.query)]);
     }
     if !operation.headers.is_empty() {
-        words = words.method("headers", [arguments(&operation.headers)]);
+        chain = chain.method("headers", [arguments(&operation.headers)]);
     }
     if !operation.cookies.is_empty() {
-        words = words.method("cookies", [arguments(&operation.cookies)]);
+        chain = chain.method("cookies", [arguments(&operation.cookies)]);
     }
-    words = match &operation.body {
-        model::Body::ByMethod => words,
-        model::Body::Full => words.method("body", [atom("Body::Full")]),
-        model::Body::Changed => words.method("body", [atom("Body::Changed")]),
-        model::Body::None => words.method("body", [atom("Body::None")]),
-        model::Body::JsonPatch => words.method("body", [atom("Body::JsonPatch")]),
-        model::Body::Echo => words.method("body", [atom("Body::Echo")]),
+    chain = match &operation.body {
+        model::Body::ByMethod => chain,
+        model::Body::Full => chain.method("body", [atom("Body::Full")]),
+        model::Body::Changed => chain.method("body", [atom("Body::Changed")]),
+        model::Body::None => chain.method("body", [atom("Body::None")]),
+        model::Body::JsonPatch => chain.method("body", [atom("Body::JsonPatch")]),
+        model::Body::Echo => chain.method("body", [atom("Body::Echo")]),
         model::Body::Only(names) => {
             let names = names.iter().map(|name| string(name)).collect();
-            words.method("body", [call("Body::Only", [slice(names)])])
+            chain.method("body", [call("Body::Only", [slice(names)])])
         }
-        model::Body::Fixed(json) => words.method("body", [call("Body::Fixed", [string(json)])]),
+        model::Body::Fixed(json) => chain.method("body", [call("Body::Fixed", [string(json)])]),
     };
     for (name, value) in [
         ("wraps", &operation.wraps),
@@ -44,11 +43,11 @@ pub fn operation(operation: &model::Operation) -> Expression {
         ("media_type", &operation.media_type),
     ] {
         if !value.is_empty() {
-            words = words.method(name, [string(value)]);
+            chain = chain.method(name, [string(value)]);
         }
     }
     if operation.brackets {
-        words = words.method("brackets", []);
+        chain = chain.method("brackets", []);
     }
     if !operation.parts.is_empty() {
         let parts = operation.parts.iter().map(|(name, part)| {
@@ -59,54 +58,56 @@ pub fn operation(operation: &model::Operation) -> Expression {
             };
             tuple([string(name), part])
         });
-        words = words.method("parts", [slice(parts.collect())]);
+        chain = chain.method("parts", [slice(parts.collect())]);
     }
-    for (word, whole) in [
+    for (builder, whole) in [
         ("content", &operation.content),
         ("answers", &operation.answers),
     ] {
-        words = match whole {
-            None => words,
-            Some(model::Whole::Text(name)) => words.method(word, [call("text_of", [string(name)])]),
+        chain = match whole {
+            None => chain,
+            Some(model::Whole::Text(name)) => {
+                chain.method(builder, [call("text_of", [string(name)])])
+            }
             Some(model::Whole::Bytes(name)) => {
-                words.method(word, [call("bytes_of", [string(name)])])
+                chain.method(builder, [call("bytes_of", [string(name)])])
             }
         };
     }
-    words = paging::with_pages(words, operation.paging.as_ref());
-    words = identity::told(words, operation);
+    chain = paging::with_pages(chain, operation.paging.as_ref());
+    chain = with_id_source(chain, operation);
     if !operation.server.is_empty() {
-        words = words.method("server", [string(&operation.server)]);
+        chain = chain.method("server", [string(&operation.server)]);
     }
     if operation.anonymous {
-        words = words.method("anonymous", []);
+        chain = chain.method("anonymous", []);
     }
     if !operation.signing.is_empty() {
-        words = words.method(
+        chain = chain.method(
             "signing",
             [super::authentication::signing(&operation.signing)],
         );
     }
-    words = match &operation.mask {
-        None => words,
+    chain = match &operation.mask {
+        None => chain,
         Some(model::Mask::Joined(name)) => {
-            words.method("mask", [call("Mask::Joined", [string(name)])])
+            chain.method("mask", [call("Mask::Joined", [string(name)])])
         }
         Some(model::Mask::Repeated(name)) => {
-            words.method("mask", [call("Mask::Repeated", [string(name)])])
+            chain.method("mask", [call("Mask::Repeated", [string(name)])])
         }
-        Some(model::Mask::Body(name)) => words.method("mask", [call("Mask::Body", [string(name)])]),
+        Some(model::Mask::Body(name)) => chain.method("mask", [call("Mask::Body", [string(name)])]),
     };
-    words = match &operation.if_match {
-        None => words,
-        Some(model::IfMatch::Known) => words.method("if_match", [atom("IfMatch::Known")]),
+    chain = match &operation.if_match {
+        None => chain,
+        Some(model::IfMatch::Known) => chain.method("if_match", [atom("IfMatch::Known")]),
         Some(model::IfMatch::Field(name)) => {
-            words.method("if_match", [call("IfMatch::Field", [string(name)])])
+            chain.method("if_match", [call("IfMatch::Field", [string(name)])])
         }
-        Some(model::IfMatch::Needed) => words.method("if_match", [atom("IfMatch::Needed")]),
+        Some(model::IfMatch::Needed) => chain.method("if_match", [atom("IfMatch::Needed")]),
     };
     if !operation.idempotency_key.is_empty() {
-        words = words.method("idempotency_key", [string(&operation.idempotency_key)]);
+        chain = chain.method("idempotency_key", [string(&operation.idempotency_key)]);
     }
     if !operation.always.is_empty() {
         let names = operation.always.iter().map(|name| string(name));
@@ -114,12 +115,12 @@ pub fn operation(operation: &model::Operation) -> Expression {
             model::Method::Get => "supplies",
             _ => "always",
         };
-        words = words.method(method, [slice(names.collect())]);
+        chain = chain.method(method, [slice(names.collect())]);
     }
     if !operation.gone.is_empty() {
-        words = words.method("gone", [super::destroy::gone(&operation.gone)]);
+        chain = chain.method("gone", [super::destroy::gone(&operation.gone)]);
     }
-    words
+    chain
 }
 
 fn style(style: model::Style) -> Expression {
@@ -143,7 +144,7 @@ fn arguments(arguments: &BTreeMap<String, model::Argument>) -> Expression {
 
 /// Adds the path parameters whose attribute has another name.
 pub fn with_path_parameters<'a>(
-    words: Expression,
+    chain: Expression,
     operations: impl Iterator<Item = &'a model::Operation>,
 ) -> Expression {
     let parameters: BTreeMap<&String, &String> = operations
@@ -151,10 +152,33 @@ pub fn with_path_parameters<'a>(
         .filter(|(parameter, attribute)| parameter != attribute)
         .collect();
     if parameters.is_empty() {
-        return words;
+        return chain;
     }
     let pairs = parameters
         .into_iter()
         .map(|(parameter, attribute)| tuple([string(parameter), string(attribute)]));
-    words.method("path_parameters", [slice(pairs.collect())])
+    chain.method("path_parameters", [slice(pairs.collect())])
+}
+
+/// Appends where the response has the object or its id.
+fn with_id_source(mut chain: Expression, operation: &model::Operation) -> Expression {
+    if !operation.among.is_empty() {
+        let same = operation.among.iter();
+        let same = same.map(|(property, name)| tuple([string(property), string(name)]));
+        chain = chain.method("among", [slice(same.collect())]);
+    }
+    if let Some(value) = &operation.entries {
+        chain = chain.method("entries", [string(value)]);
+    }
+    match &operation.told {
+        None => chain,
+        Some(model::Told::Header(name)) => {
+            let told = call("told_by_header", [string(name)]);
+            chain.method("told", [reference(told)])
+        }
+        Some(model::Told::Answer(pointer)) => {
+            let told = call("told_by_answer", [string(pointer)]);
+            chain.method("told", [reference(told)])
+        }
+    }
 }

@@ -1,19 +1,18 @@
-//! `model::Paging` → `.pages(&cursor("after", "/next"))`.
+//! Prints the pagination of a list operation as a Rust builder call, such as `.pages(&cursor("after", "/next"))`.
 
 use super::expression::{Expression, atom, call, reference, string};
 use crate::model::{Pages, Paging};
 
-/// Adds how a list goes on to the words of its call.
-pub fn with_pages(words: Expression, paging: Option<&Paging>) -> Expression {
+pub fn with_pages(chain: Expression, paging: Option<&Paging>) -> Expression {
     match paging {
-        Some(paging) => words.method("pages", [reference(spelled(paging))]),
-        None => words,
+        Some(paging) => chain.method("pages", [reference(pagination(paging))]),
+        None => chain,
     }
 }
 
-fn spelled(paging: &Paging) -> Expression {
+fn pagination(paging: &Paging) -> Expression {
     let number = |number: u64| atom(number.to_string());
-    let mut words = match &paging.pages {
+    let mut chain = match &paging.pages {
         Pages::Cursor { parameter, next } => call("cursor", [string(parameter), string(next)]),
         Pages::AfterLast {
             parameter,
@@ -34,15 +33,15 @@ fn spelled(paging: &Paging) -> Expression {
         Pages::OnePage => call("one_page", []),
     };
     if let Some(size) = &paging.size {
-        words = words.method("size", [string(&size.parameter), number(size.length)]);
+        chain = chain.method("size", [string(&size.parameter), number(size.length)]);
     }
-    for (word, pointer) in [("more", &paging.more), ("total", &paging.total)] {
+    for (method, pointer) in [("more", &paging.more), ("total", &paging.total)] {
         if !pointer.is_empty() {
-            words = words.method(word, [string(pointer)]);
+            chain = chain.method(method, [string(pointer)]);
         }
     }
     match paging.most {
-        Some(most) => words.method("at_most", [number(most)]),
-        None => words,
+        Some(most) => chain.method("at_most", [number(most)]),
+        None => chain,
     }
 }

@@ -1,21 +1,21 @@
-//! `model::Resource` → the file of a resource.
+//! Prints a `model::Resource` as the Rust declarations in `src/resources/`: its schema, and the `Binding` that names
+//! its HTTP operations.
 
-use super::attribute::{Speller, texts};
+use super::attribute::{AttributePrinter, described, texts};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use super::{hooks, identity, operation, path_parameter, waiting};
+use super::{hooks, operation, path_parameter, waiting};
 use crate::model;
 use crate::view::ResourceView;
 
-/// Spells a resource.
 pub fn resource(
     type_name: &str,
     module: &str,
     page: crate::view::PageView,
     resource: &model::Resource,
-    speller: &Speller,
+    printer: &AttributePrinter,
 ) -> ResourceView {
-    let tree = speller.tree(
+    let tree = printer.tree(
         "pub static ATTRIBUTES: &[Attribute] =",
         "",
         &resource.attributes,
@@ -37,7 +37,7 @@ pub fn resource(
 }
 
 fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
-    let mut words = call(
+    let mut chain = call(
         "Resource::new",
         [
             string(type_name),
@@ -46,22 +46,16 @@ fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
         ],
     );
     if resource.schema_version != 0 {
-        words = words.method(
+        chain = chain.method(
             "schema_version",
             [atom(resource.schema_version.to_string())],
         );
     }
-    words = super::state::history(words, resource);
+    chain = super::state::history(chain, resource);
     if hooks::are_declared(resource) {
-        words = words.method("hooks", [reference(atom("HOOKS"))]);
+        chain = chain.method("hooks", [reference(atom("HOOKS"))]);
     }
-    if !resource.deprecated.is_empty() {
-        words = words.method("deprecated", [string(&resource.deprecated)]);
-    }
-    if !resource.description.is_empty() {
-        words = words.method("doc", [string(&resource.description)]);
-    }
-    words
+    described(chain, &resource.deprecated, &resource.description)
 }
 
 fn binding(resource: &model::Resource) -> Expression {
@@ -74,58 +68,77 @@ fn binding(resource: &model::Resource) -> Expression {
         ("delete", operations.delete.as_ref()),
         ("list", operations.list.as_ref()),
     ];
-    let mut words = call("Binding::new", []);
+    let mut chain = call("Binding::new", []);
     for (role, operation) in roles {
         if let Some(operation) = operation {
-            words = words.method(role, [operation::operation(operation)]);
+            chain = chain.method(role, [operation::operation(operation)]);
         }
     }
-    words = operation::with_path_parameters(
-        words,
+    chain = operation::with_path_parameters(
+        chain,
         roles
             .into_iter()
             .filter_map(|(_, operation)| operation)
             .chain(operations.then.iter().map(|then| &then.call))
             .chain(&resource.find),
     );
-    words = path_parameter::given(words, &resource.from_provider);
+    chain = path_parameter::with_provider_defaults(chain, &resource.from_provider);
     if !operations.then.is_empty() {
         let calls = operations.then.iter().map(|then| {
-            let word = match then.when {
+            let builder = match then.when {
                 model::When::Create => "after_create",
                 model::When::Update => "after_update",
                 model::When::Either => "after_either",
                 model::When::BeforeDelete => "before_delete",
                 model::When::Delete => "after_delete",
             };
-            call(word, [operation::operation(&then.call)])
+            call(builder, [operation::operation(&then.call)])
         });
-        words = words.method("then", [slice(calls.collect())]);
+        chain = chain.method("then", [slice(calls.collect())]);
     }
-    words = super::state::imports(words, resource);
+    chain = super::state::imports(chain, resource);
     if !resource.owns_listed.is_empty() {
         let names = resource.owns_listed.iter().map(|name| string(name));
-        words = words.method("owns_listed", [slice(names.collect())]);
+        chain = chain.method("owns_listed", [slice(names.collect())]);
     }
     let changes = resource.attributes.replacing_changes();
     if !changes.is_empty() {
         let changes = changes
             .iter()
             .map(|(name, own)| tuple([string(name), change(own)]));
-        words = words.method("replaced_when", [slice(changes.collect())]);
+        chain = chain.method("replaced_when", [slice(changes.collect())]);
     }
     if !resource.versions.is_empty() {
         let versions = resource.versions.iter();
         let versions = versions.map(|(secret, version)| tuple([string(secret), string(version)]));
-        words = words.method("versions", [slice(versions.collect())]);
+        chain = chain.method("versions", [slice(versions.collect())]);
     }
-    words = super::destroy::binding(identity::existing(words, resource), resource);
-    waiting::words(words, &resource.waiting)
+    chain = super::destroy::binding(with_existing_objects(chain, resource), resource);
+    waiting::with_waiting(chain, &resource.waiting)
 }
 
 fn change(change: &model::Change) -> Expression {
     match change {
         model::Change::Between { from, to } => call("Change::Between", [texts(from), texts(to)]),
         plain => atom(format!("Change::{plain:?}")),
+    }
+}
+
+/// Appends how existing objects are found and treated.
+fn with_existing_objects(mut chain: Expression, resource: &model::Resource) -> Expression {
+    if let Some(find) = &resource.find {
+        chain = chain.method("find", [reference(operation::operation(find))]);
+    }
+    if let Some(element) = &resource.element {
+        let mut own = call("element", [string(&element.at)]);
+        if !element.parent.is_empty() {
+            own = own.method("parent", [string(&element.parent)]);
+        }
+        chain = chain.method("element", [reference(own)]);
+    }
+    match resource.on_conflict {
+        model::OnConflict::AsAnswered => chain,
+        model::OnConflict::Adopt => chain.method("on_conflict", [atom("OnConflict::Adopt")]),
+        model::OnConflict::Error => chain.method("on_conflict", [atom("OnConflict::Refuse")]),
     }
 }

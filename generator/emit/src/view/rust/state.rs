@@ -1,41 +1,41 @@
-//! Import formats, identity, upgrades and former names as words of the declaration.
+//! Prints the builder calls for a resource's import IDs, identity, state upgrades and former type names.
 
 use super::attribute::texts;
 use super::expression::{Expression, atom, call, slice, string, tuple};
 use crate::model::{Migration, Resource};
 
-/// Adds how objects are imported to a binding.
-pub fn imports(mut words: Expression, resource: &Resource) -> Expression {
+/// Appends the import IDs and the identity to a `Binding`.
+pub fn imports(mut chain: Expression, resource: &Resource) -> Expression {
     if let Some((first, others)) = resource.import_formats().split_first() {
-        words = words.method("import_id", [string(first)]);
+        chain = chain.method("import_id", [string(first)]);
         if !others.is_empty() {
-            words = words.method("other_import_ids", [texts(others)]);
+            chain = chain.method("other_import_ids", [texts(others)]);
         }
     }
     if !resource.state.identity.is_empty() || !resource.state.import_formats.is_empty() {
-        words = words.method("identity", [texts(resource.identity())]);
+        chain = chain.method("identity", [texts(resource.identity())]);
     }
-    words
+    chain
 }
 
 /// Adds upgrades and former names to a resource.
-pub fn history(mut words: Expression, resource: &Resource) -> Expression {
+pub fn history(mut chain: Expression, resource: &Resource) -> Expression {
     let state = &resource.state;
     if !state.upgrades.is_empty() {
         let upgrades = state.upgrades.iter().map(|upgrade| {
             let steps = upgrade.steps().map(migration).collect();
             tuple([atom(upgrade.version.to_string()), slice(steps)])
         });
-        words = words.method("upgrades", [slice(upgrades.collect())]);
+        chain = chain.method("upgrades", [slice(upgrades.collect())]);
     }
     if !state.moved_from.is_empty() {
-        words = words.method("moved_from", [texts(&state.moved_from)]);
+        chain = chain.method("moved_from", [texts(&state.moved_from)]);
     }
-    words
+    chain
 }
 
 fn migration(step: &Migration) -> Expression {
-    let word = match step {
+    let variant = match step {
         Migration::Move { from, to } => return call("Migration::Move", [string(from), string(to)]),
         Migration::Drop(_) => "Migration::Drop",
         Migration::Wrap(_) => "Migration::Wrap",
@@ -45,5 +45,5 @@ fn migration(step: &Migration) -> Expression {
         Migration::ToNumber(_) => "Migration::ToNumber",
         Migration::ToBoolean(_) => "Migration::ToBoolean",
     };
-    call(word, [string(step.source())])
+    call(variant, [string(step.source())])
 }

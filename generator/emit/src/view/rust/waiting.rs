@@ -1,44 +1,44 @@
-//! `model::Waiting` → the words of a binding: `.waits(&[status("state").done(&["READY"])])`.
+//! Prints a resource's waits, timeouts and lock as builder calls of its `Binding`, such as
+//! `.waits(&[status("state").done(&["READY"])])`.
 
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use crate::model::{LifeStep, Sign, Wait, Waiting};
 
-/// Adds them.
-pub fn words(mut words: Expression, waiting: &Waiting) -> Expression {
+pub fn with_waiting(mut chain: Expression, waiting: &Waiting) -> Expression {
     if !waiting.waits.is_empty() {
         let waits = waiting.waits.iter().map(wait).collect();
-        words = words.method("waits", [slice(waits)]);
+        chain = chain.method("waits", [slice(waits)]);
     }
     if !waiting.timeouts.is_empty() {
         let limits = waiting.timeouts.iter();
         let limits = limits.map(|(of, seconds)| tuple([step(*of), digits(*seconds)]));
-        words = words.method("timeouts", [slice(limits.collect())]);
+        chain = chain.method("timeouts", [slice(limits.collect())]);
     }
     if let Some(consistency) = &waiting.consistency {
         let mut expected = call("Consistency::read_retry", [digits(consistency.read_retry)]);
         if consistency.alike != 1 {
             expected = expected.method("alike", [digits(consistency.alike.into())]);
         }
-        words = words.method("consistency", [reference(expected)]);
+        chain = chain.method("consistency", [reference(expected)]);
     }
     if !waiting.lock.is_empty() {
-        words = words.method("lock", [string(&waiting.lock)]);
+        chain = chain.method("lock", [string(&waiting.lock)]);
     }
-    words
+    chain
 }
 
 pub fn wait(wait: &Wait) -> Expression {
     use LifeStep::{Create, Delete, Update};
-    let (mut words, usual): (_, &[LifeStep]) = match &wait.sign {
+    let (mut chain, usual): (_, &[LifeStep]) = match &wait.sign {
         Sign::Attribute(name) => (call("status", [string(name)]), &[Create, Update]),
         Sign::Gone => (call("until_gone", []), &[Delete]),
         Sign::Header(name) => {
-            let words = call("operation_in_header", [string(name)]);
-            (words, &[Create, Update, Delete])
+            let chain = call("operation_in_header", [string(name)]);
+            (chain, &[Create, Update, Delete])
         }
         Sign::Answer(place) => {
-            let words = call("operation_in_answer", [string(place)]);
-            (words, &[Create, Update, Delete])
+            let chain = call("operation_in_answer", [string(place)]);
+            (chain, &[Create, Update, Delete])
         }
         Sign::Path(path) => (
             call("operation_at", [string(path)]),
@@ -47,30 +47,30 @@ pub fn wait(wait: &Wait) -> Expression {
     };
     if wait.after != usual {
         let steps = wait.after.iter().map(|of| step(*of)).collect();
-        words = words.method("after", [slice(steps)]);
+        chain = chain.method("after", [slice(steps)]);
     }
-    for (word, place) in [("field", &wait.field), ("message", &wait.message)] {
+    for (method, place) in [("field", &wait.field), ("message", &wait.message)] {
         if !place.is_empty() {
-            words = words.method(word, [string(place)]);
+            chain = chain.method(method, [string(place)]);
         }
     }
-    for (word, states) in [("done", &wait.done), ("fail", &wait.fail)] {
+    for (method, states) in [("done", &wait.done), ("fail", &wait.fail)] {
         if !states.is_empty() {
             let states = states.iter().map(|state| string(state)).collect();
-            words = words.method(word, [slice(states)]);
+            chain = chain.method(method, [slice(states)]);
         }
     }
-    for (word, place) in [("error", &wait.error), ("result", &wait.result)] {
+    for (method, place) in [("error", &wait.error), ("result", &wait.result)] {
         if !place.is_empty() {
-            words = words.method(word, [string(place)]);
+            chain = chain.method(method, [string(place)]);
         }
     }
-    for (word, milliseconds) in [("every", wait.every), ("delay", wait.delay)] {
+    for (method, milliseconds) in [("every", wait.every), ("delay", wait.delay)] {
         if let Some(milliseconds) = milliseconds {
-            words = words.method(word, [digits(milliseconds)]);
+            chain = chain.method(method, [digits(milliseconds)]);
         }
     }
-    words
+    chain
 }
 
 /// Digits in groups, as clippy asks for.

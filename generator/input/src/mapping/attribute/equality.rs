@@ -1,9 +1,9 @@
-//! The words for when two spellings of a value mean the same.
+//! Parses an attribute's `equal` key in the mapping, which says when two spellings of a value mean the same.
 
 use super::AttributeMapping;
 use crate::model::{Equality, Form};
 
-/// It adds to the attribute's equality, and so is no [`Equality`].
+/// This value adds to the attribute's equality, and so is not an [`Equality`].
 pub const SIMILAR: &str = "similar";
 
 impl AttributeMapping {
@@ -18,7 +18,6 @@ pub const EQUALITIES: &str = "`exact`, `similar`, `json`, `json_text`, `subset`,
      `duration`, `uuid`, `ip`, `cidr`, `mac_address`, `base64`, `decimal`, `url`, `dns_name`, `quantity`, \
      `float32` or `float64`";
 
-/// When two spellings mean the same.
 pub fn equality(word: &str) -> Option<Equality> {
     Some(match word {
         "exact" => Equality::Exact,

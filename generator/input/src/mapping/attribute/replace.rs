@@ -1,4 +1,4 @@
-//! Which changes of an attribute replace the object: `replace`.
+//! Parses an attribute's `replace` key in the mapping, which says which changes force a new resource.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{AttributeMapping, keys};
@@ -15,7 +15,7 @@ impl Reader<'_> {
             return;
         }
         if tree.members().is_empty() {
-            return self.wrong(at, tree, "`true`, `false` or `{when: CHANGES}`");
+            return self.reject(at, tree, "`true`, `false` or `{when: CHANGES}`");
         }
         for (_, value, place) in self.members(tree, at, &keys::REPLACE) {
             for (one, place) in one_or_more(value, &place) {
@@ -32,7 +32,7 @@ impl Reader<'_> {
             Some("unset") => Some(Change::Unset),
             _ if !tree.members().is_empty() => Some(self.between(tree, at)),
             _ => {
-                self.wrong(at, tree, CHANGE);
+                self.reject(at, tree, CHANGE);
                 None
             }
         }
@@ -49,7 +49,7 @@ impl Reader<'_> {
                 match one {
                     Tree::String(text) | Tree::Number(text) => values.push(text.to_string()),
                     Tree::Boolean(flag) => values.push(flag.to_string()),
-                    _ => self.wrong(&place, one, "a string, a number, a boolean or `any`"),
+                    _ => self.reject(&place, one, "a string, a number, a boolean or `any`"),
                 }
             }
         }
@@ -57,7 +57,7 @@ impl Reader<'_> {
     }
 }
 
-/// The elements of a list that has some, else the value itself.
+/// The elements of a non-empty list, or else the value itself.
 fn one_or_more<'t>(tree: &'t Tree, at: &Position) -> Vec<(&'t Tree, Position)> {
     match tree.elements() {
         [] => vec![(tree, at.clone())],

@@ -1,4 +1,5 @@
-//! `rules`: attribute settings by pattern, and how they combine with an attribute's own entry.
+//! Parses the mapping's `rules`, which apply attribute settings by pattern (`{match: "*:password", sensitive: true}`),
+//! and combines them with an attribute's own entry.
 
 use crate::diagnostic::Sink;
 use crate::mapping::read::Reader;
@@ -54,7 +55,7 @@ impl Rule {
 }
 
 /// Keys that decide the same thing: one of them overrides all of them.
-const RIVALS: [&[&str]; 4] = [
+const KEY_GROUPS: [&[&str]; 4] = [
     &["from", "rename_from"],
     &[
         "required", "optional", "computed", "default", "const", "hide",
@@ -81,7 +82,7 @@ pub fn combine(
         {
             let overridden = written[..higher].iter().any(|(other, _)| {
                 **other == *key
-                    || RIVALS
+                    || KEY_GROUPS
                         .iter()
                         .any(|all| all.contains(&key) && all.contains(&&**other))
             });
@@ -132,7 +133,7 @@ impl Reader<'_> {
         let settings = self.attribute(&Tree::Object(written.cloned().collect()), &position);
         let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {
             if known == tree.members().len() {
-                self.wrong(
+                self.reject(
                     &position,
                     tree,
                     "an object with `match` and at least one setting; write a rule such as \
@@ -147,7 +148,7 @@ impl Reader<'_> {
         });
         let Some((resources, attributes)) = halves else {
             let wanted = "`RESOURCE:ATTRIBUTE`, such as `\"*:**.{created_at,updated_at}\"`";
-            self.wrong(&position.child("match"), pattern, wanted);
+            self.reject(&position.child("match"), pattern, wanted);
             return None;
         };
         let conditions = tree.get("where").unwrap_or(&Tree::Null);

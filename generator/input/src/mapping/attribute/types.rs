@@ -1,12 +1,12 @@
-//! `type` as a Terraform type constraint, and the other keys that correct an attribute's schema.
+//! Parses an attribute's `type` key in the mapping, a Terraform type constraint such as `map(list(string))`.
 
 use super::{AttributeMapping, Container, Primitive, Typed};
-use crate::mapping::read::Reader;
+use crate::mapping::read::{Reader, syntax::reference_key};
 use crate::naming;
 use crate::source::{Position, Tree};
 
-/// Levels of collections and objects in one type.
-const DEEPEST: usize = 8;
+/// The maximum nesting of collections and objects in one type.
+const MAX_DEPTH: usize = 8;
 
 const WANTED: &str = "a type such as `string`, `integer`, `bool`, `json`, `dynamic`, `reference`, `set`, \
                       `map(list(string))` or `\"object({name = string, size = optional(number)})\"`";
@@ -38,7 +38,7 @@ impl StatedType {
     }
 }
 
-/// The text that is left.
+/// A recursive-descent parser that holds the remaining text.
 struct Parser<'a>(&'a str);
 
 impl<'a> Parser<'a> {
@@ -64,7 +64,7 @@ impl<'a> Parser<'a> {
             "json" => return Some(StatedType::Json),
             // Terraform has no dynamic values in the collections of a provider.
             "any" if depth > 0 => return Some(StatedType::Json),
-            _ if depth == DEEPEST => return None,
+            _ if depth == MAX_DEPTH => return None,
             "list" => Some(Container::List),
             "set" => Some(Container::Set),
             "map" => Some(Container::Map),
@@ -82,7 +82,7 @@ impl<'a> Parser<'a> {
         Some(parsed)
     }
 
-    /// At least one, each with an attribute name of its own.
+    /// Parses an object's members. There must be at least one, and their attribute names must differ.
     fn members(&mut self, depth: usize) -> Option<Vec<StatedMember>> {
         self.take("{")?;
         let (mut members, mut names) = (Vec::new(), std::collections::BTreeSet::new());
@@ -118,30 +118,22 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// The key in `reference(slug)`; empty for `reference`.
-pub(crate) fn reference_key(text: &str) -> Option<&str> {
-    match text.strip_prefix("reference")? {
-        "" => Some(""),
-        rest => Some(rest.strip_prefix('(')?.strip_suffix(')')?.trim())
-            .filter(|key| naming::property(key).is_ok()),
-    }
-}
-
 impl Reader<'_> {
-    /// The type, if it is one that a finished attribute can be converted to.
+    /// Validates `type`, and returns it if it is simple. Nested types and references are read later, by `stated_type`
+    /// and `reference_key`.
     pub(crate) fn attribute_type(&mut self, tree: &Tree, at: &Position) -> Option<Typed> {
         let text = tree.as_str().unwrap_or_default();
         // Terraform's own names for values that only a dynamic attribute can hold.
         let is_dynamic = text == "any" || text.starts_with("tuple([") && text.ends_with("])");
         let simple = Typed::parse(text).or(is_dynamic.then_some(Typed::Dynamic));
         if simple.is_none() && StatedType::parse(text).is_none() && reference_key(text).is_none() {
-            self.wrong(at, tree, WANTED);
+            self.reject(at, tree, WANTED);
         }
         simple
     }
 }
 
-/// Keys without a field: the struct is released and cannot grow.
+/// Accessors for keys without a field: the struct is public and cannot gain fields.
 #[doc(hidden)]
 impl AttributeMapping {
     fn value(&self, key: &str) -> Option<&Tree> {

@@ -1,4 +1,4 @@
-//! What the mapping says of bodies and of values that are removed or fixed.
+//! Parses the mapping keys that control what a request sends: `body`, `clear` and `hide`.
 
 use crate::mapping::AttributeMapping;
 use crate::mapping::read::Reader;
@@ -7,7 +7,7 @@ use crate::source::{Position, Tree};
 use tfsdk_conventions::placeholder::{self, OTHERS};
 
 impl Reader<'_> {
-    /// A word, the names of attributes, or the body itself.
+    /// A keyword, a list of attribute names, or a template.
     pub(crate) fn body(&mut self, tree: &Tree, at: &Position) -> Option<Body> {
         match (tree, tree.as_str()) {
             (_, Some("full")) => Some(Body::Full),
@@ -27,7 +27,7 @@ impl Reader<'_> {
             _ => {
                 let wanted = "`full`, `changed`, `json_patch`, `echo`, `none`, a list of \
                               attributes, or a template such as `{name: \"{name}\"}` or `\"{settings}\"`";
-                self.wrong(at, tree, wanted);
+                self.reject(at, tree, wanted);
                 None
             }
         }
@@ -38,14 +38,14 @@ impl Reader<'_> {
         self.keyword(tree, at, ["send_null", "send_empty", "omit", "reset"], all)
     }
 
-    /// Says that only what is constant can be hidden.
-    pub(crate) fn hidden(&mut self, attribute: &mut AttributeMapping, tree: &Tree) {
+    /// Reports `hide` without `const`.
+    pub(crate) fn check_hide(&mut self, attribute: &mut AttributeMapping, tree: &Tree) {
         if attribute.hide && attribute.constant.is_none() {
             let place = attribute.position.child("hide");
             let wanted =
                 "used with `const`; add `const`, or leave the attribute out with `ignore: true`";
             let value = tree.get("hide").unwrap_or(&Tree::Null);
-            self.wrong(&place, value, wanted);
+            self.reject(&place, value, wanted);
             attribute.hide = false;
         }
     }

@@ -1,4 +1,4 @@
-//! What a configuration must satisfy: `validate` of an attribute, `relations` of a resource.
+//! Parses the mapping's validators: `validate` of an attribute, and `relations` between the attributes of a resource.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::mapping::read::Reader;
@@ -66,7 +66,7 @@ impl Reader<'_> {
                 Validator::OneOf(self.states(tree, at))
             }
             _ => {
-                self.wrong(
+                self.reject(
                     at,
                     tree,
                     if key == "one_of" {
@@ -127,7 +127,7 @@ impl Reader<'_> {
         });
         let names: Vec<_> = first
             .into_iter()
-            .chain(self.places(tree, at, NAME))
+            .chain(self.strings(tree, at, NAME))
             .collect();
         let parent = |name: &Placed<String>| {
             name.value
@@ -140,7 +140,7 @@ impl Reader<'_> {
                 .all(|other| other.value != name.value && parent(other) == parent(name))
         };
         if names.len() < 2 || !names.iter().enumerate().all(fits) {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "a list of two or more different attributes of the same object; list only \

@@ -1,21 +1,21 @@
-//! What the mapping says of values: whose the elements are, and the number that counts changes.
+//! Parses two keys of an attribute in the mapping: `own` and `version`.
 
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {
-    /// Whether Terraform has the configured elements only, and not all.
+    /// `own`: whether Terraform manages only the configured elements of a collection.
     pub(crate) fn own_listed(&mut self, tree: &Tree, at: &Position) -> bool {
         self.keyword(tree, at, ["all", "listed"], [false, true]) == Some(true)
     }
 
-    /// The name of an attribute that there is not yet.
+    /// `version`: the name of a new attribute that tracks changes of a write-only value.
     pub(crate) fn new_name(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         match tree.as_str() {
             Some(name) if crate::naming::is_legal(name) => Some(name.to_owned()),
             _ => {
                 let wanted = "a name of lower-case letters, digits and underscores";
-                self.wrong(at, tree, wanted);
+                self.reject(at, tree, wanted);
                 None
             }
         }

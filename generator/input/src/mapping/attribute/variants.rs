@@ -1,4 +1,4 @@
-//! How objects of several forms are spelled: `variants:` of a resource or of an attribute.
+//! Parses the mapping's `variants` key of a resource or an attribute, which says how a `oneOf` is represented.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, Variants, keys};
@@ -12,7 +12,7 @@ impl Reader<'_> {
         self.keyword(tree, at, ["nested", "flat"], all)
     }
 
-    /// `nested`, `flat`, `split`, or `split` with names by form.
+    /// `nested`, `flat`, `split`, or `split` with resource names by variant.
     pub(crate) fn variants_of_resource(
         &mut self,
         tree: &Tree,
@@ -27,13 +27,13 @@ impl Reader<'_> {
                 for (_, split, place) in self.members(tree, at, &keys::SPLIT) {
                     let entries =
                         self.entries_of(split, &place, "a map from variants to resource names");
-                    for (form, name) in entries {
-                        let place = place.child(form);
+                    for (variant, name) in entries {
+                        let place = place.child(variant);
                         match name.as_str().filter(|name| crate::naming::is_legal(name)) {
                             Some(name) => {
-                                names.insert(form.to_string(), name.to_owned());
+                                names.insert(variant.to_string(), name.to_owned());
                             }
-                            None => self.wrong(
+                            None => self.reject(
                                 &place,
                                 name,
                                 "a name of lower-case letters, digits and underscores",
@@ -45,7 +45,7 @@ impl Reader<'_> {
             }
             _ => {
                 let wanted = "`nested`, `flat`, `split` or `{split: {VARIANT: NAME}}`";
-                self.wrong(at, tree, wanted);
+                self.reject(at, tree, wanted);
                 return None;
             }
         };

@@ -1,4 +1,5 @@
-//! `from` and `to`: where the API has a value, and how it spells it.
+//! Parses an attribute's `from` and `to` keys in the mapping: the value's property path in responses and in requests,
+//! and its representation there.
 
 use super::AttributeMapping;
 use crate::mapping::keys;
@@ -16,8 +17,8 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::WIRE) {
             match key {
                 "at" => path = self.text(value, &place),
-                _ if form(value).is_some() => {}
-                _ => self.wrong(
+                _ if wire_form(value).is_some() => {}
+                _ => self.reject(
                     &place,
                     value,
                     "`string`, `number`, `uppercase`, `lowercase`, or a map from \
@@ -30,16 +31,17 @@ impl Reader<'_> {
 }
 
 impl AttributeMapping {
-    /// The spelling in responses and that in requests. The keys of a table are strings, whatever the type.
+    /// The representations (`as`) in responses and in requests. The keys of a value table are strings, whatever the
+    /// attribute's type.
     pub fn wire_forms(&self) -> [Option<WireForm>; 2] {
         ["from", "to"].map(|key| {
             let (_, wire) = self.written.iter().find(|(name, _)| **name == *key)?;
-            form(wire.get("as")?)
+            wire_form(wire.get("as")?)
         })
     }
 }
 
-fn form(tree: &Tree) -> Option<WireForm> {
+fn wire_form(tree: &Tree) -> Option<WireForm> {
     let rows = tree.members().iter();
     let rows =
         Vec::from_iter(rows.map(|(natural, wire)| (natural.to_string().into(), wire.to_value())));

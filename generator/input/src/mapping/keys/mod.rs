@@ -4,7 +4,7 @@
 
 use Value::{Either, List, Map, Object, Scalar, Text, Whole, Words};
 
-/// What a key takes.
+/// The type of a key's value.
 #[derive(Clone, Copy)]
 pub enum Value {
     Any,
@@ -118,7 +118,7 @@ pub const BLOCKS: &[&Block] = &{
     all
 };
 
-/// Vendor extensions that can be understood, by how their names begin.
+/// The prefixes of the vendor extensions that `gen` can interpret.
 pub const FAMILIES: &[&str] = &[
     "x-enum",
     "x-google",

@@ -1,12 +1,12 @@
-//! Which words of a call mean something where it stands.
+//! Reports keys of a mapping's operation that do not apply to its role, such as `pagination` under `create`.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
 
-/// Words that only some calls have, and those calls. `""` are the calls that belong to no step of a
-/// resource's life.
-const OWNERS: [(&str, &[&str]); 6] = [
+/// The keys that only some roles take, with those roles. `""` is any operation that is not a step of a resource's
+/// lifecycle.
+const ROLES_BY_KEY: [(&str, &[&str]); 6] = [
     ("call", &["create", "read", "update", "delete", "list", ""]),
     ("list", &["read", "find"]),
     ("where", &["read", "find"]),
@@ -18,46 +18,46 @@ const OWNERS: [(&str, &[&str]); 6] = [
 const FURTHER_READ: &str = "further read";
 
 impl Reader<'_> {
-    /// Tells of words that say nothing of this call.
-    pub(crate) fn astray(&mut self, tree: &Tree, at: &Position) {
+    /// The role is derived from the position `at`.
+    pub(crate) fn report_inapplicable_keys(&mut self, tree: &Tree, at: &Position) {
         let segments: Vec<String> = at.pointer.segments().collect();
-        let verb =
+        let role =
             match segments.as_slice() {
-                [block, _, verb] if block == "resources" => verb.as_str(),
-                [block, _, verb, index] if block == "resources" && verb == "read" => {
+                [block, _, role] if block == "resources" => role.as_str(),
+                [block, _, role, index] if block == "resources" && role == "read" => {
                     if index == "0" { "read" } else { FURTHER_READ }
                 }
-                [block, _, key, _, verb]
-                    if block == "resources" && key == "members" && verb == "list" =>
+                [block, _, key, _, role]
+                    if block == "resources" && key == "members" && role == "list" =>
                 {
                     "list"
                 }
                 [block, _] if block == "data_sources" => "list",
                 _ => "",
             };
-        for (word, owners) in OWNERS {
-            let applies = match verb {
+        for (word, roles) in ROLES_BY_KEY {
+            let applies = match role {
                 FURTHER_READ => ["call", "pagination", "gone"].contains(&word),
-                verb => owners.contains(&verb),
+                role => roles.contains(&role),
             };
             if tree.get(word).is_none() || applies {
                 continue;
             }
-            let owners: Vec<&str> = owners
+            let roles: Vec<&str> = roles
                 .iter()
                 .copied()
                 .filter(|one| !one.is_empty())
                 .collect();
-            let message = match verb {
+            let message = match role {
                 "" | FURTHER_READ => format!("`{word}` does not apply to this operation"),
-                verb => format!("`{word}` does not apply to the `{verb}` operation"),
+                role => format!("`{word}` does not apply to the `{role}` operation"),
             };
-            self.tell(
+            self.report(
                 Diagnostic::error(Code::MappingKey, message)
                     .at(&at.child(word), "")
                     .help(format!(
                         "remove it, or move it under a resource's `{}`",
-                        owners.join("` or `")
+                        roles.join("` or `")
                     )),
             );
         }

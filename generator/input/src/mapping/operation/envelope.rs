@@ -1,4 +1,5 @@
-//! An envelope that several calls share: `unwrap` of a resource, or of `defaults`.
+//! Parses `unwrap` of a resource or of `defaults` in the mapping: the property, such as `data`, that wraps the object
+//! in all responses.
 
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};

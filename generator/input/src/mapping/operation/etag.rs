@@ -1,16 +1,16 @@
-//! What the mapping says of versions of objects.
+//! Parses a resource's `etag` key in the mapping, which controls optimistic locking.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
 use crate::source::{Position, Tree};
 
-/// Whether changes name the version of the object that they are meant for.
+/// Whether a write sends the version of the object that it expects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Etag {
-    /// Where the document says that a call takes it.
+    /// Where the document declares `If-Match`.
     Auto,
     Never,
-    /// Always, and what has none cannot be changed.
+    /// Always; an object without an ETag cannot be changed.
     Required,
     /// In the body of the update, as the value of this attribute.
     Field(String),
@@ -23,12 +23,12 @@ impl Reader<'_> {
     fn field(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let members = self.members(tree, at, &keys::ETAG);
         let Some((_, value, place)) = members.into_iter().next() else {
-            self.wrong(at, tree, ETAG);
+            self.reject(at, tree, ETAG);
             return None;
         };
         let name = value.as_str().filter(|name| !name.is_empty());
         if name.is_none() {
-            self.wrong(&place, value, "the name of an attribute");
+            self.reject(&place, value, "the name of an attribute");
         }
         name.map(str::to_owned)
     }
@@ -39,7 +39,7 @@ impl Reader<'_> {
             Some("never") => Etag::Never,
             Some("required") => Etag::Required,
             Some(_) | None if !matches!(tree, Tree::Object(_)) => {
-                self.wrong(at, tree, ETAG);
+                self.reject(at, tree, ETAG);
                 return None;
             }
             _ => Etag::Field(self.field(tree, at)?),

@@ -1,4 +1,4 @@
-//! How a list goes on, as the mapping says it.
+//! Parses the `pagination` key of a list operation in the mapping.
 
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
@@ -9,25 +9,25 @@ use crate::source::{Position, Tree};
 /// `none`, `link_header`, or an object.
 #[derive(Clone, Debug, Default)]
 pub struct PagingMapping {
-    /// Where the next page is; what is inferred when it is not said.
+    /// How to get the next page; `None` to infer it.
     pub pages: Option<Pages>,
-    /// The query parameter, and the length where it is said.
+    /// The page size parameter, and the size if it is given.
     pub size: Option<(String, Option<u64>)>,
     pub more: Option<String>,
     pub total: Option<String>,
     pub most: Option<u64>,
-    /// All that the document must have, with where it is named.
+    /// The parameters and properties that the mapping names, to be validated against the document.
     pub places: Vec<(Place, Position)>,
 }
 
-/// Something of the document.
+/// A parameter or property that the document must have.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Place {
     /// A query parameter.
     Parameter(String),
     /// JSON pointer into the body.
     Body(String),
-    /// JSON pointer into the answer.
+    /// JSON pointer into the response.
     Answer(String),
     /// JSON pointer into an element of the list.
     Element(String),
@@ -44,7 +44,7 @@ impl Reader<'_> {
             Some("none") => paging.pages = Some(Pages::OnePage),
             Some("link_header") => paging.pages = Some(Pages::LinkHeader),
             Some(_) => {
-                self.wrong(at, tree, WANTED);
+                self.reject(at, tree, WANTED);
                 return None;
             }
             None => self.paging_object(tree, at, &mut paging),
@@ -76,7 +76,7 @@ impl Reader<'_> {
         if let Some(parameter) = cursor {
             match next.take() {
                 Some(next) => found.push(Pages::Cursor { parameter, next }),
-                None => self.wrong(
+                None => self.reject(
                     at,
                     tree,
                     "an object with both `cursor` and `next`; set `next` to the response \
@@ -100,13 +100,13 @@ impl Reader<'_> {
             found.push(Pages::Offset { parameter, first });
         }
         found.extend(address.map(Pages::NextUrl));
-        let astray = next.is_some() || property.is_some() || first.is_some();
-        if found.len() > 1 || astray {
-            self.wrong(at, tree, WANTED);
+        let has_unused_key = next.is_some() || property.is_some() || first.is_some();
+        if found.len() > 1 || has_unused_key {
+            self.reject(at, tree, WANTED);
         }
-        let turned = found.first().and_then(|pages| pages.parameter());
-        if let (Some(turned), Some((size, _))) = (turned, &paging.size)
-            && turned == size
+        let page_parameter = found.first().and_then(|pages| pages.parameter());
+        if let (Some(page_parameter), Some((size, _))) = (page_parameter, &paging.size)
+            && page_parameter == size
         {
             let because = "one parameter cannot both select the page and set its size; name two \
                 different parameters";
@@ -130,11 +130,11 @@ impl Reader<'_> {
             [(name, length)] => {
                 let place = at.child(name);
                 let length = self.count(length, &place);
-                let (name, named) = turned(name);
+                let (name, named) = page_parameter(name);
                 paging.places.push((named, place));
                 paging.size = Some((name, length));
             }
-            _ => self.wrong(at, tree, "a query parameter, or `{PARAMETER: SIZE}`"),
+            _ => self.reject(at, tree, "a query parameter, or `{PARAMETER: SIZE}`"),
         }
     }
 
@@ -145,12 +145,12 @@ impl Reader<'_> {
         paging: &mut PagingMapping,
     ) -> Option<String> {
         let name = self.text(tree, at)?;
-        let (name, place) = turned(&name);
+        let (name, place) = page_parameter(&name);
         paging.places.push((place, at.clone()));
         Some(name)
     }
 
-    /// A JSON pointer, or names with dots between them.
+    /// Parses a property path, given as a JSON pointer or with dots, and records it in `paging.places`.
     fn place(
         &mut self,
         tree: &Tree,
@@ -159,7 +159,7 @@ impl Reader<'_> {
         paging: &mut PagingMapping,
     ) -> Option<String> {
         let text = self.text(tree, at)?;
-        // No document needs to name the headers of its answers.
+        // Documents need not declare response headers.
         if text.starts_with("header:") {
             return Some(text);
         }
@@ -168,7 +168,7 @@ impl Reader<'_> {
         Some(pointer)
     }
 
-    /// How many objects.
+    /// A positive number of objects.
     fn count(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let count = match tree {
             Tree::Number(digits) => digits.parse().ok(),
@@ -176,7 +176,7 @@ impl Reader<'_> {
         };
         let count = count.filter(|count| (1..=1_000_000_000).contains(count));
         if count.is_none() {
-            self.wrong(at, tree, "an integer from 1 to 1000000000");
+            self.reject(at, tree, "an integer from 1 to 1000000000");
         }
         count
     }
@@ -187,14 +187,14 @@ impl Reader<'_> {
             _ => None,
         };
         if number.is_none() {
-            self.wrong(at, tree, "a non-negative integer");
+            self.reject(at, tree, "a non-negative integer");
         }
         number
     }
 }
 
-/// A parameter that turns pages: of the query, or `body:` and a place in the body.
-fn turned(name: &str) -> (String, Place) {
+/// Parses a pagination parameter: a query parameter's name, or `body:` and a property path.
+fn page_parameter(name: &str) -> (String, Place) {
     match name.strip_prefix("body:") {
         None => (name.to_owned(), Place::Parameter(name.to_owned())),
         Some(place) => {

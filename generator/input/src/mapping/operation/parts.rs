@@ -1,4 +1,5 @@
-//! Parts of an object that have operations of their own: further reads, and sets of members.
+//! Parses the mapping for parts of an object that have operations of their own: further reads, whose responses are
+//! merged into the object, and `members`, sets with one request for each added or removed element.
 
 use crate::mapping::read::{Reader, shape};
 use crate::mapping::{OperationMapping, Placed, ResourceMapping, keys};
@@ -58,9 +59,9 @@ impl Reader<'_> {
         let operation = match tree {
             Tree::Object(_) => {
                 self.members(tree, at, &keys::FURTHER_READ);
-                self.called(&shape::part(tree, &keys::CALL), at)
+                self.explicit_operation(&shape::part(tree, &keys::CALL), at)
             }
-            other => self.called(other, at),
+            other => self.explicit_operation(other, at),
         };
         let into = tree.get("into");
         let into = into.and_then(|name| self.text(name, &at.child("into")));
@@ -80,7 +81,7 @@ impl Reader<'_> {
             let place = at.child(name);
             if !naming::is_legal(name) {
                 let wanted = "named like an attribute, in `snake_case`";
-                self.wrong(&place, &Tree::String(name.clone()), wanted);
+                self.reject(&place, &Tree::String(name.clone()), wanted);
             } else if let Some(set) = self.member_set(value, &place) {
                 sets.insert(name.to_string(), set);
             }
@@ -92,9 +93,9 @@ impl Reader<'_> {
         let (mut list, mut key, mut add, mut remove) = (None, None, None, None);
         for (name, value, position) in self.members(tree, at, &keys::MEMBERS) {
             match name {
-                "list" => list = self.called(value, &position),
-                "add" => add = self.edit(value, &position),
-                "remove" => remove = self.edit(value, &position),
+                "list" => list = self.explicit_operation(value, &position),
+                "add" => add = self.member_write(value, &position),
+                "remove" => remove = self.member_write(value, &position),
                 _ => {
                     let text = self.text(value, &position);
                     key = text.map(|value| Placed { value, position });
@@ -102,7 +103,7 @@ impl Reader<'_> {
             }
         }
         if matches!(tree, Tree::Object(_)) && tree.get("add").and(tree.get("remove")).is_none() {
-            self.wrong(at, tree, "an object with `add` and `remove`");
+            self.reject(at, tree, "an object with `add` and `remove`");
         }
         Some(MembersMapping {
             position: at.clone(),
@@ -113,21 +114,22 @@ impl Reader<'_> {
         })
     }
 
-    fn edit(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
-        let operation = self.called(tree, at)?;
+    /// The `add` or `remove` operation.
+    fn member_write(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
+        let operation = self.explicit_operation(tree, at)?;
         if !matches!(operation.body, None | Some(Body::Fixed(_) | Body::None)) {
             let found = tree.get("body").unwrap_or(&Tree::Null);
-            self.wrong(&at.child("body"), found, "the body as an object, or `none`");
+            self.reject(&at.child("body"), found, "the body as an object, or `none`");
             return None;
         }
         Some(operation)
     }
 
-    /// An operation that nothing infers, so it must have a `call`.
-    fn called(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
+    /// An operation that is never inferred, and so must have a `call`.
+    fn explicit_operation(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
         let operation = self.operation(tree, at);
         if operation.call.is_none() && matches!(tree, Tree::Object(_)) {
-            self.wrong(at, tree, "an object with a `call`");
+            self.reject(at, tree, "an object with a `call`");
         }
         operation.call.is_some().then_some(operation)
     }

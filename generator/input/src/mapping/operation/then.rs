@@ -1,4 +1,4 @@
-//! Calls that go with the making, changing or deleting of an object.
+//! Parses a resource's `then` key in the mapping: further requests after a create or update, or around a delete.
 
 use crate::mapping::read::{Reader, shape};
 use crate::mapping::{OperationMapping, keys};
@@ -16,7 +16,7 @@ impl Reader<'_> {
     pub(crate) fn then(&mut self, tree: &Tree, at: &Position) -> Vec<ThenMapping> {
         let mut calls = Vec::new();
         if tree.elements().is_empty() {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "a list of requests such as `[{when: create, call: …}]`",
@@ -39,7 +39,7 @@ impl Reader<'_> {
                 other => self.operation(other, &place),
             };
             if operation.call.is_none() {
-                self.wrong(&place, element, "an object with a `call`");
+                self.reject(&place, element, "an object with a `call`");
                 continue;
             }
             let stated = matches!(
@@ -49,7 +49,7 @@ impl Reader<'_> {
             if !stated {
                 let found = element.get("body").unwrap_or(&Tree::Null);
                 let wanted = "a list of attributes, the body as an object, or `none`";
-                self.wrong(&place.child("body"), found, wanted);
+                self.reject(&place.child("body"), found, wanted);
                 continue;
             }
             calls.push(ThenMapping { when, operation });

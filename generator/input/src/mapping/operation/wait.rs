@@ -1,4 +1,4 @@
-//! What the mapping says of things that take their time: `wait`, `timeouts`, `consistency`.
+//! Parses the mapping keys for asynchronous APIs: `wait`, `timeouts` and `consistency`.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
@@ -6,15 +6,15 @@ use crate::model::{Consistency, LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// What a resource's entry says.
+/// Those settings of one resource.
 #[derive(Clone, Debug, Default)]
 pub struct WaitingMapping {
-    /// `None` where nothing is said: what is certain is inferred.
+    /// `None` if the mapping has no `wait`, so that waits are inferred.
     pub waits: Option<Vec<Placed<Wait>>>,
     /// In seconds.
     pub timeouts: BTreeMap<LifeStep, Placed<u64>>,
     pub consistency: Option<Consistency>,
-    /// `stand/{stand}`: what is worked on by one at a time.
+    /// A lock key template, such as `stand/{stand}`. Writes with the same key run one at a time.
     pub lock: Option<Placed<String>>,
 }
 
@@ -33,7 +33,7 @@ impl Reader<'_> {
             }
             Tree::Object(_) => vec![(tree, at.clone())],
             other => {
-                self.wrong(
+                self.reject(
                     at,
                     other,
                     "an object with `field` or `operation`, a list of such objects, or `none`",
@@ -73,14 +73,14 @@ impl Reader<'_> {
                 "done" => wait.done = self.states(value, &place),
                 "fail" => wait.fail = self.states(value, &place),
                 "message" => wait.message = self.text(value, &place).unwrap_or_default(),
-                "every" => wait.every = self.pause(value, &place),
+                "every" => wait.every = self.interval(value, &place),
                 "delay" => wait.delay = self.milliseconds(value, &place),
                 _ => of_operation = self.operation_to_wait_for(value, &place, &mut wait),
             }
         }
         if of_operation && tree.get("field").is_some() {
             let place = at.child("field");
-            self.wrong(
+            self.reject(
                 &place,
                 tree,
                 "inside `operation` when an operation is polled; move it there, or use two waits",
@@ -95,7 +95,7 @@ impl Reader<'_> {
         } else {
             at.clone()
         };
-        self.one_meaning_each(&wait, &own);
+        self.check_states_disjoint(&wait, &own);
         if wait.after.is_empty() {
             wait.after = match wait.sign {
                 Sign::Attribute(_) => vec![LifeStep::Create, LifeStep::Update],
@@ -108,7 +108,7 @@ impl Reader<'_> {
             && wait.done.is_empty()
             && wait.after != [LifeStep::Delete];
         if only_gone {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object with `field` or `operation`; add one, or write \
@@ -117,7 +117,7 @@ impl Reader<'_> {
             return None;
         }
         if never_done {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object that has `done`; add `done: [STATE]` with the states in which the \
@@ -128,6 +128,7 @@ impl Reader<'_> {
         Some(wait)
     }
 
+    /// Parses `operation`, a long-running operation to poll. Returns whether it has a `url`.
     fn operation_to_wait_for(&mut self, tree: &Tree, at: &Position, wait: &mut Wait) -> bool {
         let mut found = false;
         for (key, value, place) in self.members(tree, at, &keys::JOB) {
@@ -143,7 +144,7 @@ impl Reader<'_> {
                             Sign::Header(name.unwrap_or_default())
                         }
                         None if text.starts_with('/') => Sign::Path(text),
-                        None => self.place_in_answer(text, value, &place),
+                        None => self.url_property(text, value, &place),
                     };
                 }
                 "field" => wait.field = self.text(value, &place).unwrap_or_default(),
@@ -155,13 +156,13 @@ impl Reader<'_> {
             }
         }
         if !found {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object with `url`; set `url` to `header:NAME`, a path, or a response property",
             );
         } else if wait.field.is_empty() != wait.done.is_empty() {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object with both `field` and `done`, or with neither; add \
@@ -171,29 +172,29 @@ impl Reader<'_> {
         found
     }
 
-    /// No address: an answer may tell one, a mapping tells a path.
-    fn place_in_answer(&mut self, text: String, tree: &Tree, at: &Position) -> Sign {
+    /// Parses `url` as a response property. Only a response may supply a full URL, not the mapping.
+    fn url_property(&mut self, text: String, tree: &Tree, at: &Position) -> Sign {
         if text.is_empty() || text.contains("://") || text.split('.').any(str::is_empty) {
             let wanted = "`header:NAME`, a path below the endpoint such as `/jobs/{job.id}`, or \
              a response property such as `links.self`";
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         Sign::Answer(text)
     }
 
-    /// A state cannot be the end and a failure.
-    fn one_meaning_each(&mut self, wait: &Wait, at: &Position) {
+    /// Reports states that are in both `done` and `fail`.
+    fn check_states_disjoint(&mut self, wait: &Wait, at: &Position) {
         for state in wait.done.iter().filter(|state| wait.fail.contains(state)) {
             let because = format!("both list `{state}`; remove that state from one of the lists");
             self.contradiction(("done", "fail"), &because, at);
         }
     }
 
-    /// A time between two looks.
-    fn pause(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
+    /// The polling interval in milliseconds.
+    fn interval(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let found = self.milliseconds(tree, at)?;
         if found == 0 {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "longer than zero; write a polling interval such as `5s`",
@@ -206,7 +207,7 @@ impl Reader<'_> {
         let mut steps = Vec::new();
         let wanted = "a list of `create`, `update` and `delete`";
         if tree.elements().is_empty() {
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         for (index, element) in tree.elements().iter().enumerate() {
             let place = at.child(&index.to_string());
@@ -218,17 +219,17 @@ impl Reader<'_> {
         steps
     }
 
-    /// States as texts, also those that look like something else: `[true]`, `[200]`.
+    /// A list of scalars as strings, including `[true]` and `[200]`.
     pub(crate) fn states(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
         let mut states = Vec::new();
         if !matches!(tree, Tree::Array(_)) {
-            self.wrong(at, tree, "a list of values");
+            self.reject(at, tree, "a list of values");
         }
         for (index, element) in tree.elements().iter().enumerate() {
             match element {
                 Tree::String(text) | Tree::Number(text) => states.push(text.to_string()),
                 Tree::Boolean(value) => states.push(value.to_string()),
-                other => self.wrong(
+                other => self.reject(
                     &at.child(&index.to_string()),
                     other,
                     "a string, a number or a boolean",
@@ -238,7 +239,7 @@ impl Reader<'_> {
         states
     }
 
-    /// Limits of steps, in seconds.
+    /// The timeout of each lifecycle step, in seconds.
     pub(crate) fn timeouts(
         &mut self,
         tree: &Tree,
@@ -255,12 +256,12 @@ impl Reader<'_> {
         limits
     }
 
-    /// A limit, in seconds.
+    /// A duration in whole seconds.
     pub(crate) fn seconds(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let milliseconds = self.milliseconds(tree, at)?;
         if milliseconds < 1000 || milliseconds % 1000 != 0 {
             let wanted = "a duration in whole seconds, such as `30s` or `20m`";
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
             return None;
         }
         Some(milliseconds / 1000)
@@ -280,7 +281,7 @@ impl Reader<'_> {
                 (_, Tree::Number(digits)) if matches!(digits.parse::<u32>(), Ok(1..=20)) => {
                     consistency.alike = digits.parse().unwrap_or(1);
                 }
-                (_, value) => self.wrong(&place, value, "an integer from 1 to 20"),
+                (_, value) => self.reject(&place, value, "an integer from 1 to 20"),
             }
         }
         Some(consistency)
@@ -289,7 +290,7 @@ impl Reader<'_> {
     fn milliseconds(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let found = tree.as_str().and_then(milliseconds);
         if found.is_none() {
-            self.wrong(at, tree, DURATION);
+            self.reject(at, tree, DURATION);
         }
         found
     }
@@ -305,7 +306,7 @@ fn step(name: &str) -> Option<LifeStep> {
     })
 }
 
-/// `1h30m`, `500ms`: whole numbers with units, the greater ones first.
+/// Parses `1h30m` or `500ms`: integers with units, the largest first.
 fn milliseconds(text: &str) -> Option<u64> {
     const UNITS: [(&str, u64); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
     let mut rest = text.trim();
@@ -326,7 +327,7 @@ fn milliseconds(text: &str) -> Option<u64> {
         sum = sum.checked_add(number.parse::<u64>().ok()?.checked_mul(UNITS[position].1)?)?;
         rest = after;
     }
-    // A month is a mistake.
+    // More than a month is a mistake.
     (next > 0 && sum <= 31 * 24 * 3_600_000).then_some(sum)
 }
 

@@ -1,7 +1,8 @@
-//! Ways to sign in, as the mapping says them.
+//! Parses `provider.auth` in the mapping: the authentication methods that replace or add to the document's security
+//! schemes.
 
 use crate::mapping::read::Reader;
-use crate::mapping::read::contradiction::Words;
+use crate::mapping::read::contradiction::Section;
 use crate::mapping::{Placed, ProviderMapping, keys};
 use crate::model::{Flow, KeyLocation};
 use crate::source::{Position, Tree};
@@ -23,26 +24,26 @@ pub struct AuthMapping {
     pub flow: Option<Flow>,
     pub environment: Variables,
     pub scopes: Option<Vec<String>>,
-    /// Where tokens are asked for.
+    /// The token endpoint.
     pub token_url: Option<String>,
-    /// Further members of the request for a token.
+    /// Further fields of the token request.
     pub fields: BTreeMap<String, String>,
     pub client_in_body: bool,
     pub private_key_jwt: bool,
     /// The OpenID Connect issuer, or its discovery document.
     pub discovery_url: Option<String>,
     pub digest: bool,
-    /// What stands before a key in its header.
+    /// The text before a key in its header.
     pub prefix: Option<String>,
-    /// The call of a login.
+    /// The login operation.
     pub call: Option<Placed<String>>,
-    /// Whether the document does not have that call.
+    /// Whether the document lacks that operation.
     pub undocumented: bool,
-    /// Where the token is in its answer.
+    /// Where its response has the token.
     pub token: Option<String>,
-    /// What it calls the user's name and the password.
+    /// Its properties for the user name and the password.
     pub names: BTreeMap<String, String>,
-    /// Where else a token may come from: a program, a file.
+    /// Further sources of a token: a command or a file.
     pub from: Vec<Flow>,
     pub ignore: bool,
 }
@@ -90,14 +91,14 @@ pub(super) fn carriers(auth: &Tree) -> BTreeMap<String, Carrier> {
         .collect()
 }
 
-/// Environment variables.
+/// The `env` key: the names of environment variables.
 #[derive(Clone, Debug, Default)]
 pub enum Variables {
     #[default]
     Usual,
-    /// Of the only value.
+    /// For a method with a single argument.
     One(String),
-    /// By attribute, each with its place.
+    /// By argument.
     Several(BTreeMap<String, Placed<String>>),
 }
 
@@ -106,7 +107,7 @@ impl Reader<'_> {
     pub(crate) fn auth(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, AuthMapping> {
         let mut entries = BTreeMap::new();
         if !matches!(tree, Tree::Object(_)) {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object with an entry for each authentication method",
@@ -116,21 +117,21 @@ impl Reader<'_> {
             let place = at.child(name);
             if !crate::naming::is_legal(name) {
                 let wanted = "a name of lower-case letters, digits and underscores";
-                self.wrong(&place, &Tree::String(name.clone()), wanted);
+                self.reject(&place, &Tree::String(name.clone()), wanted);
                 continue;
             }
-            let entry = self.way(value, &place);
+            let entry = self.auth_method(value, &place);
             entries.insert(name.to_string(), entry);
         }
         entries
     }
 
-    fn way(&mut self, tree: &Tree, at: &Position) -> AuthMapping {
+    fn auth_method(&mut self, tree: &Tree, at: &Position) -> AuthMapping {
         let mut entry = AuthMapping {
             position: at.clone(),
             ..AuthMapping::default()
         };
-        self.contradictions(Words::SignIn, tree, at);
+        self.contradictions(Section::Auth, tree, at);
         self.needs(&["token", "names", "undocumented"], "call", tree, at);
         for (key, value, place) in self.members(tree, at, &keys::AUTH) {
             match key {
@@ -141,22 +142,22 @@ impl Reader<'_> {
                 }
                 "env" => entry.environment = self.variables(value, &place),
                 "scopes" => {
-                    let scopes = self.places(value, &place, "a scope");
+                    let scopes = self.strings(value, &place, "a scope");
                     entry.scopes = Some(scopes.into_iter().map(|scope| scope.value).collect());
                 }
-                "token_url" => entry.token_url = self.address_of_tokens(value, &place),
+                "token_url" => entry.token_url = self.token_url(value, &place),
                 "fields" => entry.fields = self.texts(value, &place),
                 "client_in" => match value.as_str() {
                     Some("body") => entry.client_in_body = true,
                     Some("header") => {}
                     Some("private_key_jwt") => entry.private_key_jwt = true,
-                    _ => self.wrong(&place, value, "`header`, `body` or `private_key_jwt`"),
+                    _ => self.reject(&place, value, "`header`, `body` or `private_key_jwt`"),
                 },
-                "discovery_url" => entry.discovery_url = self.address_of_tokens(value, &place),
+                "discovery_url" => entry.discovery_url = self.token_url(value, &place),
                 "digest" => entry.digest = self.flag(value, &place),
                 "prefix" => entry.prefix = self.line(value, &place),
                 "to" if value.as_str().and_then(Carrier::parse).is_some() => {}
-                "to" => self.wrong(
+                "to" => self.reject(
                     &place,
                     value,
                     "`header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`",
@@ -173,12 +174,12 @@ impl Reader<'_> {
                 }
                 "from" => {
                     let wanted = "`command` or `file`";
-                    for place in self.places(value, &place, wanted) {
+                    for place in self.strings(value, &place, wanted) {
                         match place.value.as_str() {
                             "command" => entry.from.push(Flow::Command),
                             "file" => entry.from.push(Flow::File),
                             text => {
-                                self.wrong(&place.position, &Tree::String(text.into()), wanted);
+                                self.reject(&place.position, &Tree::String(text.into()), wanted);
                             }
                         }
                     }
@@ -190,6 +191,7 @@ impl Reader<'_> {
         entry
     }
 
+    /// Reports keys that belong to different authentication mechanisms.
     fn exclusive_mechanisms(&mut self, entry: &AuthMapping, tree: &Tree) {
         let carrier = tree.get("to").and_then(Tree::as_str);
         let carrier = carrier.and_then(Carrier::parse);
@@ -228,7 +230,7 @@ impl Reader<'_> {
             };
         }
         if !matches!(tree, Tree::Object(_)) {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "the name of an environment variable, or a map from attributes to such names",

@@ -1,4 +1,5 @@
-//! `provider.beside`: the executable of an old provider, which keeps the types that are not taken over.
+//! Parses `provider.beside` in the mapping: an existing provider's executable, which runs beside the generated one and
+//! serves the types that have not been migrated.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
@@ -6,7 +7,7 @@ use crate::model::Beside;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// Those for which a crate is released.
+/// The platforms for which a crate is released.
 const SYSTEMS: [&str; 3] = ["linux", "darwin", "windows"];
 const MACHINES: [&str; 2] = ["amd64", "arm64"];
 
@@ -45,7 +46,7 @@ impl Reader<'_> {
                 "licence" => beside.licence = self.local_file(value, place),
                 "takes_over" => {
                     beside.takes_over =
-                        self.places(value, &place, "an address such as `data.acme_pet`")
+                        self.strings(value, &place, "an address such as `data.acme_pet`")
                 }
                 "arguments" => {
                     for (name, value) in
@@ -53,7 +54,7 @@ impl Reader<'_> {
                     {
                         let sources = match value.as_str() {
                             Some(_) => Vec::from_iter(self.placed(value, place.child(name))),
-                            None => self.places(value, &place.child(name), "a string"),
+                            None => self.strings(value, &place.child(name), "a string"),
                         };
                         beside.arguments.insert(name.to_string(), sources);
                     }
@@ -79,7 +80,7 @@ impl Reader<'_> {
             || file.value.contains("://")
             || file.value.contains(char::is_control)
         {
-            self.wrong(&file.position, tree, "the path of a file");
+            self.reject(&file.position, tree, "the path of a file");
         }
         Some(file)
     }
@@ -87,7 +88,7 @@ impl Reader<'_> {
     fn platform(&mut self, name: &str, tree: &Tree, at: Position) -> Option<PlatformMapping> {
         let known = |(system, machine)| SYSTEMS.contains(&system) && MACHINES.contains(&machine);
         if !name.split_once('_').is_some_and(known) {
-            self.wrong(
+            self.reject(
                 &at,
                 &Tree::String(name.into()),
                 "a platform such as `linux_amd64`",
@@ -113,11 +114,11 @@ impl Reader<'_> {
                 {
                     sha256 = Some(digits.to_ascii_lowercase());
                 }
-                _ => self.wrong(&place, value, "a string of 64 hexadecimal digits"),
+                _ => self.reject(&place, value, "a string of 64 hexadecimal digits"),
             }
         }
         if tree.get("file").is_none() {
-            self.wrong(&at, tree, "a path, or an object with `file`");
+            self.reject(&at, tree, "a path, or an object with `file`");
         }
         file.map(|file| PlatformMapping { file, sha256 })
     }

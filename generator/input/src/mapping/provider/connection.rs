@@ -1,4 +1,4 @@
-//! How the provider talks to the API, as the mapping says it.
+//! Parses `provider.tls` and `provider.http` in the mapping: TLS arguments, retries, timeout and rate limit.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{ConnectionMapping, keys};
@@ -8,21 +8,21 @@ const RATE: &str = "a rate such as `10/s`, `300/m` or `5000/h`, of at most 10000
 const WORDS: &str = "one of `ca_certificate`, `client_certificate`, `insecure`";
 
 impl Reader<'_> {
-    /// `tls: [ca_certificate, insecure]`: what the provider block may say of certificates.
+    /// `tls: [ca_certificate, insecure]`: the TLS arguments that the provider block offers.
     pub(crate) fn tls(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
         if !matches!(tree, Tree::Array(_)) {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 &format!("a list in which each element is {WORDS}"),
             );
         }
-        for word in self.places(tree, at, WORDS) {
+        for word in self.strings(tree, at, WORDS) {
             match word.value.as_str() {
                 "ca_certificate" => connection.authority = true,
                 "client_certificate" => connection.certificate = true,
                 "insecure" => connection.insecure = true,
-                text => self.wrong(&word.position, &Tree::String(text.into()), WORDS),
+                text => self.reject(&word.position, &Tree::String(text.into()), WORDS),
             }
         }
     }
@@ -34,7 +34,7 @@ impl Reader<'_> {
                 "timeout" => {
                     connection.timeout = value.as_str().and_then(seconds);
                     if connection.timeout.is_none() {
-                        self.wrong(
+                        self.reject(
                             &place,
                             value,
                             "a duration such as `30s` or `5m`, at most a day",
@@ -44,14 +44,14 @@ impl Reader<'_> {
                 "rate_limit" => {
                     connection.rate_limit = value.as_str().and_then(rate);
                     if connection.rate_limit.is_none() {
-                        self.wrong(&place, value, RATE);
+                        self.reject(&place, value, RATE);
                     }
                 }
                 "concurrency" => match value {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=1_000)) => {
                         connection.concurrency = digits.parse().ok();
                     }
-                    _ => self.wrong(&place, value, "an integer from 1 to 1000"),
+                    _ => self.reject(&place, value, "an integer from 1 to 1000"),
                 },
                 _ => self.retry(value, &place, connection),
             }
@@ -64,7 +64,7 @@ impl Reader<'_> {
                 ("max", Tree::Number(digits)) if matches!(digits.parse(), Ok(0..=20)) => {
                     connection.retries = digits.parse().ok();
                 }
-                ("max", _) => self.wrong(&place, value, "an integer from 0 to 20"),
+                ("max", _) => self.reject(&place, value, "an integer from 0 to 20"),
                 _ => {
                     let elements = self.elements_of(value, &place, "a list of status codes");
                     for (index, element) in elements.iter().enumerate() {
@@ -74,7 +74,7 @@ impl Reader<'_> {
                         };
                         match code.filter(|code| (400..600).contains(code)) {
                             Some(code) => connection.retry_codes.push(code),
-                            None => self.wrong(
+                            None => self.reject(
                                 &place.child(&index.to_string()),
                                 element,
                                 "an HTTP status from 400 to 599",
@@ -89,7 +89,7 @@ impl Reader<'_> {
     }
 }
 
-/// `10/s`, `300/m`, `5000/h`: calls and seconds.
+/// Parses `10/s`, `300/m` or `5000/h` into requests and seconds.
 fn rate(text: &str) -> Option<(u32, u32)> {
     let (calls, unit) = text.split_once('/')?;
     let time = match unit.trim() {

@@ -1,4 +1,4 @@
-//! What the author writes by hand: `custom: {resources: [blend]}`.
+//! Parses the mapping's `custom` section, which names hand-written types: `custom: {resources: [blend]}`.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
@@ -18,12 +18,12 @@ impl Reader<'_> {
     pub(crate) fn custom(&mut self, tree: &Tree, at: &Position) -> CustomMapping {
         let mut custom = CustomMapping::default();
         for (key, value, place) in self.members(tree, at, &keys::CUSTOM) {
-            let mut names = self.places(value, &place, NAME);
+            let mut names = self.strings(value, &place, NAME);
             names.retain(|name| {
                 let is_legal = crate::naming::is_legal(&name.value);
                 if !is_legal {
                     let text = Tree::String(name.value.as_str().into());
-                    self.wrong(&name.position, &text, NAME);
+                    self.reject(&name.position, &text, NAME);
                 }
                 is_legal
             });

@@ -1,4 +1,5 @@
-//! The provider's `default_values`.
+//! Parses `provider.default_values` in the mapping: attributes such as `labels`, to which the provider block's
+//! `default_labels` adds entries in every resource.
 
 use super::hooks::HooksMapping;
 use crate::mapping::read::Reader;
@@ -23,7 +24,7 @@ impl Reader<'_> {
                 }
             }
             let Some((address, position)) = address else {
-                self.wrong(
+                self.reject(
                     &position,
                     element,
                     "the name of an attribute, or an object with `at`",
@@ -31,7 +32,7 @@ impl Reader<'_> {
                 continue;
             };
             let Some(value) = address.as_str().map(str::to_owned) else {
-                self.wrong(&position, address, WANTED);
+                self.reject(&position, address, WANTED);
                 continue;
             };
             (into.defaults_in_lists).extend(lists.map(|lists| (value.clone(), lists)));

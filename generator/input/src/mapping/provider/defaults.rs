@@ -1,4 +1,4 @@
-//! What holds for all resources that say nothing else: `defaults`.
+//! Parses the mapping's `defaults` section: settings for all resources that do not override them.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{EnvelopeMapping, LayoutMapping, Mapping, Placed, keys};
@@ -6,12 +6,12 @@ use crate::model::{Gone, LifeStep};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The whole block.
+/// The `defaults` section.
 #[derive(Clone, Debug, Default)]
 pub struct Defaults {
     /// In seconds.
     pub timeouts: BTreeMap<LifeStep, Placed<u64>>,
-    /// Answers that say that an object does not exist.
+    /// The responses that mean that an object does not exist.
     pub gone: Vec<Gone>,
     pub server_defaults: ServerDefaults,
     pub envelope: Option<EnvelopeMapping>,
@@ -46,15 +46,15 @@ pub enum Collection {
     Unordered,
 }
 
-/// Which optional attributes have a value of the server's where none is configured.
+/// Which optional attributes are also computed, because the server fills them in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ServerDefaults {
     /// Those that have a default in the document.
     Never,
-    /// Those that answers show as well, unless null stands for nothing.
+    /// Also those in responses that are not nullable.
     #[default]
     OptionalInResponse,
-    /// All that answers show.
+    /// All that are in responses.
     AllOptional,
 }
 

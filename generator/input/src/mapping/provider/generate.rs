@@ -1,4 +1,4 @@
-//! What the mapping says of the whole provider: what is generated of it.
+//! Parses the mapping's `generate` section, which selects the kinds of types and files to generate.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Extent, Mapping, keys};
@@ -24,7 +24,7 @@ impl Reader<'_> {
                 "docs" => generate.docs = self.flag(value, &place),
                 "tests" => match value.as_str() {
                     Some(word @ ("mock" | "none")) => generate.tests = word == "mock",
-                    _ => self.wrong(&place, value, "`mock` or `none`"),
+                    _ => self.reject(&place, value, "`mock` or `none`"),
                 },
                 _ => {}
             }

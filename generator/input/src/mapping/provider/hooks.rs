@@ -1,4 +1,5 @@
-//! The provider's `hooks`, and the `arguments` that they read.
+//! Parses `provider.hooks` in the mapping, and `provider.arguments`, the extra provider arguments that the hand-written
+//! hook reads.
 
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
@@ -6,20 +7,21 @@ use crate::model::BEFORE_REQUEST;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
+/// The provider's hook. It also holds settings of other structs, which are public and cannot gain fields.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
-    /// It belongs into `ProviderMapping`, which is released and cannot grow.
+    /// `provider.default_values`
     pub default_values: Vec<crate::mapping::Placed<String>>,
-    /// Their `lists`, by address.
+    /// The `lists` flag of each of those, by address.
     pub defaults_in_lists: BTreeMap<String, bool>,
-    /// So does this.
+    /// `provider.beside`
     pub beside: Option<super::beside::BesideMapping>,
-    /// By the name of the `AuthMapping` that it belongs into.
+    /// The `to` key of each entry of `provider.auth`.
     pub(crate) carriers: BTreeMap<String, super::auth::Carrier>,
-    /// It belongs into `Defaults`, which is released and cannot grow.
+    /// `defaults.refresh`
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }
 
@@ -32,13 +34,13 @@ pub struct ArgumentMapping {
 }
 
 impl Reader<'_> {
-    /// Whether the list has the only hook of a provider.
+    /// Whether the list names `before_request`, the only hook of a provider.
     pub(super) fn provider_hooks(&mut self, tree: &Tree, at: &Position) -> bool {
         let wanted = "`before_request`; other hooks belong to a resource";
-        let hooks = self.places(tree, at, "the name of a hook");
+        let hooks = self.strings(tree, at, "the name of a hook");
         for hook in hooks.iter().filter(|hook| hook.value != BEFORE_REQUEST) {
             let name = Tree::String(hook.value.as_str().into());
-            self.wrong(&hook.position, &name, wanted);
+            self.reject(&hook.position, &name, wanted);
         }
         !hooks.is_empty()
     }
@@ -55,7 +57,7 @@ impl Reader<'_> {
             let at = at.child(name);
             if !crate::naming::is_legal(name) {
                 let wanted = "a name of lower-case letters, digits and underscores";
-                self.wrong(&at, &Tree::String(name.clone()), wanted);
+                self.reject(&at, &Tree::String(name.clone()), wanted);
             }
             let mut argument = ArgumentMapping::default();
             for (key, value, place) in self.members(value, &at, &keys::ARGUMENT) {

@@ -1,4 +1,4 @@
-//! Parts of paths that the provider block gives for all: `provider.parameters`.
+//! Parses `provider.parameters` in the mapping: path parameters that the provider block supplies for all resources.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{ParameterMapping, Placed, keys};

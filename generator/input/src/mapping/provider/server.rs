@@ -1,4 +1,4 @@
-//! Where the API is, as the mapping says it.
+//! Parses `provider.server` in the mapping: the API's base URL and its variables.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{ProviderMapping, VariableMapping, keys};
@@ -27,10 +27,10 @@ impl Reader<'_> {
     pub(super) fn endpoint(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         match tree.as_str().and_then(|text| text.strip_prefix("unix://")) {
             Some(path) if path.starts_with('/') => {
-                let path = self.address(&Tree::String(path.into()), at)?;
+                let path = self.base_url(&Tree::String(path.into()), at)?;
                 Some(format!("unix://{path}"))
             }
-            _ => self.address(tree, at),
+            _ => self.base_url(tree, at),
         }
     }
 

@@ -1,4 +1,5 @@
-//! The documents and overlays that a mapping names.
+//! Parses `provider.specs` in the mapping, and opens the OpenAPI documents and overlays that a mapping names. Files are
+//! identified by their number in `Sources`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::read::Reader;
@@ -31,7 +32,7 @@ impl Reader<'_> {
             return self.placed(tree, at).map(|file| Spec { file, prefix });
         }
         if tree.get("file").is_none() {
-            self.wrong(&at, tree, "a path, or an object with `file`");
+            self.reject(&at, tree, "a path, or an object with `file`");
             return None;
         }
         for (key, value, place) in self.members(tree, &at, &keys::SPEC) {
@@ -41,7 +42,7 @@ impl Reader<'_> {
                 (_, Some(text)) if text.starts_with('/') && text.chars().all(is_plain) => {
                     text.trim_end_matches('/').clone_into(&mut prefix);
                 }
-                _ => self.wrong(&place, value, "a path without parameters, such as `/admin`"),
+                _ => self.reject(&place, value, "a path without parameters, such as `/admin`"),
             }
         }
         file.map(|file| Spec { file, prefix })

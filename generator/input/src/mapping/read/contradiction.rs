@@ -1,34 +1,34 @@
 //! Mapping keys that exclude each other. They are errors, because an ignored key looks effective.
 
 use super::Reader;
+use super::syntax::reference_key;
 use crate::diagnostic::{Code, Diagnostic};
-use crate::mapping::attribute::types::reference_key;
 use crate::source::{Position, Tree};
 
-/// What a key has to say for a rule to count.
+/// A condition on the value of a key.
 #[derive(Clone, Copy)]
-enum Says {
+enum Condition {
     Anything,
     True,
     /// The key is missing, or says `false`.
     NotTrue,
     One(&'static [&'static str]),
-    /// A list that has it.
+    /// A list that contains this string.
     Listed(&'static str),
     Object,
     Null,
     /// `reference`, with or without a key.
     Reference,
 }
-use Says::{Anything, Listed, NotTrue, Null, Object, One, Reference, True};
+use Condition::{Anything, Listed, NotTrue, Null, Object, One, Reference, True};
 
-/// Keys that exclude each other, and why. The first two are named.
-type Rule = (&'static [(&'static str, Says)], &'static str);
+/// Keys that exclude each other, and why. The error names the first two.
+type Rule = (&'static [(&'static str, Condition)], &'static str);
 
 const FIXED: &str = "a constant has one value, which is always sent";
 const STORED: &str = "a write-only value is not stored, so it cannot be kept or compared";
 const TEXT: &str = "an attribute of this type has no elements, variants or nested attributes";
-const SINGLE: Says = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
+const SINGLE: Condition = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
 const EXTRA: &str = "an `extra` attribute does not exist in the API; for one that only the document \
                      lacks, write `undocumented: true` in place of `extra`";
 const REFERENCE: &str = "a reference takes its places from the document; to state them, give it \
@@ -202,60 +202,63 @@ const PROVIDER: &[Rule] = &[(
 )];
 
 const LOGIN: &str = "a login operation does not use OAuth 2 settings";
-const SIGN_IN: &[Rule] = &[
+const AUTH: &[Rule] = &[
     (&[("call", Anything), ("flow", Anything)], LOGIN),
     (&[("call", Anything), ("token_url", Anything)], LOGIN),
     (&[("call", Anything), ("scopes", Anything)], LOGIN),
     (&[("call", Anything), ("client_in", Anything)], LOGIN),
 ];
 
-/// Which words an object of the mapping may not have together.
+/// The kind of mapping object whose keys are checked.
 #[derive(Clone, Copy)]
-pub(crate) enum Words {
+pub(crate) enum Section {
     Attribute,
     Resource,
     Operation,
     Provider,
-    SignIn,
+    Auth,
 }
 
 impl Reader<'_> {
-    /// Tells of words that exclude each other.
-    pub(crate) fn contradictions(&mut self, words: Words, tree: &Tree, at: &Position) {
-        let rules = match words {
-            Words::Attribute => ATTRIBUTE,
-            Words::Resource => RESOURCE,
-            Words::Operation => OPERATION,
-            Words::Provider => PROVIDER,
-            Words::SignIn => SIGN_IN,
+    /// Reports the keys of `tree` that exclude each other.
+    pub(crate) fn contradictions(&mut self, section: Section, tree: &Tree, at: &Position) {
+        let rules = match section {
+            Section::Attribute => ATTRIBUTE,
+            Section::Resource => RESOURCE,
+            Section::Operation => OPERATION,
+            Section::Provider => PROVIDER,
+            Section::Auth => AUTH,
         };
-        for (said, because) in rules {
-            if said.iter().all(|(key, says)| holds(tree.get(key), *says)) {
-                self.contradiction((said[0].0, said[1].0), because, at);
+        for (conditions, because) in rules {
+            if conditions
+                .iter()
+                .all(|(key, condition)| holds(tree.get(key), *condition))
+            {
+                self.contradiction((conditions[0].0, conditions[1].0), because, at);
             }
         }
         let nothing_else = "an ignored entry takes no other settings";
-        let beside: &[&str] = match words {
-            Words::Attribute => &["ignore", "from", "const"],
-            Words::SignIn => &["ignore", "scheme"],
+        let allowed: &[&str] = match section {
+            Section::Attribute => &["ignore", "from", "const"],
+            Section::Auth => &["ignore", "scheme"],
             _ => return,
         };
         if !holds(tree.get("ignore"), True) {
             return;
         }
         for (key, value) in tree.members() {
-            let says = *value != Tree::Null && *value != Tree::Boolean(false);
-            if says && !beside.contains(&key.as_ref()) {
+            let is_set = *value != Tree::Null && *value != Tree::Boolean(false);
+            if is_set && !allowed.contains(&key.as_ref()) {
                 self.contradiction(("ignore", key), nothing_else, at);
             }
         }
-        if words.is_attribute() && tree.get("const").is_some() {
+        if section.is_attribute() && tree.get("const").is_some() {
             let because = "an ignored attribute is not sent, unlike a `const` with `hide: true`";
             self.contradiction(("ignore", "const"), because, at);
         }
     }
 
-    /// Advice after a `; ` in `because` becomes the help.
+    /// Reports one pair of keys. Advice after a `; ` in `because` becomes the help.
     pub(crate) fn contradiction(
         &mut self,
         (one, other): (&str, &str),
@@ -264,7 +267,7 @@ impl Reader<'_> {
     ) {
         let remove = format!("remove `{one}` or `{other}`");
         let (because, help) = because.split_once("; ").unwrap_or((because, &remove));
-        self.tell(
+        self.report(
             Diagnostic::error(
                 Code::MappingContradiction,
                 format!("`{one}` and `{other}` contradict each other: {because}"),
@@ -275,13 +278,13 @@ impl Reader<'_> {
         );
     }
 
-    /// Words that mean something only beside another one.
+    /// Reports each of `keys` that is set without `other`.
     pub(crate) fn needs(&mut self, keys: &[&str], other: &str, tree: &Tree, at: &Position) {
         if tree.get(other).is_some() {
             return;
         }
         for key in keys.iter().filter(|key| tree.get(key).is_some()) {
-            self.tell(
+            self.report(
                 Diagnostic::error(
                     Code::MappingContradiction,
                     format!("`{key}` has no effect without `{other}`"),
@@ -293,21 +296,23 @@ impl Reader<'_> {
     }
 }
 
-impl Words {
+impl Section {
     fn is_attribute(self) -> bool {
-        matches!(self, Words::Attribute)
+        matches!(self, Section::Attribute)
     }
 }
 
-/// Whether the settings of an attribute can all be meant.
+/// Whether an attribute's settings are free of contradictions.
 pub(crate) fn is_consistent(tree: &Tree) -> bool {
-    !ATTRIBUTE
-        .iter()
-        .any(|(said, _)| said.iter().all(|(key, says)| holds(tree.get(key), *says)))
+    !ATTRIBUTE.iter().any(|(conditions, _)| {
+        conditions
+            .iter()
+            .all(|(key, condition)| holds(tree.get(key), *condition))
+    })
 }
 
-fn holds(value: Option<&Tree>, says: Says) -> bool {
-    match (value, says) {
+fn holds(value: Option<&Tree>, condition: Condition) -> bool {
+    match (value, condition) {
         (value, NotTrue) => value != Some(&Tree::Boolean(true)),
         (None, _) => false,
         (Some(_), Anything) => true,

@@ -1,4 +1,4 @@
-//! A mapping in several files: `include`, and the files of `examples`.
+//! Reads a mapping file together with the files that it names under `include` and `examples`.
 
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -64,10 +64,10 @@ impl Files<'_> {
                 Code::MappingFile,
                 format!("this file is {}, not a mapping", other.name),
             );
-            return self.reader.tell(error.at_value(&at, "").help(other.help));
+            return self.reader.report(error.at_value(&at, "").help(other.help));
         }
         if let Some(note) = self.sources.replaced_spaces(number) {
-            self.reader.tell(note);
+            self.reader.report(note);
         }
         for message in self.sources.repeated(number, |key| {
             Diagnostic::error(
@@ -76,13 +76,13 @@ impl Files<'_> {
             )
             .help("merge the two entries, or remove one")
         }) {
-            self.reader.tell(message);
+            self.reader.report(message);
         }
         self.open.push(number);
         let patterns = file.tree.get("include").unwrap_or(&Tree::Null);
         for pattern in self
             .reader
-            .places(patterns, &at.child("include"), "the path of a file")
+            .strings(patterns, &at.child("include"), "the path of a file")
         {
             self.include(&pattern, mapping);
         }
@@ -125,7 +125,7 @@ impl Files<'_> {
                     Err(error) if error.labels.is_empty() => {
                         self.refuse(pattern, error.message, "name a mapping file")
                     }
-                    Err(error) => self.reader.tell(*error),
+                    Err(error) => self.reader.report(*error),
                 }
             }
         }
@@ -134,7 +134,7 @@ impl Files<'_> {
     fn define(&mut self, name: String, at: &Position) {
         let message = format!("`{name}` is defined in two files");
         if let Some(first) = self.defined.insert(name, at.clone()) {
-            self.reader.tell(
+            self.reader.report(
                 Diagnostic::error(Code::MappingFile, message)
                     .at(at, "here")
                     .at(&first, "and here")
@@ -161,6 +161,6 @@ impl Files<'_> {
     fn refuse(&mut self, pattern: &Placed<String>, message: String, help: &str) {
         let error = Diagnostic::error(Code::MappingFile, message);
         self.reader
-            .tell(error.at_value(&pattern.position, "").help(help));
+            .report(error.at_value(&pattern.position, "").help(help));
     }
 }

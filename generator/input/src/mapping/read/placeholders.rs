@@ -1,24 +1,25 @@
-//! The spellings of a path in a placeholder: `{values[0].scope}` and `{/values/0/scope}` are `{values.0.scope}`.
+//! Normalises the property paths in a mapping's placeholders: `{values[0].scope}` and `{/values/0/scope}` become
+//! `{values.0.scope}`.
 
 use crate::source::{Tree, property_path};
 use tfsdk_conventions::placeholder;
 
-/// An operation whose placeholders all have dots.
+/// Normalises all placeholders of an operation.
 pub(super) fn with_dots(operation: &Tree) -> Tree {
     match operation {
-        Tree::String(text) => Tree::String(respelled(text).into()),
+        Tree::String(text) => Tree::String(normalise(text).into()),
         Tree::Array(elements) => Tree::Array(elements.iter().map(with_dots).collect()),
         Tree::Object(members) => {
             let members = members.iter();
-            let members = members.map(|(key, value)| (respelled(key).into(), with_dots(value)));
+            let members = members.map(|(key, value)| (normalise(key).into(), with_dots(value)));
             Tree::Object(members.collect())
         }
         other => other.clone(),
     }
 }
 
-/// A whole string, or each segment of a path.
-fn respelled(text: &str) -> String {
+/// Normalises a whole string, or else each segment of a URL path.
+fn normalise(text: &str) -> String {
     let dotted = |text: &str| {
         let steps = property_path::steps(text.strip_prefix('{')?.strip_suffix('}')?);
         let dotted = format!("{{{}}}", steps.join("."));

@@ -1,7 +1,9 @@
-//! Expects a list or an object. Anything else is an error, even where it would have no effect.
+//! Helpers that parse a mapping value of an expected shape: an object, a list or a keyword. Anything else is an error,
+//! even where it would have no effect.
 
 use super::Reader;
 use crate::mapping::Placed;
+use crate::model::Literal;
 use crate::source::{Position, Text, Tree};
 
 /// The members of an object that belong to `block`.
@@ -24,7 +26,7 @@ impl Reader<'_> {
         wanted: &str,
     ) -> &'t [(Text, Tree)] {
         if !matches!(tree, Tree::Object(_) | Tree::Null) {
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         tree.members()
     }
@@ -37,7 +39,7 @@ impl Reader<'_> {
         wanted: &str,
     ) -> &'t [Tree] {
         if !matches!(tree, Tree::Array(_) | Tree::Null) {
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         tree.elements()
     }
@@ -53,13 +55,13 @@ impl Reader<'_> {
         let index = words.iter().position(|word| tree.as_str() == Some(word));
         if index.is_none() {
             let (others, last) = (words[..N - 1].join("`, `"), words[N - 1]);
-            self.wrong(at, tree, &format!("`{others}` or `{last}`"));
+            self.reject(at, tree, &format!("`{others}` or `{last}`"));
         }
         meanings.into_iter().nth(index?)
     }
 
-    /// Texts of a list, each with its place.
-    pub(crate) fn places(
+    /// The strings of a list, each with its position.
+    pub(crate) fn strings(
         &mut self,
         tree: &Tree,
         at: &Position,
@@ -74,9 +76,19 @@ impl Reader<'_> {
                     value: text.to_owned(),
                     position,
                 }),
-                None => self.wrong(&position, element, wanted),
+                None => self.reject(&position, element, wanted),
             }
         }
         places
+    }
+}
+
+/// Converts a mapping value. Null, lists and objects become JSON.
+pub(crate) fn literal(tree: &Tree) -> Literal {
+    match tree {
+        Tree::String(text) => Literal::String(text.to_string()),
+        Tree::Number(digits) => Literal::Number(digits.to_string()),
+        Tree::Boolean(value) => Literal::Boolean(*value),
+        Tree::Array(_) | Tree::Object(_) | Tree::Null => Literal::Json(tree.to_json()),
     }
 }

@@ -1,11 +1,11 @@
-//! Values that have to be spelled in a certain way: headers, addresses, environment variables.
+//! Parses mapping values that have a syntax of their own: headers, cookies, URLs and names of environment variables.
 
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// Headers that belong to the connection: with another value, no call would arrive.
+/// Headers that the HTTP client controls: another value would break every request.
 const CONNECTION: [&str; 6] = [
     "connection",
     "content-length",
@@ -15,34 +15,33 @@ const CONNECTION: [&str; 6] = [
     "upgrade",
 ];
 
-/// What is filled in where a header of the provider has it in braces.
-const FILLED: [&str; 2] = ["version", "terraform_version"];
+/// The placeholders allowed in the provider's headers.
+const PLACEHOLDERS: [&str; 2] = ["version", "terraform_version"];
 
 const HEADER: &str = "a valid header name; use letters, digits and hyphens";
 
 impl Reader<'_> {
-    /// Headers and their values.
     pub(crate) fn headers(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, String> {
         let headers = self.texts(tree, at);
         for (name, value) in &headers {
             let place = at.child(name);
             if !is_token(name) {
-                self.wrong(&place, &Tree::String(name.as_str().into()), HEADER);
+                self.reject(&place, &Tree::String(name.as_str().into()), HEADER);
             } else if CONNECTION.contains(&name.to_ascii_lowercase().as_str()) {
                 let message =
                     format!("header `{name}` is set by the HTTP client and cannot be configured");
                 let error = Diagnostic::error(Code::MappingValue, message).at(&place, "");
-                self.tell(error.help("remove this header"));
+                self.report(error.help("remove this header"));
             }
             if value.chars().any(char::is_control) {
                 let wanted = "a single-line string without control characters";
-                self.wrong(&place, &Tree::String(value.as_str().into()), wanted);
+                self.reject(&place, &Tree::String(value.as_str().into()), wanted);
             }
         }
         headers
     }
 
-    /// Headers of all calls, in which some names in braces are filled in.
+    /// The headers of all requests, which may contain [`PLACEHOLDERS`].
     pub(crate) fn headers_of_provider(
         &mut self,
         tree: &Tree,
@@ -54,12 +53,12 @@ impl Reader<'_> {
                 .split('{')
                 .skip(1)
                 .filter_map(|rest| rest.split_once('}'));
-            let unknown =
-                parts.find(|(inner, _)| crate::naming::is_legal(inner) && !FILLED.contains(inner));
+            let unknown = parts
+                .find(|(inner, _)| crate::naming::is_legal(inner) && !PLACEHOLDERS.contains(inner));
             if unknown.is_some() {
                 let wanted =
                     "a string whose only placeholders are `{version}` and `{terraform_version}`";
-                self.wrong(
+                self.reject(
                     &at.child(name),
                     &Tree::String(value.as_str().into()),
                     wanted,
@@ -69,7 +68,6 @@ impl Reader<'_> {
         headers
     }
 
-    /// Cookies and their values.
     pub(crate) fn cookies(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, String> {
         let cookies = self.texts(tree, at);
         for (name, value) in &cookies {
@@ -78,7 +76,7 @@ impl Reader<'_> {
                 let wanted = "a valid cookie; use letters, digits and hyphens in the name, and \
                  no spaces, quotes, commas, semicolons or backslashes in the value";
                 let found = Tree::String(format!("{name}={value}").into());
-                self.wrong(&at.child(name), &found, wanted);
+                self.reject(&at.child(name), &found, wanted);
             }
         }
         cookies
@@ -91,7 +89,7 @@ impl Reader<'_> {
             return Some(name.to_owned());
         }
         let found = Tree::String(format!("header:{name}").into());
-        self.wrong(at, &found, "`header:NAME` with a valid header name");
+        self.reject(at, &found, "`header:NAME` with a valid header name");
         None
     }
 
@@ -106,44 +104,44 @@ impl Reader<'_> {
         if !legal {
             let wanted = "the name of an environment variable; use letters, digits and \
              underscores, and no leading digit";
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         legal.then_some(name)
     }
 
-    /// Where calls go: `https://host/path`, with variables in braces. Only a path is on the host that
-    /// is configured.
-    pub(crate) fn address(&mut self, tree: &Tree, at: &Position) -> Option<String> {
+    /// A base URL such as `https://host/path`, with variables in braces. A bare path is relative to the configured
+    /// host.
+    pub(crate) fn base_url(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = self.text(tree, at)?;
-        if is_address(&text) {
+        if is_base_url(&text) {
             return Some(text);
         }
         let wanted = "a URL such as `https://api.example/v2`; begin with `https://`, `http://` or \
                  `unix://`, leave out any query, credentials and spaces, and write variables \
                  as `{name}`";
-        self.wrong(at, tree, wanted);
+        self.reject(at, tree, wanted);
         None
     }
 
-    /// Where tokens are asked for, perhaps with a query.
-    pub(crate) fn address_of_tokens(&mut self, tree: &Tree, at: &Position) -> Option<String> {
+    /// The URL of a token endpoint, which may have a query.
+    pub(crate) fn token_url(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = self.text(tree, at)?;
         let before = text.split('?').next().unwrap_or_default();
-        if is_address(before) && !text.contains(|c: char| c.is_whitespace() || c.is_control()) {
+        if is_base_url(before) && !text.contains(|c: char| c.is_whitespace() || c.is_control()) {
             return Some(text);
         }
         let wanted = "a URL such as `https://login.example/token`, or a path on the API's host";
-        self.wrong(at, tree, wanted);
+        self.reject(at, tree, wanted);
         None
     }
 
-    /// A text that fits into a header.
+    /// A string without control characters.
     pub(crate) fn line(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = self.text(tree, at)?;
         if !text.chars().any(char::is_control) {
             return Some(text);
         }
-        self.wrong(at, tree, "a single-line string without control characters");
+        self.reject(at, tree, "a single-line string without control characters");
         None
     }
 
@@ -167,13 +165,13 @@ impl Reader<'_> {
         };
         if !is_legal {
             let wanted = "a provider source address such as `acme/kiosk`";
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         is_legal.then_some(text)
     }
 }
 
-/// The token of RFC 9110, of which names of headers consist.
+/// Whether `name` is a token of RFC 9110, as header names are.
 fn is_token(name: &str) -> bool {
     let symbols = "!#$%&'*+-.^_`|~";
     !name.is_empty()
@@ -182,7 +180,7 @@ fn is_token(name: &str) -> bool {
             .all(|c| c.is_ascii_alphanumeric() || symbols.contains(c))
 }
 
-fn is_address(text: &str) -> bool {
+fn is_base_url(text: &str) -> bool {
     let rest = match text.split_once("://") {
         Some((scheme, rest)) if ["http", "https"].contains(&scheme) || scheme.starts_with('{') => {
             rest
@@ -215,9 +213,18 @@ fn braces_match(text: &str) -> bool {
     matched && !open && !text.contains("{}")
 }
 
+/// The key in `reference(slug)`; empty for `reference`.
+pub(crate) fn reference_key(text: &str) -> Option<&str> {
+    match text.strip_prefix("reference")? {
+        "" => Some(""),
+        rest => Some(rest.strip_prefix('(')?.strip_suffix(')')?.trim())
+            .filter(|key| crate::naming::property(key).is_ok()),
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{is_address, is_token};
+    use super::{is_base_url, is_token};
 
     #[test]
     fn addresses_are_those_of_the_web() {
@@ -243,7 +250,7 @@ mod tests {
             ("https://api.example/?a=b", false),
             ("https://me:secret@api.example", false),
         ] {
-            assert_eq!(is_address(text), legal, "{text}");
+            assert_eq!(is_base_url(text), legal, "{text}");
         }
     }
 

@@ -1,4 +1,4 @@
-//! What the mapping says of `actions` and `ephemeral`.
+//! Parses the mapping's `actions` and `ephemeral` sections.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{OperationMapping, Placed, ResourceMapping, keys};
@@ -11,12 +11,12 @@ use std::collections::BTreeMap;
 pub struct ActionMapping {
     pub position: Position,
     pub operation: OperationMapping,
-    /// What it says of attributes, as a resource does.
+    /// Its `attributes`, in the form of a resource's entry.
     pub about: ResourceMapping,
     pub waits: Vec<Placed<Wait>>,
     /// In seconds.
     pub timeout: Option<u64>,
-    /// What the practitioner is told of the answer.
+    /// The response properties to show to the user.
     pub tell: Option<Vec<Placed<String>>>,
 }
 
@@ -27,9 +27,9 @@ pub struct EphemeralMapping {
     pub open: OperationMapping,
     pub renew: Option<OperationMapping>,
     pub close: Option<OperationMapping>,
-    /// What it says of attributes, as a resource does.
+    /// Its `attributes`, in the form of a resource's entry.
     pub about: ResourceMapping,
-    /// The attribute that tells the end.
+    /// The attribute with the expiry time.
     pub expires: Option<Placed<String>>,
 }
 
@@ -44,14 +44,14 @@ impl Reader<'_> {
         at: &Position,
     ) -> Vec<(String, &'t Tree, Position)> {
         if !matches!(tree, Tree::Object(_) | Tree::Null) {
-            self.wrong(at, tree, "an object with an entry for each name");
+            self.reject(at, tree, "an object with an entry for each name");
         }
         let mut entries = Vec::new();
         for (name, value) in tree.members() {
             let place = at.child(name);
             match crate::naming::is_legal(name) {
                 true => entries.push((name.to_string(), value, place)),
-                false => self.wrong(&place, value, NAME),
+                false => self.reject(&place, value, NAME),
             }
         }
         entries
@@ -80,7 +80,7 @@ impl Reader<'_> {
                 "wait" => waits = self.waits(value, &place).unwrap_or_default(),
                 "attributes" => about.attributes = self.attributes(value, &place),
                 "timeout" => timeout = self.seconds(value, &place),
-                _ => tell = Some(self.places(value, &place, "the path of a response property")),
+                _ => tell = Some(self.strings(value, &place, "the path of a response property")),
             }
         }
         for wait in &waits {
@@ -90,7 +90,7 @@ impl Reader<'_> {
                 let wanted = "an object with `operation` and without `field` or `after`, \
                  because an action has no state; to poll an object, set `operation.url` to its \
                  path";
-                self.wrong(&wait.position, tree, wanted);
+                self.reject(&wait.position, tree, wanted);
                 return None;
             }
         }
@@ -102,7 +102,7 @@ impl Reader<'_> {
             other => self.operation(other, at),
         };
         if operation.call.is_none() {
-            self.wrong(at, tree, CALL);
+            self.reject(at, tree, CALL);
             return None;
         }
         Some(ActionMapping {
@@ -148,7 +148,7 @@ impl Reader<'_> {
                 }
                 let operation = self.operation(value, &place);
                 if operation.call.is_none() {
-                    self.wrong(&place, value, CALL);
+                    self.reject(&place, value, CALL);
                     continue;
                 }
                 match key {
@@ -159,7 +159,7 @@ impl Reader<'_> {
             }
         }
         let Some(open) = open else {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an object with `open`, the operation that obtains the \

@@ -1,19 +1,19 @@
-//! The data sources of a resource, as the mapping wants them.
+//! Parses the mapping's `data_sources` keys: the top-level section, and that of a resource.
 
 use crate::mapping::read::{Reader, shape};
 use crate::mapping::{Placed, ResourceMapping, keys};
 use crate::source::{Position, Tree};
 
-/// Those of one object and of all.
+/// A resource's singular and plural data sources.
 #[derive(Clone, Debug, Default)]
 pub struct DataSourcesMapping {
-    /// By what one is found.
+    /// The attributes by which the singular one finds its object.
     pub one: Lookups,
-    /// What all are asked for.
+    /// The filters of the plural one.
     pub many: Lookups,
 }
 
-/// Whether there is a data source, and what it takes.
+/// Whether a data source is generated, and with which arguments.
 #[derive(Clone, Debug, Default)]
 pub enum Lookups {
     #[default]
@@ -34,7 +34,7 @@ impl Reader<'_> {
             self.operation(&shape::part(tree, &keys::CALL), at)
         };
         if call.call.is_none() {
-            self.wrong(
+            self.reject(
                 at,
                 tree,
                 "an operation such as `GET /weather`, or an object with `call`",
@@ -84,12 +84,12 @@ impl Reader<'_> {
             for (index, name) in names.iter().enumerate() {
                 if names[..index].iter().any(|other| other.value == name.value) {
                     let found = Tree::String(name.value.as_str().into());
-                    self.wrong(&name.position, &found, "unique; remove the duplicate");
+                    self.reject(&name.position, &found, "unique; remove the duplicate");
                 }
             }
             let empty = names.is_empty() && key == "by";
             if !matches!(value, Tree::Array(_)) || empty {
-                self.wrong(&place, value, "a list of attribute names");
+                self.reject(&place, value, "a list of attribute names");
                 continue;
             }
             lookups = Lookups::By(names);

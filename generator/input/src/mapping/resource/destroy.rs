@@ -1,8 +1,9 @@
-//! What the mapping says of destroying objects, and of those that are gone.
+//! Parses a resource's mapping keys about deletion: `on_destroy`, `gone` (the responses that mean "not found") and
+//! `soft_delete`.
 
-use crate::mapping::read::Reader;
+use crate::mapping::read::{Reader, shape::literal};
 use crate::mapping::{Placed, keys};
-use crate::model::{Gone, Literal, OnDestroy, SoftDelete};
+use crate::model::{Gone, OnDestroy, SoftDelete};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
@@ -14,19 +15,19 @@ impl Reader<'_> {
             Some("forget") => return Some(OnDestroy::Forget),
             Some("error") => return Some(OnDestroy::Error),
             Some(_) => {
-                self.wrong(at, tree, WANTED);
+                self.reject(at, tree, WANTED);
                 return None;
             }
             None => {}
         }
         if !matches!(tree, Tree::Object(_)) {
-            self.wrong(at, tree, WANTED);
+            self.reject(at, tree, WANTED);
             return None;
         }
         let mut values = BTreeMap::new();
         for (_, value, place) in self.members(tree, at, &keys::RESET) {
             if value.members().is_empty() {
-                self.wrong(&place, value, "a map from attributes to values");
+                self.reject(&place, value, "a map from attributes to values");
             }
             let members = value.members().iter();
             values.extend(members.map(|(name, value)| (name.to_string(), literal(value))));
@@ -42,7 +43,7 @@ impl Reader<'_> {
             Vec::from_iter(listed.map(|(index, one)| (one, at.child(&index.to_string()))));
         all.extend(tree.get("status").map(|_| (tree, at.clone())));
         if all.is_empty() {
-            self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`");
+            self.reject(at, tree, "a list of HTTP statuses such as `[404, 410]`");
         }
         for (element, place) in all {
             let mut found = Gone {
@@ -60,7 +61,7 @@ impl Reader<'_> {
                     }
                     match stated {
                         Some((value, place)) => found.status = self.status(value, &place),
-                        None => self.wrong(&place, element, "an object with a `status`"),
+                        None => self.reject(&place, element, "an object with a `status`"),
                     }
                 }
                 _ => found.status = self.status(element, &place),
@@ -68,7 +69,7 @@ impl Reader<'_> {
             if found.status / 100 == 2 && found.body.is_empty() {
                 let wanted = "an error status, or have a `body`; write `{status: 200, body: …}` \
                  to specify which successful responses mean that the object does not exist";
-                self.wrong(&place, element, wanted);
+                self.reject(&place, element, wanted);
             }
             if found.status != 0 {
                 gone.push(found);
@@ -85,7 +86,7 @@ impl Reader<'_> {
         match status.filter(|status| (200..600).contains(status)) {
             Some(status) => status,
             None => {
-                self.wrong(at, tree, "an HTTP status from 200 to 599");
+                self.reject(at, tree, "an HTTP status from 200 to 599");
                 0
             }
         }
@@ -93,35 +94,39 @@ impl Reader<'_> {
 
     /// The name of an attribute, or an object with `field` and `values`.
     pub(crate) fn soft_delete(&mut self, tree: &Tree, at: &Position) -> Option<Placed<SoftDelete>> {
-        let mut sign = SoftDelete {
+        let mut marker = SoftDelete {
             field: tree.as_str().unwrap_or_default().to_owned(),
             values: Vec::new(),
         };
-        if sign.field.is_empty() {
+        if marker.field.is_empty() {
             for (key, value, place) in self.members(tree, at, &keys::SOFT_DELETE) {
                 match key {
-                    "field" => sign.field = self.text(value, &place)?,
+                    "field" => marker.field = self.text(value, &place)?,
                     _ => {
                         let elements = self.elements_of(value, &place, "a list of values");
                         if elements.is_empty() {
-                            self.wrong(&place, value, "a list of values");
+                            self.reject(&place, value, "a list of values");
                         }
                         for (index, element) in elements.iter().enumerate() {
                             match element {
                                 Tree::String(text) | Tree::Number(text) => {
-                                    sign.values.push(text.to_string());
+                                    marker.values.push(text.to_string());
                                 }
-                                Tree::Boolean(value) => sign.values.push(value.to_string()),
+                                Tree::Boolean(value) => marker.values.push(value.to_string()),
                                 other => {
-                                    self.wrong(&place.child(&index.to_string()), other, "a scalar");
+                                    self.reject(
+                                        &place.child(&index.to_string()),
+                                        other,
+                                        "a scalar",
+                                    );
                                 }
                             }
                         }
                     }
                 }
             }
-            if sign.field.is_empty() {
-                self.wrong(
+            if marker.field.is_empty() {
+                self.reject(
                     at,
                     tree,
                     "the name of an attribute, or an object with `field`",
@@ -130,18 +135,8 @@ impl Reader<'_> {
             }
         }
         Some(Placed {
-            value: sign,
+            value: marker,
             position: at.clone(),
         })
-    }
-}
-
-/// A value of the mapping; null is JSON.
-pub(crate) fn literal(tree: &Tree) -> Literal {
-    match tree {
-        Tree::String(text) => Literal::String(text.to_string()),
-        Tree::Number(digits) => Literal::Number(digits.to_string()),
-        Tree::Boolean(value) => Literal::Boolean(*value),
-        Tree::Array(_) | Tree::Object(_) | Tree::Null => Literal::Json(tree.to_json()),
     }
 }

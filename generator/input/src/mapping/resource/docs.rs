@@ -1,4 +1,4 @@
-//! What the mapping adds to registry pages: `description`, `docs`, `examples`.
+//! Parses the mapping's additions to a registry page: `description`, `docs` and `examples`.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
@@ -24,7 +24,9 @@ impl Reader<'_> {
         ) {
             match key {
                 "description" => page.description = self.text(value, &place),
-                "examples" => page.example_files = self.places(value, &place, "the path of a file"),
+                "examples" => {
+                    page.example_files = self.strings(value, &place, "the path of a file")
+                }
                 _ => self.docs(value, &place, &mut page.content),
             }
         }

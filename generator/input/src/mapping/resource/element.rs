@@ -1,20 +1,21 @@
-//! What the mapping says of objects that are elements of another one: `element`.
+//! Parses a resource's `element` key in the mapping, for an object that has no operations of its own and is managed
+//! inside a list or map of its parent.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
 use crate::source::{Position, Tree};
 
-/// Where the object is.
+/// The parent's operations, and the element's location in the parent.
 #[derive(Clone, Debug)]
 pub struct ElementMapping {
     pub position: Position,
-    /// The call that reads the parent.
+    /// The operation that reads the parent.
     pub of: Placed<String>,
-    /// The call that writes it.
+    /// The operation that writes the parent.
     pub write: Placed<String>,
     /// The property of the parent that has the elements, or a JSON pointer to it.
     pub at: Placed<String>,
-    /// The property that tells one element from the others.
+    /// The property that identifies an element.
     pub key: Placed<String>,
 }
 
@@ -37,7 +38,7 @@ impl Reader<'_> {
             .iter()
             .all(|key| tree.get(key).is_some());
         if !complete {
-            self.wrong(at, tree, WANTED);
+            self.reject(at, tree, WANTED);
         }
         let [Some(of), Some(write), Some(list), Some(key)] = found else {
             return None;

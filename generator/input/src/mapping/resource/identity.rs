@@ -1,4 +1,4 @@
-//! What the mapping says of how one object is told from the others.
+//! Parses the mapping keys that say how a resource's object is identified.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{OperationMapping, Placed};
@@ -8,19 +8,18 @@ use crate::source::{Position, Tree};
 /// The keys `id`, `find` and `on_conflict` of a resource.
 #[derive(Clone, Debug, Default)]
 pub struct IdentityMapping {
-    /// What tells the id.
     pub id: Option<Placed<Id>>,
-    /// The list in which an object is found by what is configured.
+    /// The list operation that finds an object by its configured values.
     pub find: Option<OperationMapping>,
     pub on_conflict: Option<Placed<OnConflict>>,
 }
 
-/// What tells the id.
+/// The source of an object's id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Id {
-    /// The attributes that the last parameters of the path stand for.
+    /// The attributes that fill the last parameters of the path.
     Attributes(Vec<String>),
-    /// A place in the answer to the create.
+    /// A header or property of the create response.
     Told(Told),
 }
 
@@ -54,15 +53,15 @@ impl Reader<'_> {
 
     fn id(&mut self, tree: &Tree, at: &Position) -> Option<Id> {
         if let Tree::Array(_) = tree {
-            let names = self.places(tree, at, "the name of an attribute");
+            let names = self.strings(tree, at, "the name of an attribute");
             let names: Vec<_> = names.into_iter().map(|name| name.value).collect();
             if names.is_empty() {
-                self.wrong(at, tree, ID);
+                self.reject(at, tree, ID);
             }
             return (!names.is_empty()).then_some(Id::Attributes(names));
         }
         let Some(text) = tree.as_str().filter(|text| !text.is_empty()) else {
-            self.wrong(at, tree, ID);
+            self.reject(at, tree, ID);
             return None;
         };
         Some(match text.strip_prefix("header:") {

@@ -25,7 +25,7 @@ impl Reader<'_> {
         match (key, tree.as_str()) {
             ("takes_over", Some("sdkv2")) => layout.takes_over = Some(Predecessor::SdkV2),
             ("takes_over", Some("framework")) => layout.takes_over = Some(Predecessor::Framework),
-            ("takes_over", _) => self.wrong(at, tree, "`sdkv2` or `framework`"),
+            ("takes_over", _) => self.reject(at, tree, "`sdkv2` or `framework`"),
             ("timeouts", _) => {
                 layout.timeouts_block = tree
                     .get("block")
@@ -39,7 +39,7 @@ impl Reader<'_> {
                         Some(text) => {
                             drop(layout.derived.insert(name.to_string(), text.to_owned()))
                         }
-                        None => self.wrong(
+                        None => self.reject(
                             &at.child(name),
                             template,
                             "a template in quotes, such as `\"{stand}/{id}\"`",

@@ -1,4 +1,4 @@
-//! What the mapping says of work by one at a time.
+//! Parses a resource's `lock` key in the mapping. Writes with the same lock key run one at a time.
 
 use crate::mapping::Placed;
 use crate::mapping::read::Reader;
@@ -10,7 +10,7 @@ impl Reader<'_> {
         let text = tree.as_str().filter(|text| is_template(text));
         if text.is_none() {
             let wanted = "a string such as `stand/{stand}`, with attribute names in braces";
-            self.wrong(at, tree, wanted);
+            self.reject(at, tree, wanted);
         }
         text.map(|text| Placed {
             value: text.to_owned(),

@@ -1,4 +1,5 @@
-//! `refresh`: where the reads of a resource come from.
+//! Parses the mapping's `refresh` key: whether each object is refreshed by its own read, or all from one shared list
+//! response.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Mapping, Placed};

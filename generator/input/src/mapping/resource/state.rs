@@ -59,7 +59,7 @@ impl Reader<'_> {
         match tree.as_str() {
             Some(one) => vec![one.to_owned()],
             None => self
-                .places(tree, at, wanted)
+                .strings(tree, at, wanted)
                 .into_iter()
                 .map(|one| one.value)
                 .collect(),
@@ -73,7 +73,7 @@ impl Reader<'_> {
         {
             return version;
         }
-        self.wrong(
+        self.reject(
             at,
             tree,
             &format!("a schema version from 0 to {LAST_VERSION}"),
@@ -92,15 +92,15 @@ impl Reader<'_> {
                     for (path, to) in self.entries_of(value, &place, "an object with paths as keys")
                     {
                         let position = place.child(path);
-                        match paired(key, path, to.as_str().unwrap_or_default()) {
+                        match migration(key, path, to.as_str().unwrap_or_default()) {
                             Ok(value) => steps.push(Placed { value, position }),
-                            Err(wanted) => self.wrong(&position, to, wanted),
+                            Err(wanted) => self.reject(&position, to, wanted),
                         }
                     }
                     continue;
                 }
             };
-            for Placed { value, position } in self.places(value, &place, PATH) {
+            for Placed { value, position } in self.strings(value, &place, PATH) {
                 let value = step(value);
                 steps.push(Placed { value, position });
             }
@@ -109,8 +109,8 @@ impl Reader<'_> {
     }
 }
 
-/// The step for `path: to` under `key`, or what `to` should have been.
-fn paired(key: &str, path: &str, to: &str) -> Result<Migration, &'static str> {
+/// The migration for `path: to` under `key`. The error describes a valid `to`.
+fn migration(key: &str, path: &str, to: &str) -> Result<Migration, &'static str> {
     let from = path.to_owned();
     let to = match (key, path.rsplit_once('.')) {
         ("convert", _) => {

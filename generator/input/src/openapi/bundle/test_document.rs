@@ -24,7 +24,7 @@ fn compact(value: &Json) -> String {
     source::visible_json(&serde_json::to_string(value).unwrap_or_default())
 }
 
-/// The objects down to `depth`, with a string of JSON in place of each other value.
+/// Keeps the objects down to `depth`, and replaces each other value by its compact JSON string.
 fn with_lines(value: Json, depth: usize) -> Json {
     match value {
         Json::Object(mut members) if depth > 0 => {

@@ -1,5 +1,5 @@
-//! Several documents as one API: what each says of all its calls goes for these alone, and no call may
-//! stand in two of them.
+//! Merges several OpenAPI documents into one API. Each document's servers and security apply only to its own
+//! operations, and no operation may be in two documents.
 
 use super::security;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -7,19 +7,18 @@ use crate::openapi::{Api, Server};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// What is known of one document while they are put together.
+/// The top-level settings of one document.
 #[derive(Debug)]
 pub struct Document {
     pub file: usize,
-    /// Where it says that its calls go.
     pub servers: Vec<Server>,
     pub schemes: security::Schemes,
-    /// Its calls, by their places in [`Api::operations`].
+    /// The indices of its operations in [`Api::operations`].
     pub operations: Range<usize>,
 }
 
-/// Fills in [`Api::servers`], sorts the operations, and tells of those that two documents have.
-/// `documents` has the first of them last.
+/// Fills in [`Api::servers`], sorts the operations, and reports those that two documents have. `documents` is in
+/// reverse order.
 pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
     let servers = documents.iter().rev().map(|document| &document.servers);
     let main = servers.clone().find(|servers| !servers.is_empty());
@@ -27,12 +26,12 @@ pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
     let home = origin(&api.servers);
     let elsewhere =
         |document: &Document| origin(&document.servers).filter(|own| Some(own) != home.as_ref());
-    let apart = documents.iter().any(|one| elsewhere(one).is_some())
+    let has_several_hosts = documents.iter().any(|one| elsewhere(one).is_some())
         && documents.iter().any(|one| !one.schemes.is_empty());
     for document in documents.iter().rev() {
         let renamed = security::add(api, &document.schemes, elsewhere(document).as_ref(), sink);
-        keep_servers(api, document);
-        keep_security(api, document, &renamed, apart);
+        apply_servers(api, document);
+        apply_security(api, document, &renamed, has_several_hosts);
     }
     api.operations
         .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
@@ -81,8 +80,8 @@ fn note_identical_paths(api: &Api, sink: &mut Sink) {
     }
 }
 
-/// Calls go where their own document says.
-fn keep_servers(api: &mut Api, document: &Document) {
+/// Gives a document's operations its servers, if those differ from the API's.
+fn apply_servers(api: &mut Api, document: &Document) {
     if document.servers.is_empty() || document.servers == api.servers {
         return;
     }
@@ -100,13 +99,13 @@ fn origin(servers: &[Server]) -> Option<String> {
     Some(parts.join("/").to_lowercase())
 }
 
-/// Calls are signed as their own document says. Where documents are `apart`, on several hosts, one that
-/// says nothing has its own schemes or none, never those of another.
-fn keep_security(
+/// Gives a document's operations its security requirements. With several hosts, a document without requirements uses
+/// its own schemes or none, never those of another.
+fn apply_security(
     api: &mut Api,
     document: &Document,
     renamed: &BTreeMap<String, String>,
-    apart: bool,
+    has_several_hosts: bool,
 ) {
     let source = api.sources.file(document.file);
     let rename = |name: &mut String| {
@@ -115,8 +114,8 @@ fn keep_security(
         }
     };
     let mut usual = security::requirements(&source.tree);
-    let mut anonymous = security::says_nobody(&source.tree);
-    if usual.is_none() && apart {
+    let mut anonymous = security::is_anonymous(&source.tree);
+    if usual.is_none() && has_several_hosts {
         usual = Some(
             document
                 .schemes

@@ -1,4 +1,4 @@
-//! Which OpenAPI a document speaks.
+//! Detects a document's OpenAPI version.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::{FileType, Position, SourceFile, Sources, Tree};
@@ -14,7 +14,7 @@ pub enum Dialect {
     V31,
 }
 
-/// Tells the dialect, or says what the document is instead.
+/// Returns the version, or reports why the file is not a supported document.
 pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dialect> {
     let source = sources.file(file);
     let version = |key: &str| {

@@ -1,4 +1,4 @@
-//! Security schemes, in 3.0's words.
+//! Reads a document's security schemes and requirements, in the terms of OpenAPI 3.0.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Dialect};
@@ -15,11 +15,11 @@ pub enum SecurityScheme {
     },
     Bearer,
     Basic,
-    /// The ways of OAuth 2 that need no browser; OpenID Connect has none that is written down.
+    /// The OAuth 2 flows that need no browser. An OpenID Connect scheme declares none.
     OAuth(Vec<Flow>),
-    /// A certificate, which is no part of a request.
+    /// A client certificate (`mutualTLS`).
     Certificate,
-    /// One that nothing here can do, and why; no reason where it was told already.
+    /// An unsupported scheme, with the reason; that is empty if it was reported already.
     Other(String),
 }
 
@@ -36,23 +36,22 @@ pub enum Mechanism {
     Signature(String),
 }
 
-/// A way of OAuth 2 to get a token.
+/// An OAuth 2 flow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flow {
     pub way: Way,
-    /// Where tokens are asked for, as it is written.
+    /// The token endpoint, as written.
     pub token_url: String,
 }
 
-/// How a token is got without a browser.
+/// The OAuth 2 grant type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Way {
     Password,
     ClientCredentials,
 }
 
-/// What is needed to sign in: alternatives, each with the schemes that it needs together.
-/// `None` when nothing is said.
+/// The `security` of a document or operation: alternatives, each with the schemes that it needs together.
 pub(crate) fn requirements(node: &Tree) -> Option<Vec<Vec<String>>> {
     let Some(Tree::Array(alternatives)) = node.get("security") else {
         return None;
@@ -64,18 +63,18 @@ pub(crate) fn requirements(node: &Tree) -> Option<Vec<Vec<String>>> {
     Some(names.collect())
 }
 
-/// Whether a document or an operation says that nobody needs to sign in: no scheme, or only the empty one.
-pub(crate) fn says_nobody(node: &Tree) -> bool {
+/// Whether the `security` of a document or operation is empty, or has only the empty requirement.
+pub(crate) fn is_anonymous(node: &Tree) -> bool {
     let Some(Tree::Array(schemes)) = node.get("security") else {
         return false;
     };
     schemes.iter().all(|scheme| scheme.members().is_empty())
 }
 
-/// The security schemes of one document, by name, and where they stand.
+/// The security schemes of one document with their positions, by name.
 pub type Schemes = BTreeMap<String, (SecurityScheme, Position)>;
 
-/// The schemes of the document that is read now.
+/// Reads the schemes of the current document, `api.file`.
 pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
     let mut found = Schemes::new();
     let pointer = match api.dialect {
@@ -105,9 +104,10 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
         };
         let mut scheme = scheme(node);
         if let SecurityScheme::ApiKey { location, name } = &scheme
-            && let Some(told) = crate::openapi::operation::impossible_key(&position, name, location)
+            && let Some(warning) =
+                crate::openapi::operation::invalid_api_key(&position, name, location)
         {
-            sink.push(told);
+            sink.push(warning);
             scheme = SecurityScheme::Other(String::new());
         }
         found.insert(name.to_string(), (scheme, position));
@@ -115,8 +115,8 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
     found
 }
 
-/// Adds the schemes of one document to [`Api::security_schemes`]. The names that it knows by others, which
-/// earlier documents have given away.
+/// Adds the schemes of one document to [`Api::security_schemes`]. Returns the new names of those that conflict with an
+/// earlier document's.
 pub(crate) fn add(
     api: &mut Api,
     schemes: &Schemes,
@@ -203,7 +203,7 @@ fn mechanism(name: &str, node: &Tree) -> Option<Mechanism> {
     }
 }
 
-/// Of 3.0, and of 2.0, where a scheme has one.
+/// Reads the flows of an OAuth 2 scheme of OpenAPI 2.0 or 3.
 fn flows(node: &Tree) -> Vec<Flow> {
     let flow = |way, node: &Tree| {
         let token_url = node.get("tokenUrl").and_then(Tree::as_str);
@@ -212,13 +212,13 @@ fn flows(node: &Tree) -> Vec<Flow> {
             token_url: token_url?.trim().to_owned(),
         })
     };
-    let of_2 = match node.get("flow").and_then(Tree::as_str) {
+    let swagger_flow = match node.get("flow").and_then(Tree::as_str) {
         Some("password") => flow(Way::Password, node),
         Some("application") => flow(Way::ClientCredentials, node),
         _ => None,
     };
     let named = |name, way| flow(way, node.get("flows")?.get(name)?);
-    let mut flows: Vec<Flow> = of_2.into_iter().collect();
+    let mut flows: Vec<Flow> = swagger_flow.into_iter().collect();
     flows.extend(named("password", Way::Password));
     flows.extend(named("clientCredentials", Way::ClientCredentials));
     flows
@@ -263,7 +263,7 @@ impl Api {
         withheld.unwrap_or_default()
     }
 
-    /// Where `scheme` takes refresh tokens, which its flows for users give.
+    /// The URL at which `scheme` accepts refresh tokens.
     pub fn refresh_url(&self, scheme: &str) -> Option<String> {
         let url = |flow: &Tree| {
             let url = flow.get("refreshUrl").or(flow.get("tokenUrl"))?;

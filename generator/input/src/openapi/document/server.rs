@@ -1,31 +1,31 @@
-//! Where calls go, from `servers` or from 2.0's host, base path and schemes.
+//! Reads the API's base URLs from `servers`, or from Swagger 2.0's `host`, `basePath` and `schemes`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Dialect};
 use crate::source::{Pointer, Position, Tree};
 use url::Url;
 
-/// An address, perhaps with variables in it.
+/// A base URL, which may contain variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Server {
     /// Absolute, or a path on the host of the document. Without a slash at its end.
     pub url: String,
-    /// Those that stand in it, in braces.
+    /// The variables that appear in the URL.
     pub variables: Vec<ServerVariable>,
 }
 
-/// A part of an address that is chosen.
+/// A variable of a server URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerVariable {
     pub name: String,
     pub default: Option<String>,
-    /// Those that are possible; empty for any.
+    /// The allowed values; empty for any.
     pub values: Vec<String>,
     pub description: String,
 }
 
 impl Server {
-    /// An address, and what is known of the variables that stand in it.
+    /// `known` are the declared variables; others in the URL get no default.
     pub fn new(url: &str, known: &[ServerVariable]) -> Self {
         let url = match url.strip_prefix("//") {
             Some(rest) => format!("https://{rest}"),
@@ -50,17 +50,17 @@ impl Server {
         Self { url, variables }
     }
 
-    /// Whether it says more than that the API is where the document is.
+    /// Whether the URL is valid, and has a host or an absolute path.
     pub fn is_usable(&self) -> bool {
-        self.is_address() && self.says_more()
+        self.is_valid_url() && self.has_host_or_path()
     }
 
-    fn says_more(&self) -> bool {
+    fn has_host_or_path(&self) -> bool {
         self.is_absolute() || self.url.starts_with('/')
     }
 
-    /// Whether it can be one: whole variables, and nothing that an address never has.
-    fn is_address(&self) -> bool {
+    /// Whether the URL has only balanced variables and valid characters.
+    fn is_valid_url(&self) -> bool {
         let mut fixed = self.url.clone();
         for variable in &self.variables {
             fixed = fixed.replace(&format!("{{{}}}", variable.name), "v");
@@ -79,14 +79,14 @@ impl Server {
             Some((variable.default.as_deref().unwrap_or_default(), after))
         });
         match first {
-            // `{scheme}://…`, or the whole address.
+            // `{scheme}://…`, or a variable for the whole URL.
             Some((default, after)) => after.starts_with("://") || leads(default),
             None => leads(&self.url),
         }
     }
 }
 
-/// The servers of the document that is read now.
+/// Reads the servers of the current document, `api.file`.
 pub fn read(api: &Api, sink: &mut Sink) -> Vec<Server> {
     let source = api.sources.file(api.file);
     let root = &source.tree;
@@ -102,19 +102,19 @@ pub fn read(api: &Api, sink: &mut Sink) -> Vec<Server> {
             };
             let host = text("host").filter(|host| !host.is_empty());
             let url = match host {
-                Some(host) => format!("{}{path}", of_2(api.file, root, host, sink)),
+                Some(host) => format!("{}{path}", swagger_origin(api.file, root, host, sink)),
                 None => resolved(&path, source.url.as_ref()),
             };
             let server = Server::new(&url, &[]);
-            if !server.is_address() {
+            if !server.is_valid_url() {
                 let key = if host.is_some() { "host" } else { "basePath" };
                 sink.push(odd(&root_of(api.file).child(key)));
             }
             server.is_usable().then_some(server).into_iter().collect()
         }
-        Dialect::V3 | Dialect::V31 => of(root, source.url.as_ref()),
+        Dialect::V3 | Dialect::V31 => declared_in(root, source.url.as_ref()),
     };
-    tell(&root_of(api.file), root, sink);
+    report_invalid(&root_of(api.file), root, sink);
     servers
 }
 
@@ -125,8 +125,8 @@ fn root_of(file: usize) -> Position {
     }
 }
 
-/// Scheme and host of 2.0. Many write the scheme into the host, where it counts.
-fn of_2(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> String {
+/// The scheme and host of Swagger 2.0. Many documents write the scheme into `host`, and then that one wins.
+fn swagger_origin(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> String {
     if host.starts_with("https://") || host.starts_with("http://") {
         return host.trim_end_matches('/').to_owned();
     }
@@ -158,8 +158,8 @@ fn odd(place: &Position) -> Diagnostic {
         .help("remove spaces and special characters, and write each variable as `{name}`")
 }
 
-/// Tells of addresses in `servers` of the document, a path or an operation that nothing can be sent to.
-pub fn tell(position: &Position, node: &Tree, sink: &mut Sink) {
+/// Reports unusable URLs in the `servers` of a document, path or operation.
+pub fn report_invalid(position: &Position, node: &Tree, sink: &mut Sink) {
     let servers = node.get("servers").map(Tree::elements).unwrap_or_default();
     for (index, server) in servers.iter().enumerate() {
         let Some(url) = server.get("url").and_then(Tree::as_str) else {
@@ -171,7 +171,7 @@ pub fn tell(position: &Position, node: &Tree, sink: &mut Sink) {
             scheme.filter(|scheme| !["http", "https"].contains(scheme) && !scheme.contains('{'));
         let place = position.child("servers");
         let place = place.child(&index.to_string()).child("url");
-        if !server.is_address() {
+        if !server.is_valid_url() {
             sink.push(odd(&place));
         } else if let Some(scheme) = other {
             let message = format!("the URL scheme `{scheme}` is not supported");
@@ -184,15 +184,14 @@ pub fn tell(position: &Position, node: &Tree, sink: &mut Sink) {
     }
 }
 
-/// The address where a document that was fetched from `base` says that its API is: paths are those of
-/// that host.
+/// Resolves a relative server URL against `base`, the URL from which the document was fetched.
 fn resolved(url: &str, base: Option<&Url>) -> String {
     let Some(base) = base.filter(|_| !url.contains("://") && !url.starts_with("//")) else {
         return url.to_owned();
     };
     let origin = base.origin().ascii_serialization();
     match url.strip_prefix("./").unwrap_or(url) {
-        // What a variable stands for may be the whole address.
+        // A variable may hold the whole URL.
         variable if variable.starts_with('{') => variable.to_owned(),
         path if path.starts_with('/') => format!("{origin}{path}"),
         beside => {
@@ -206,7 +205,7 @@ fn resolved(url: &str, base: Option<&Url>) -> String {
 }
 
 /// The servers that a document, a path or an operation names, in a document fetched from `base`.
-pub fn of(node: &Tree, base: Option<&Url>) -> Vec<Server> {
+pub fn declared_in(node: &Tree, base: Option<&Url>) -> Vec<Server> {
     let servers = node.get("servers").map(Tree::elements).unwrap_or_default();
     servers
         .iter()

@@ -1,19 +1,18 @@
-//! What OpenAPI 3.2 adds and nothing here reads, told once.
+//! Reports, in one note, the fields of OpenAPI 3.2 that a document uses and the generator ignores.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::{Pointer, Position, Sources, Tree};
 use std::collections::BTreeMap;
 
-/// Keys of 3.2 that hold something a provider could lack.
-const UNREAD: [&str; 4] = [
+/// The ignored keys that could matter to a provider.
+const IGNORED: [&str; 4] = [
     "additionalOperations",
     "itemEncoding",
     "itemSchema",
     "query",
 ];
 
-/// Tells which additions of 3.2 the document uses in vain.
-pub(crate) fn tell(sources: &Sources, file: usize, sink: &mut Sink) {
+pub(crate) fn report_unsupported(sources: &Sources, file: usize, sink: &mut Sink) {
     let source = sources.file(file);
     let version = source.tree.get("openapi").and_then(Tree::as_str);
     if !version.is_some_and(|version| version.starts_with("3.2")) {
@@ -34,11 +33,11 @@ pub(crate) fn tell(sources: &Sources, file: usize, sink: &mut Sink) {
         .unwrap_or_default()
     {
         let place = paths.child(path);
-        for key in UNREAD.iter().filter(|key| item.get(key).is_some()) {
+        for key in IGNORED.iter().filter(|key| item.get(key).is_some()) {
             note((*key).to_owned(), place.child(key));
         }
         for (method, operation) in item.members() {
-            inside(operation, &place.child(method), &mut note);
+            find_in_bodies(operation, &place.child(method), &mut note);
         }
     }
     let Some((_, (_, first))) = found.first_key_value() else {
@@ -59,8 +58,8 @@ pub(crate) fn tell(sources: &Sources, file: usize, sink: &mut Sink) {
     );
 }
 
-/// Looks at the contents of one operation.
-fn inside(operation: &Tree, place: &Position, note: &mut impl FnMut(String, Position)) {
+/// Passes the ignored keys in one operation's request and responses to `note`.
+fn find_in_bodies(operation: &Tree, place: &Position, note: &mut impl FnMut(String, Position)) {
     let mut holders = vec![(operation.get("requestBody"), place.child("requestBody"))];
     let responses = operation
         .get("responses")
@@ -74,7 +73,7 @@ fn inside(operation: &Tree, place: &Position, note: &mut impl FnMut(String, Posi
     for (holder, place) in holders {
         let content = holder.and_then(|holder| holder.get("content"));
         for (media, form) in content.map(Tree::members).unwrap_or_default() {
-            for key in UNREAD.iter().filter(|key| form.get(key).is_some()) {
+            for key in IGNORED.iter().filter(|key| form.get(key).is_some()) {
                 note(
                     (*key).to_owned(),
                     place.child("content").child(media).child(key),

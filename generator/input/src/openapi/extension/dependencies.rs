@@ -1,4 +1,4 @@
-//! Extensions of properties that say which other ones they go together with.
+//! Reads Speakeasy's extensions that relate a property to its siblings: conflicts, exactly one, and required together.
 
 use super::{Families, is_understood};
 use crate::naming;
@@ -24,14 +24,14 @@ pub fn read(families: &Families, schema: &mut Schema, node: &Tree) {
         let others = |extension: &str| -> Vec<String> {
             let stated = property.get(extension);
             let stated = stated.filter(|_| is_understood(families, extension));
-            stated.map_or_else(Vec::new, |stated| named(object, name, stated))
+            stated.map_or_else(Vec::new, |stated| siblings_named(object, name, stated))
         };
         for other in others(CONFLICTS) {
             relations.push(Relation::Conflict(vec![name.to_string(), other]));
         }
         let mut one = others(EXACTLY_ONE);
         if !one.is_empty() {
-            // Each of them says so of the others.
+            // Each member names the others; sorting makes the relations equal.
             one.push(name.to_string());
             one.sort();
             relations.push(Relation::ExactlyOne(one));
@@ -48,15 +48,15 @@ pub fn read(families: &Families, schema: &mut Schema, node: &Tree) {
     }
 }
 
-/// The other properties that a text, or a list of texts, names: as the document or as Terraform does.
-fn named(object: &Object, own: &str, stated: &Tree) -> Vec<String> {
+/// Resolves a string or a list of strings to sibling properties, by their OpenAPI or Terraform names.
+fn siblings_named(object: &Object, own: &str, stated: &Tree) -> Vec<String> {
     let texts: Vec<&str> = match stated {
         Tree::Array(list) => list.iter().filter_map(Tree::as_str).collect(),
         one => one.as_str().into_iter().collect(),
     };
     let mut names = Vec::new();
     for text in texts {
-        // `../name` is beside this one, too, where paths are written.
+        // As a path, `../name` is a sibling too.
         let text = text.trim_start_matches("../").trim_start_matches("./");
         let found = object.properties.iter().find(|property| {
             let called = naming::attribute(&property.name);

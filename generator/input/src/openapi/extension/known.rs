@@ -1,4 +1,4 @@
-//! The names of the extensions that are understood, by what they mean, and the values they have.
+//! The tables of supported vendor extensions, grouped by meaning, and the values that each accepts.
 
 use crate::source::Tree;
 
@@ -27,7 +27,7 @@ pub const CREATE_ONLY: [&str; 4] = [
 /// Those that name an attribute, the best first.
 pub const NAMES: [&str; 2] = ["x-terraform-field-name", "x-speakeasy-name-override"];
 
-/// Those of a schema that attributes are made by, or that are a reason for how they are.
+/// Those that stay on a schema, because they affect attributes or explain them.
 pub const KEPT: [&str; 31] = [
     "x-google-immutable",
     "x-kubernetes-embedded-resource",
@@ -78,8 +78,8 @@ pub const OTHERS: [&str; 12] = [
     "x-terraform-resource-name",
 ];
 
-/// Those that say nothing of what a provider does: names and groups in clients' code, examples, and
-/// marks of how an API is described or released. Nobody misses an effect of theirs.
+/// Those that are irrelevant to a provider, and so are ignored silently: names for client code, examples, and release
+/// markers.
 pub const MEANINGLESS: [&str; 49] = [
     "x-enum-varnames",
     "x-kubernetes-action",
@@ -187,7 +187,7 @@ impl Wanted {
     }
 }
 
-/// What `name` can be, where that is looked at here.
+/// The values that the extension `name` accepts, if they are validated.
 pub fn wanted(name: &str) -> Option<Wanted> {
     Some(match name {
         "x-speakeasy-conflicts-with"

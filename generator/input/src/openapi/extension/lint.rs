@@ -1,21 +1,25 @@
-//! What is told of extensions: those without effect, and those with values that they cannot have.
+//! Reports vendor extensions that have no effect or an invalid value.
 
 use super::{Families, is_understood, known};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::{Pointer, Position, Sources, Tree};
 use std::collections::BTreeMap;
 
-/// What there is to tell.
 #[derive(Default)]
 struct Found {
-    /// How often each has no effect, and where first.
+    /// The unsupported extensions, each with its count and first position.
     unused: BTreeMap<String, (usize, Position)>,
     wrong: Vec<Diagnostic>,
 }
 
-/// Says once which extensions of the listed families have no effect, for whoever lists a family
-/// expects one of each; and of each wrong value where it stands.
-pub fn tell(sources: &Sources, files: &[usize], families: &Families, sink: &mut Sink) {
+/// Reports each invalid value, and lists in one note the unsupported extensions of the enabled families, since the user
+/// expects those to have an effect.
+pub fn report_ineffective(
+    sources: &Sources,
+    files: &[usize],
+    families: &Families,
+    sink: &mut Sink,
+) {
     if families.is_empty() {
         return;
     }
@@ -97,12 +101,12 @@ fn collect(families: &Families, node: &Tree, position: &Position, found: &mut Fo
     }
 }
 
-/// One key tells elements apart; of several there is no comparison.
+/// List elements can only be matched by a single key.
 fn has_no_effect(name: &str, value: &Tree) -> bool {
     name == "x-kubernetes-list-map-keys" && value.elements().len() > 1
 }
 
-/// Under these keys stand values of the API, whose keys are no extensions.
+/// Whether the key holds API values, whose own keys are not extensions.
 fn is_data(name: &str) -> bool {
     matches!(name, "example" | "examples" | "default" | "enum")
 }

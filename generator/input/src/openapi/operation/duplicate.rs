@@ -1,19 +1,19 @@
-//! Parameters that one list has twice, which OpenAPI forbids.
+//! Detects a parameter that one `parameters` list declares twice, which OpenAPI forbids.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::openapi::Api;
 use crate::source::{Pointer, Position};
 
-/// A parameter, and the list that it stands in.
+/// The position of a parameter, and of its list.
 pub struct Declared {
     pub list: Pointer,
     pub place: Position,
 }
 
 impl Declared {
-    /// Tells of a second one in the same list that says something else. The first counts.
-    pub fn told(&self, api: &Api, second: &Self, name: &str) -> Option<Diagnostic> {
-        const SAID: [&str; 8] = [
+    /// The warning for a different `second` declaration in the same list. The first one is used.
+    pub fn conflict_with(&self, api: &Api, second: &Self, name: &str) -> Option<Diagnostic> {
+        const COMPARED: [&str; 8] = [
             "schema",
             "content",
             "type",
@@ -29,7 +29,7 @@ impl Declared {
         let files = [self, second].map(|one| api.sources.file(one.place.file));
         let own = files[0].at(&self.place.pointer)?;
         let other = files[1].at(&second.place.pointer)?;
-        let differ = SAID.iter().any(|key| own.get(key) != other.get(key));
+        let differ = COMPARED.iter().any(|key| own.get(key) != other.get(key));
         differ.then(|| {
             Diagnostic::warning(
                 Code::Conflict,

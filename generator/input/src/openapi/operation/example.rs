@@ -1,4 +1,4 @@
-//! Where the example of a body stands that is given beside the body's schema.
+//! Finds the example of a request or response body that is given beside its schema.
 
 use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};
@@ -17,7 +17,7 @@ pub fn of_media(api: &Api, place: &Position, media: &Tree) -> Option<Position> {
         .collect();
     names.sort_unstable();
     names.into_iter().find_map(|name| {
-        // A reference that leads nowhere takes nothing away but an example.
+        // An unresolved reference only loses an example, so it is not reported.
         let found = reference::resolve(api, &place.child("examples").child(name)).ok()?;
         let file = api.sources.file(found.file);
         file.at(&found.pointer)?.get("value")?;

@@ -1,6 +1,6 @@
-//! Which of several media types a request or an answer has.
+//! Chooses among the media types of a request or response.
 //!
-//! A body that is a single value becomes an object with the property `content`, so that later stages
+//! A body that is a single text or binary value becomes an object with the property `content`, so that later stages
 //! handle only objects.
 
 use crate::openapi::schema::cache::Keep;
@@ -8,20 +8,19 @@ use crate::openapi::schema::{Object, Property, Schema, Shape};
 use crate::openapi::{Api, Encoding, MediaType};
 use crate::source::Position;
 
-/// What is sent: JSON before anything else, plain, then a merge patch, other `+json` types and
-/// wildcards; then forms, URL-encoded before multipart; then bodies that are one value, texts before
-/// bytes. A JSON Patch is sent when there is nothing else; XML never is.
-pub fn sent(content: &[MediaType]) -> Option<&MediaType> {
+/// Chooses the request's media type. The order is plain JSON, merge patch, other `+json` types, wildcards, URL-encoded
+/// form, multipart form, text, bytes. JSON Patch is a fallback (see [`commands`]), and XML is never sent.
+pub fn for_request(content: &[MediaType]) -> Option<&MediaType> {
     preferred(content, |media, essence| match (essence, media.whole) {
         ("application/x-www-form-urlencoded", _) => Some(4),
         ("multipart/form-data", _) => Some(5),
         (_, Some(Encoding::Text)) => Some(6),
         (_, Some(Encoding::Base64)) => Some(7),
-        (other, None) => json(other),
+        (other, None) => json_rank(other),
     })
 }
 
-/// How a body of this type is written in Terraform, if it is one value.
+/// How Terraform holds a body of this type, if it is a single value.
 fn encoding(essence: &str) -> Option<Encoding> {
     const TEXTS: [&str; 9] = [
         "application/graphql",
@@ -35,22 +34,21 @@ fn encoding(essence: &str) -> Option<Encoding> {
         "application/yaml",
     ];
     let (kind, _) = essence.split_once('/')?;
-    let taken_apart = json(essence).is_some()
+    let is_structured = json_rank(essence).is_some()
         || essence.ends_with("+json")
         || essence.ends_with("/xml")
         || essence.ends_with("+xml")
         || kind == "multipart"
         || essence == "application/x-www-form-urlencoded";
     match kind {
-        _ if taken_apart || essence.contains('*') => None,
+        _ if is_structured || essence.contains('*') => None,
         "text" => Some(Encoding::Text),
         _ if TEXTS.contains(&essence) => Some(Encoding::Text),
         _ => Some(Encoding::Base64),
     }
 }
 
-/// A media type whose bodies are one value is described as an object whose only property is that
-/// value, so that everything after this knows objects only.
+/// If the body is a single value, replaces its schema by an object with that one property.
 pub fn whole(api: &Api, media: MediaType, owner: &Position) -> MediaType {
     let Some(encoding) = encoding(&media.essence()) else {
         return media;
@@ -106,12 +104,12 @@ pub fn whole(api: &Api, media: MediaType, owner: &Position) -> MediaType {
     }
 }
 
-/// What the value of a body is called that has no names of its own.
+/// The name of that property.
 pub const WHOLE: &str = "content";
 
-/// What is read: JSON only.
-pub fn read(content: &[MediaType]) -> Option<&MediaType> {
-    preferred(content, |_, essence| json(essence))
+/// Chooses the response's media type, which must be JSON.
+pub fn for_response(content: &[MediaType]) -> Option<&MediaType> {
+    preferred(content, |_, essence| json_rank(essence))
 }
 
 /// A JSON Patch: an array of commands, never an object's attributes.
@@ -122,7 +120,8 @@ pub fn commands(content: &[MediaType]) -> Option<&MediaType> {
     commands.next()
 }
 
-fn json(essence: &str) -> Option<u8> {
+/// The rank of a JSON media type; lower is better.
+fn json_rank(essence: &str) -> Option<u8> {
     match essence {
         "application/json" => Some(0),
         "application/merge-patch+json" => Some(1),
@@ -133,8 +132,8 @@ fn json(essence: &str) -> Option<u8> {
     }
 }
 
-/// The best by rank, of those that say what they hold if any does; of those with a date in their names the
-/// latest, else the first.
+/// The media type with the best rank, preferring those with a schema. Ties go to the latest date in the name, then to
+/// the first.
 fn preferred(
     content: &[MediaType],
     rank: impl Fn(&MediaType, &str) -> Option<u8>,
@@ -209,7 +208,7 @@ mod tests {
     }
 
     fn chosen(names: &[&str]) -> Option<String> {
-        sent(&content(names)).map(|media| media.name.clone())
+        for_request(&content(names)).map(|media| media.name.clone())
     }
 
     #[test]
@@ -250,12 +249,12 @@ mod tests {
     #[test]
     fn answers_are_json() {
         assert!(
-            read(&content(&[
+            for_response(&content(&[
                 "application/x-www-form-urlencoded",
                 "text/html"
             ]))
             .is_none()
         );
-        assert!(read(&content(&["text/html", "application/hal+json"])).is_some());
+        assert!(for_response(&content(&["text/html", "application/hal+json"])).is_some());
     }
 }

@@ -1,4 +1,5 @@
-//! An operation of any dialect in 3.0's form, as JSON for `openapiv3`.
+//! Rewrites an operation of any OpenAPI version as 3.0 JSON for `openapiv3`. Each schema becomes a `$ref` to an index
+//! in [`Places`], so that it is only parsed on demand.
 
 use super::{duplicate, example, style};
 use crate::diagnostic::Sink;
@@ -8,13 +9,13 @@ use crate::source::{Position, Tree};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
-/// The places of what the JSON refers to by number.
+/// The source positions of the items that the JSON refers to by index.
 #[derive(Debug, Default)]
 pub struct Places {
     pub schemas: Vec<Position>,
     /// Examples of bodies, by the numbers of their schemas.
     pub examples: BTreeMap<usize, Position>,
-    /// Each with how it is written.
+    /// Each with its serialisation style.
     pub parameters: Vec<(Position, Option<Style>, Written)>,
 }
 
@@ -77,19 +78,19 @@ pub fn operation(
             .iter()
             .find(|(known, at, _)| *known == name && *at == location)
         {
-            if let Some(told) = first.told(api, &own, &name) {
-                sink.push(told);
+            if let Some(warning) = first.conflict_with(api, &own, &name) {
+                sink.push(warning);
             }
             continue;
         }
         seen.push((name.clone(), location.clone(), own));
-        if let Some(told) = style::impossible(&place, &name, &location) {
-            sink.push(told);
+        if let Some(warning) = style::invalid_name(&place, &name, &location) {
+            sink.push(warning);
             continue;
         }
         let required = flag(parameter, "required");
         match location.as_str() {
-            // 2.0 allows one. Of several, the first that says what it is counts.
+            // 2.0 allows one body. Of several, the first with a schema is used.
             "body" if described => sink.push(style::second_body(&place)),
             "body" => {
                 if let Some(before) = body_at.replace(place.clone()) {
@@ -115,9 +116,9 @@ pub fn operation(
                     None => place.clone(),
                 };
                 if let Some(media) = &media
-                    && style::is_unwritten(api, media, &schema)
+                    && style::is_unsupported(api, media, &schema)
                 {
-                    sink.push(style::unwritten(&place, &name, media, required));
+                    sink.push(style::unsupported_media(&place, &name, media, required));
                     continue;
                 }
                 let schema = places.schema(schema);
@@ -133,7 +134,7 @@ pub fn operation(
                 }));
             }
             "querystring" => sink.push(style::whole_query(&place, &name, required)),
-            _ => sink.push(style::misplaced(&place, &name, &location)),
+            _ => sink.push(style::invalid_location(&place, &name, &location)),
         }
     }
     if let (Some(_), Some(field)) = (&body_at, &form) {
@@ -142,7 +143,7 @@ pub fn operation(
     if let Some(request) = request(api, position, node, &mut places, sink) {
         body = request;
     } else if let (Value::Null, Some(field)) = (&body, form) {
-        // A form has no schema of its own: the list that its fields stand in is read as one.
+        // A form has no schema of its own, so the parameter list that has its fields is read as one.
         let list = Position {
             file: field.file,
             pointer: field.pointer.parent(),
@@ -238,7 +239,7 @@ fn responses(
 ) -> Value {
     let mut responses = Map::new();
     let all = node.get("responses").map(Tree::members).unwrap_or_default();
-    // What stands for all others is what a call answers of which no success is described.
+    // Without a 2xx or 3xx response, `default` describes success.
     let others = all.iter().any(|(status, _)| status.starts_with(['2', '3']));
     for (status, _) in all {
         let status_code = match &**status {
@@ -248,7 +249,7 @@ fn responses(
         let known = status_code.len() == 3
             && status_code.as_bytes()[0].is_ascii_digit()
             && (status_code.ends_with("XX") || status_code.parse::<u16>().is_ok());
-        // Only answers that succeed are read; errors are shown as the server words them.
+        // Only successful responses are read; errors are shown as the server sends them.
         if !known || !status_code.starts_with('2') {
             continue;
         }

@@ -1,4 +1,5 @@
-//! Paths that have one parameter twice, which OpenAPI forbids: each place gets a name of its own.
+//! Repairs paths that have the same parameter twice, which OpenAPI forbids: `/hives/{id}/frames/{id}` becomes
+//! `/hives/{hive_id}/frames/{id}`.
 
 use super::catch_all;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -8,38 +9,38 @@ use crate::source::Position;
 
 /// A path in which no two parameters have one name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Apart {
+pub struct UniquePath {
     pub path: String,
-    /// New names, and those that the document has.
+    /// Pairs of a new name and the document's.
     renamed: Vec<(String, String)>,
 }
 
-/// Gives all but the last of equal parameters the name of what stands before it.
-pub fn apart(path: &str, position: &Position, sink: &mut Sink) -> Apart {
-    let mut apart = Apart::default();
+/// Renames all but the last of equal parameters after the segment before them, and warns.
+pub fn unique(path: &str, position: &Position, sink: &mut Sink) -> UniquePath {
+    let mut unique = UniquePath::default();
     let mut rest = path;
     let mut noun = "";
     while let Some((before, after)) = rest.split_once('{')
         && let Some((written, after)) = after.split_once('}')
     {
-        apart.path.push_str(before);
+        unique.path.push_str(before);
         if let Some(fixed) = before.split('/').rfind(|segment| !segment.is_empty()) {
             noun = fixed;
         }
         let (name, _) = catch_all(written);
         let again = names(after).any(|other| other == name);
-        let own = again.then(|| own_name(noun, name, path, &apart));
-        apart.path.push_str(&match own {
+        let own = again.then(|| own_name(noun, name, path, &unique));
+        unique.path.push_str(&match own {
             Some(own) => {
-                apart.renamed.push((own.clone(), name.to_owned()));
+                unique.renamed.push((own.clone(), name.to_owned()));
                 format!("{{{own}}}")
             }
             None => format!("{{{written}}}"),
         });
         rest = after;
     }
-    apart.path.push_str(rest);
-    for (own, name) in &apart.renamed {
+    unique.path.push_str(rest);
+    for (own, name) in &unique.renamed {
         sink.push(
             Diagnostic::warning(
                 Code::Malformed,
@@ -52,11 +53,11 @@ pub fn apart(path: &str, position: &Position, sink: &mut Sink) -> Apart {
             .help("give each path parameter a unique name"),
         );
     }
-    apart
+    unique
 }
 
-impl Apart {
-    /// Declares each of the parameters as the document declares the one.
+impl UniquePath {
+    /// Declares each renamed parameter as a copy of the original.
     pub fn declare(&self, operation: &mut Operation) {
         let mut own = Vec::new();
         for (name, written) in &self.renamed {
@@ -78,7 +79,7 @@ fn names(path: &str) -> impl Iterator<Item = &str> {
     after.filter_map(|part| Some(catch_all(part.split_once('}')?.0).0))
 }
 
-fn own_name(noun: &str, name: &str, path: &str, known: &Apart) -> String {
+fn own_name(noun: &str, name: &str, path: &str, known: &UniquePath) -> String {
     let noun = naming::singular(&naming::attribute(noun).unwrap_or_default());
     let is_taken = |own: &str| {
         names(path).any(|other| other == own) || known.renamed.iter().any(|(one, _)| one == own)
@@ -98,7 +99,7 @@ fn own_name(noun: &str, name: &str, path: &str, known: &Apart) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::apart;
+    use super::unique;
     use crate::diagnostic::Sink;
     use crate::source::Position;
 
@@ -112,7 +113,7 @@ mod tests {
             ("/barns/{barn}/cows/{id}", "/barns/{barn}/cows/{id}"),
             ("/cows/{id", "/cows/{id"),
         ] {
-            let found = apart(path, &Position::default(), &mut Sink::default());
+            let found = unique(path, &Position::default(), &mut Sink::default());
             assert_eq!(found.path, wanted);
         }
     }

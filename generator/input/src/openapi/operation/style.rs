@@ -1,11 +1,12 @@
-//! How parameters are written: `style` and `explode`, or 2.0's `collectionFormat`.
+//! Reads how parameters are serialised (`style` and `explode`, or 2.0's `collectionFormat`), and builds the warnings
+//! for parameters that cannot be sent.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Style;
 use crate::openapi::{Api, Dialect, Property, Shape, Written, extension};
 use crate::source::{Position, Tree};
 
-/// How a parameter is written, by where it stands.
+/// The serialisation of the parameter `node`, whose `in` is `location`.
 pub fn of(api: &Api, node: &Tree, location: &str) -> (Option<Style>, Written) {
     let text = |name: &str| node.get(name).and_then(Tree::as_str);
     let flag = |name: &str| node.get(name).and_then(Tree::as_bool);
@@ -52,8 +53,8 @@ pub fn of(api: &Api, node: &Tree, location: &str) -> (Option<Style>, Written) {
     }
 }
 
-/// What stands between the elements of an array in a form, unless each is a field of its own. Fields are
-/// written as parameters of a query are; 3.0 says how under `encoding`, beside the schema `form`.
+/// The separator of an array's elements in a form body; `None` if each is a field of its own. Fields are serialised
+/// like query parameters; 3.0 specifies that under `encoding`, beside the schema `form`.
 pub fn separator(api: &Api, form: &Position, field: &Property) -> Option<&'static str> {
     let (file, pointer) = match api
         .sources
@@ -81,9 +82,8 @@ fn is_json(media: &str) -> bool {
     essence.ends_with("/json") || essence.ends_with("+json")
 }
 
-/// Whether nothing here writes the value of a parameter with the media type and schema: texts are texts
-/// in every type, and only JSON holds more.
-pub fn is_unwritten(api: &Api, media: &str, schema: &Position) -> bool {
+/// Whether a parameter cannot be serialised: an object, array or union needs a JSON media type.
+pub fn is_unsupported(api: &Api, media: &str, schema: &Position) -> bool {
     let composed = || {
         let schema = api.schema(schema);
         matches!(
@@ -94,8 +94,7 @@ pub fn is_unwritten(api: &Api, media: &str, schema: &Position) -> bool {
     !is_json(media) && composed()
 }
 
-/// Tells of a parameter in a media type that nothing here writes.
-pub fn unwritten(place: &Position, name: &str, media: &str, required: bool) -> Diagnostic {
+pub fn unsupported_media(place: &Position, name: &str, media: &str, required: bool) -> Diagnostic {
     left_out(
         place,
         &format!("parameter `{name}` has the media type `{media}`, but only JSON is supported"),
@@ -103,7 +102,7 @@ pub fn unwritten(place: &Position, name: &str, media: &str, required: bool) -> D
     )
 }
 
-/// Tells of a parameter that is the whole query string: 3.2's.
+/// For OpenAPI 3.2's `in: querystring`.
 pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
     left_out(
         place,
@@ -113,20 +112,19 @@ pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
 }
 
 fn left_out(place: &Position, message: &str, required: bool) -> Diagnostic {
-    let told = match required {
+    let diagnostic = match required {
         true => Diagnostic::warning(
             Code::Unread,
             format!("{message}: the request is sent without it, although it is required"),
         ),
         false => Diagnostic::note(Code::Unread, message),
     };
-    told.at(place, "not used").help(
+    diagnostic.at(place, "not used").help(
         "use an overlay to declare parameters with `in: query` and a `schema`, or send \
          constants with `query: {NAME: VALUE}` on the operation in the mapping",
     )
 }
 
-/// Tells of one more body of 2.0.
 pub fn second_body(place: &Position) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
@@ -136,7 +134,6 @@ pub fn second_body(place: &Position) -> Diagnostic {
     .help("merge them into one, with an overlay if the document is not yours")
 }
 
-/// Tells of fields of a form beside a body, in 2.0.
 pub fn form_beside_body(place: &Position) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
@@ -146,8 +143,7 @@ pub fn form_beside_body(place: &Position) -> Diagnostic {
     .help("remove the body parameter, or move the form fields into its schema")
 }
 
-/// Tells of a parameter that stands nowhere.
-pub fn misplaced(position: &Position, name: &str, location: &str) -> Diagnostic {
+pub fn invalid_location(position: &Position, name: &str, location: &str) -> Diagnostic {
     let message = match location {
         "" => format!("parameter `{name}` is missing the required field `in`"),
         other => format!("parameter `{name}` has the unknown location `in: {other}`"),
@@ -157,7 +153,7 @@ pub fn misplaced(position: &Position, name: &str, location: &str) -> Diagnostic 
         .help("write `in: query`, `header`, `path` or `cookie`")
 }
 
-/// Headers that the connection sets: with another value, no call would arrive.
+/// Headers that the HTTP client controls: another value would break every request.
 const CONNECTION: [&str; 6] = [
     "connection",
     "content-length",
@@ -167,8 +163,8 @@ const CONNECTION: [&str; 6] = [
     "upgrade",
 ];
 
-/// Tells of a key that no request can have as the document describes it.
-pub fn impossible_key(position: &Position, name: &str, location: &str) -> Option<Diagnostic> {
+/// The warning for an `apiKey` scheme that no request can carry.
+pub fn invalid_api_key(position: &Position, name: &str, location: &str) -> Option<Diagnostic> {
     let at = position.child("name");
     match location {
         "header" if CONNECTION.contains(&name.to_ascii_lowercase().as_str()) => Some(
@@ -179,7 +175,7 @@ pub fn impossible_key(position: &Position, name: &str, location: &str) -> Option
             .at_value(&at, "not used")
             .help("name the header that the API expects, with an overlay if the document is not yours"),
         ),
-        "header" | "query" | "cookie" => impossible(&at, name, location),
+        "header" | "query" | "cookie" => invalid_name(&at, name, location),
         _ => Some(
             Diagnostic::warning(Code::Malformed, "this `apiKey` security scheme has no valid `in` field")
                 .at(position, "not used")
@@ -188,9 +184,8 @@ pub fn impossible_key(position: &Position, name: &str, location: &str) -> Option
     }
 }
 
-/// Tells of a parameter whose name no request can have: names of headers and cookies are tokens (RFC 9110,
-/// RFC 6265).
-pub fn impossible(position: &Position, name: &str, location: &str) -> Option<Diagnostic> {
+/// The warning for a missing name, or a header or cookie name that is not a token (RFC 9110, RFC 6265).
+pub fn invalid_name(position: &Position, name: &str, location: &str) -> Option<Diagnostic> {
     let in_token = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-.^_`|~".contains(c);
     let (message, help) = match location {
         _ if name.is_empty() => (
@@ -206,8 +201,8 @@ pub fn impossible(position: &Position, name: &str, location: &str) -> Option<Dia
         ),
         _ => return None,
     };
-    let told = Diagnostic::warning(Code::Malformed, message).at(position, "not used");
-    Some(told.help(help))
+    let diagnostic = Diagnostic::warning(Code::Malformed, message).at(position, "not used");
+    Some(diagnostic.help(help))
 }
 
 /// The name of a parameter. In a path it may be written as in the template: `path+`.
@@ -218,8 +213,8 @@ pub fn name<'a>(written: &'a str, location: &str) -> (&'a str, bool) {
     }
 }
 
-/// The name of a parameter as a path writes it, and whether its value may be several segments:
-/// `path+`, `path*`, `*path` and `path:.*` all say so.
+/// Strips catch-all syntax from a path parameter (`path+`, `path*`, `*path`, `path:.*`). Returns its name, and whether
+/// its value may span several segments.
 pub fn catch_all(written: &str) -> (&str, bool) {
     let (name, pattern) = written.split_once(':').unwrap_or((written, ""));
     let name = name.trim();

@@ -1,20 +1,20 @@
-//! How much a JSONPath looks at, before it is read and before it looks: filters stand in filters, and
-//! `..` goes through all that another `..` has found.
+//! Estimates the cost of an overlay's JSONPath from its text, so that one with nested filters or chained `..` is
+//! rejected before it is parsed or run.
 
 use crate::source::Tree;
 use std::collections::HashMap;
 
-/// Brackets within brackets. Reading takes several times longer with each.
-pub const DEEPEST: usize = 8;
-/// Values of a document that one path may look at. Going through a document once is always allowed.
-pub const MOST: u64 = 5_000_000;
+/// The maximum nesting of brackets. Each level makes parsing several times slower.
+pub const MAX_NESTING: usize = 8;
+/// The maximum number of values that one path may visit. One pass over a document is always allowed.
+pub const MAX_VISITS: u64 = 5_000_000;
 
-/// What a JSONPath does again and again.
+/// The features of a JSONPath that multiply its cost.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Reach {
+pub struct Cost {
     /// Brackets within brackets.
     nesting: usize,
-    /// How many `..` go through what the one before has found.
+    /// The longest chain of `..`.
     descents: u32,
     /// Filters that look through the whole document for each value.
     roots: u32,
@@ -30,7 +30,7 @@ struct Open<'a> {
     /// Descents of the path that is being read, and of the longest path before it.
     descents: u32,
     longest: u32,
-    /// What else than a name selects.
+    /// The number of selectors other than names.
     wide: u64,
     names: HashMap<&'a str, u64>,
 }
@@ -56,11 +56,11 @@ impl<'a> Open<'a> {
     }
 }
 
-/// Looks at the text alone, so that it also holds for what is no JSONPath.
-pub fn of(query: &str) -> Reach {
-    let mut reach = Reach {
+/// Scans the text alone, so it also works on an invalid JSONPath.
+pub fn of(query: &str) -> Cost {
+    let mut cost = Cost {
         repeats: 1,
-        ..Reach::default()
+        ..Cost::default()
     };
     let mut open = vec![Open::default()];
     // A path from `$` within a filter, by the number of brackets around it.
@@ -89,7 +89,7 @@ pub fn of(query: &str) -> Reach {
                     if inner.selects {
                         inner.selector(query, at);
                         let same = inner.names.values().max().unwrap_or(&0) + inner.wide;
-                        reach.repeats = reach.repeats.saturating_mul(same.max(1));
+                        cost.repeats = cost.repeats.saturating_mul(same.max(1));
                     }
                     inner.path();
                     if let Some(around) = open.last_mut() {
@@ -102,7 +102,7 @@ pub fn of(query: &str) -> Reach {
             _ => {}
         }
         if matches!(letter, '*' | '?') || letter == '.' && next == Some('.') {
-            reach.roots += u32::from(root.take().is_some());
+            cost.roots += u32::from(root.take().is_some());
         }
         let Some(here) = open.last_mut() else { break };
         match letter {
@@ -122,19 +122,19 @@ pub fn of(query: &str) -> Reach {
             }
             _ => {}
         }
-        reach.nesting = reach.nesting.max(open.len() - 1);
+        cost.nesting = cost.nesting.max(open.len() - 1);
     }
     for mut rest in open.into_iter().rev() {
         rest.path();
-        reach.descents = reach.descents.max(rest.longest);
+        cost.descents = cost.descents.max(rest.longest);
     }
-    reach
+    cost
 }
 
-impl Reach {
+impl Cost {
     /// Whether it nests deeper than anyone needs, so that even reading it would take too long.
     pub fn is_too_deep(&self) -> bool {
-        self.nesting > DEEPEST
+        self.nesting > MAX_NESTING
     }
 
     /// Whether it would look at too many values of the document.
@@ -161,11 +161,12 @@ impl Reach {
         for _ in 0..self.roots {
             work = work.saturating_mul(all);
         }
-        work > MOST.max(all.saturating_mul(4))
+        work > MAX_VISITS.max(all.saturating_mul(4))
     }
 }
 
-/// How many rows of `count` values there are, each value inside the one before or the same.
+/// Counts the sequences of `count` values in which each is inside the one before, or the same. `levels` has the number
+/// of values at each depth.
 fn chains(levels: &[u64], count: u32) -> u64 {
     let mut sum = 0_u64;
     for (depth, values) in levels.iter().enumerate() {
@@ -200,7 +201,7 @@ mod tests {
             ("$[?@.a == '\\'[[[..']", 1, 0, 0, 1),
             ("]])", 0, 0, 0, 1),
         ] {
-            let expected = Reach {
+            let expected = Cost {
                 nesting,
                 descents,
                 roots,

@@ -1,5 +1,5 @@
-//! Schemas that have a name of their own: `$anchor` of JSON Schema, `$id: "#name"` before it, and
-//! addresses in `$id`.
+//! Indexes the schemas that a `$ref` can name without a pointer: by `$anchor`, by the older `$id: "#name"`, or by a URL
+//! in `$id`.
 
 use crate::source::{Pointer, Tree};
 use std::collections::HashMap;
@@ -7,7 +7,7 @@ use std::collections::HashMap;
 /// Places by name.
 pub(crate) type Anchors = HashMap<String, Pointer>;
 
-/// All names that a document gives. Of two equal ones the one with the smaller pointer counts.
+/// Collects all names of a document. Of two equal ones, that with the smaller pointer wins.
 pub(crate) fn all(root: &Tree) -> Anchors {
     let mut found = Anchors::new();
     let mut open = vec![(Pointer::root(), root)];
@@ -40,7 +40,7 @@ pub(crate) fn all(root: &Tree) -> Anchors {
     found
 }
 
-/// The name under which an address is kept: no anchor has a space.
+/// The index key for a URL. It cannot collide with an anchor, which has no space.
 pub(crate) fn address(id: &str) -> String {
     format!("$id {}", id.trim_end_matches('#'))
 }

@@ -1,12 +1,12 @@
-//! Converted schemas that were asked for lately. All of them would be several times the document,
-//! and most are asked for again and again for a while and then never more.
+//! A two-generation cache of converted schemas. Keeping all would take several times the document's memory, and most
+//! are used repeatedly for a while and then never again.
 
 use crate::openapi::{Choice, Schema, Shape};
 use crate::source::Position;
 use foldhash::HashMap;
 use std::rc::Rc;
 
-/// The weight of what is kept at least; twice as much is kept at most.
+/// The total weight of one generation.
 const KEPT: usize = 8_000;
 /// The weight of a schema without members or values, each of which weighs 1.
 const LEAF: usize = 4;
@@ -17,7 +17,7 @@ const PER_MEMBER: usize = 16;
 #[derive(Debug, Default)]
 pub struct Recent {
     young: HashMap<Position, Rc<Schema>>,
-    /// What was young before, and goes unless somebody asks for it.
+    /// The previous generation, dropped at the next swap unless it is used.
     old: HashMap<Position, Rc<Schema>>,
     pinned: HashMap<Position, Rc<Schema>>,
     young_weight: usize,
@@ -29,8 +29,8 @@ pub struct Recent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keep {
     Lately,
-    /// It cannot be converted again, or would come out differently: it is in a circle that was cut
-    /// where the conversion began.
+    /// For a schema that cannot be converted again, or would differ because a cycle in it was cut where the conversion
+    /// began.
     Always,
 }
 

@@ -1,4 +1,5 @@
-//! Schemas that no document has: one of the document's without a property, or an object around one.
+//! Builds schemas that no document has, such as a document's schema without one property, or an object around one.
+//! `gen-lower` uses them where the mapping corrects the document.
 
 use super::cache::Keep;
 use crate::openapi::{Api, Object, Property, Schema, Shape};

@@ -1,4 +1,4 @@
-//! 2.0's forms: the `formData` entries of a list of parameters, as one object.
+//! Converts the `formData` parameters of Swagger 2.0 into one object schema.
 
 use super::{Object, Property, Schema, Shape};
 use crate::openapi::{Api, reference};

@@ -1,4 +1,4 @@
-//! What a schema says and cannot mean: a type that there is not, bounds that no value meets.
+//! Warns about mistakes in a schema: a malformed keyword, an unknown type, or bounds that no value meets.
 
 use super::Schema;
 use crate::diagnostic::{Code, Diagnostic, surely};
@@ -11,9 +11,9 @@ const TYPES: [&str; 8] = [
     "array", "boolean", "file", "integer", "null", "number", "object", "string",
 ];
 
-/// What stands under a keyword.
+/// The JSON type that a keyword's value must have.
 #[derive(Clone, Copy)]
-enum Written {
+enum ValueType {
     List,
     Object,
     Text,
@@ -23,38 +23,38 @@ enum Written {
     Type,
 }
 
-/// What is read where it is written as it should be, and passed over otherwise.
-const KEYWORDS: [(&str, Written); 24] = [
-    ("$ref", Written::Text),
-    ("additionalProperties", Written::Schema),
-    ("allOf", Written::List),
-    ("anyOf", Written::List),
-    ("deprecated", Written::Flag),
-    ("enum", Written::List),
-    ("format", Written::Text),
-    ("items", Written::Schema),
-    ("maxItems", Written::Number),
-    ("maxLength", Written::Number),
-    ("maximum", Written::Number),
-    ("minItems", Written::Number),
-    ("minLength", Written::Number),
-    ("minimum", Written::Number),
-    ("multipleOf", Written::Number),
-    ("nullable", Written::Flag),
-    ("oneOf", Written::List),
-    ("pattern", Written::Text),
-    ("patternProperties", Written::Object),
-    ("properties", Written::Object),
-    ("readOnly", Written::Flag),
-    ("required", Written::List),
-    ("type", Written::Type),
-    ("writeOnly", Written::Flag),
+/// The keywords that are read. A value of another type is ignored.
+const KEYWORDS: [(&str, ValueType); 24] = [
+    ("$ref", ValueType::Text),
+    ("additionalProperties", ValueType::Schema),
+    ("allOf", ValueType::List),
+    ("anyOf", ValueType::List),
+    ("deprecated", ValueType::Flag),
+    ("enum", ValueType::List),
+    ("format", ValueType::Text),
+    ("items", ValueType::Schema),
+    ("maxItems", ValueType::Number),
+    ("maxLength", ValueType::Number),
+    ("maximum", ValueType::Number),
+    ("minItems", ValueType::Number),
+    ("minLength", ValueType::Number),
+    ("minimum", ValueType::Number),
+    ("multipleOf", ValueType::Number),
+    ("nullable", ValueType::Flag),
+    ("oneOf", ValueType::List),
+    ("pattern", ValueType::Text),
+    ("patternProperties", ValueType::Object),
+    ("properties", ValueType::Object),
+    ("readOnly", ValueType::Flag),
+    ("required", ValueType::List),
+    ("type", ValueType::Type),
+    ("writeOnly", ValueType::Flag),
 ];
 
-impl Written {
+impl ValueType {
     fn is(self, node: &Tree) -> bool {
         match (self, node) {
-            // A key with nothing after it says nothing.
+            // An empty value counts as absent.
             (_, Tree::Null) => true,
             (Self::List, Tree::Array(_))
             | (Self::Object, Tree::Object(_))
@@ -85,9 +85,9 @@ impl Written {
     }
 }
 
-/// Tells of keywords that are written as something else than they are.
-pub(crate) fn keywords(position: &Position, node: &Tree, told: &mut Vec<Diagnostic>) {
-    // A parameter of 2.0 is read as a schema, and its `required` is another one.
+/// Reports keywords whose value has the wrong type.
+pub(crate) fn keywords(position: &Position, node: &Tree, diagnostics: &mut Vec<Diagnostic>) {
+    // A Swagger 2.0 parameter is read as a schema, but its `required` is a flag.
     let is_parameter = node.get("in").and_then(Tree::as_str).is_some();
     for (keyword, written) in KEYWORDS {
         let Some(value) = node.get(keyword).filter(|value| !written.is(value)) else {
@@ -102,7 +102,7 @@ pub(crate) fn keywords(position: &Position, node: &Tree, told: &mut Vec<Diagnost
             }
             _ => "correct or remove the keyword; the rest of the schema is used",
         };
-        told.push(
+        diagnostics.push(
             Diagnostic::warning(
                 Code::Malformed,
                 format!("`{keyword}` must be {}", written.words()),
@@ -113,7 +113,7 @@ pub(crate) fn keywords(position: &Position, node: &Tree, told: &mut Vec<Diagnost
     }
 }
 
-/// What 3.0 and before do not read beside `$ref`, and is lost with it.
+/// The keywords that are ignored beside `$ref` before OpenAPI 3.1.
 const IGNORED: [&str; 12] = [
     "additionalProperties",
     "allOf",
@@ -129,7 +129,7 @@ const IGNORED: [&str; 12] = [
     "properties",
 ];
 
-/// What has schemas by name or by number. Elsewhere `keywords` and `target` tell of what is none.
+/// The keywords whose members or elements are schemas. Elsewhere, `keywords` and `target` report a non-schema.
 const HOLDERS: [&str; 8] = [
     "allOf",
     "anyOf",
@@ -141,7 +141,7 @@ const HOLDERS: [&str; 8] = [
     "schemas",
 ];
 
-/// Tells of what is no schema at all, and of what the version of the document ignores beside `$ref`.
+/// Reports a value that is not a schema, and keywords that are ignored beside `$ref`.
 pub(crate) fn schema(api: &Api, position: &Position, node: &Tree) {
     let holder = || position.pointer.parent().last();
     let is_schema = matches!(node, Tree::Object(_) | Tree::Boolean(_) | Tree::Null);
@@ -175,7 +175,7 @@ pub(crate) fn schema(api: &Api, position: &Position, node: &Tree) {
     }
 }
 
-/// Tells of a reference to something that is no schema.
+/// Reports a reference whose target is not a schema.
 pub(crate) fn target(api: &Api, position: &Position, node: &Tree, target: &Position) {
     let Some(what) = reference::no_schema(api, target) else {
         return;
@@ -197,8 +197,8 @@ pub(crate) fn target(api: &Api, position: &Position, node: &Tree, target: &Posit
     );
 }
 
-/// Tells of a type that there is not.
-pub(crate) fn types(position: &Position, node: &Tree, told: &mut Vec<Diagnostic>) {
+/// Reports unknown type names.
+pub(crate) fn types(position: &Position, node: &Tree, diagnostics: &mut Vec<Diagnostic>) {
     let stated = match node.get("type") {
         Some(Tree::Array(several)) => several.iter().collect(),
         Some(one) => vec![one],
@@ -212,7 +212,7 @@ pub(crate) fn types(position: &Position, node: &Tree, told: &mut Vec<Diagnostic>
             Some(known) => format!("did you mean `{known}`?"),
             None => format!("use one of `{}`", TYPES.join("`, `")),
         };
-        told.push(
+        diagnostics.push(
             Diagnostic::warning(Code::Malformed, format!("unknown schema type `{name}`"))
                 .at_value(&position.child("type"), "read as any JSON value")
                 .help(help),
@@ -220,9 +220,9 @@ pub(crate) fn types(position: &Position, node: &Tree, told: &mut Vec<Diagnostic>
     }
 }
 
-/// Tells of bounds that no value meets, and takes them away.
-pub(crate) fn bounds(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic>) {
-    let mut tell = |low: &str, high: &str| {
+/// Reports bounds that no value meets, and removes them.
+pub(crate) fn bounds(schema: &mut Schema, node: &Tree, diagnostics: &mut Vec<Diagnostic>) {
+    let mut report = |low: &str, high: &str| {
         let places = (place(schema, node, low), place(schema, node, high));
         let words = (places.0.pointer.last(), places.1.pointer.last());
         let message = match words.0.starts_with("exclusive") || words.1.starts_with("exclusive") {
@@ -234,7 +234,7 @@ pub(crate) fn bounds(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
         };
         let (low, high) = places;
         let found = Diagnostic::warning(Code::Malformed, message).at(&low, "neither is checked");
-        told.push(match low == high {
+        diagnostics.push(match low == high {
             true => found.help("correct the bounds in the members of `allOf`"),
             false => found.at(&high, "").help("correct one of the two"),
         });
@@ -254,7 +254,7 @@ pub(crate) fn bounds(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
         (items, "minItems", "maxItems"),
     ] {
         if wrong {
-            tell(low, high);
+            report(low, high);
         }
     }
     if value {
@@ -277,7 +277,7 @@ fn place(schema: &Schema, node: &Tree, keyword: &str) -> Position {
     };
     let written = [keyword, exclusive].into_iter();
     let mut written = written.filter(|written| node.get(written).is_some());
-    // Else a member says it.
+    // Otherwise the bound comes from a member of `allOf`.
     schema.position.child(written.next().unwrap_or("allOf"))
 }
 

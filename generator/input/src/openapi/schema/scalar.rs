@@ -1,9 +1,9 @@
-//! Places that take single values of several types.
+//! A set of scalar types, for schemas such as `type: [string, integer]`.
 
 use super::Shape;
 use crate::source::Tree;
 
-/// The types of single values that are allowed.
+/// The scalar types that a schema allows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Scalars {
     pub text: bool,
@@ -14,7 +14,7 @@ pub struct Scalars {
 }
 
 impl Scalars {
-    /// The types that a shape allows, if it allows single values and nothing else.
+    /// `None` unless the shape allows only scalars.
     pub fn of(shape: &Shape) -> Option<Self> {
         let mut scalars = Self::default();
         match shape {
@@ -28,7 +28,7 @@ impl Scalars {
         Some(scalars)
     }
 
-    /// The types of 3.1's lists of types; none when one of them is no single value.
+    /// From the names in a `type` list. `None` if one is not a scalar type.
     pub fn named(types: &[&str]) -> Option<Self> {
         let mut scalars = Self::default();
         for name in types {
@@ -43,7 +43,7 @@ impl Scalars {
         Some(scalars)
     }
 
-    /// The types of these values; none when one of them is no single value, or there are none.
+    /// The types of these values. `None` if one is not a scalar, or there are none.
     pub fn of_values(values: &[Tree]) -> Option<Self> {
         let mut scalars = Self::default();
         for value in values {
@@ -62,7 +62,7 @@ impl Scalars {
         (scalars != Self::default()).then_some(scalars)
     }
 
-    /// What takes the values of both.
+    /// The union.
     pub fn or(self, other: Self) -> Self {
         Self {
             text: self.text || other.text,
@@ -72,7 +72,7 @@ impl Scalars {
         }
     }
 
-    /// What takes only values that both take.
+    /// The intersection.
     pub fn and(self, other: Self) -> Self {
         Self {
             text: self.text && other.text,
@@ -83,7 +83,7 @@ impl Scalars {
         }
     }
 
-    /// The shape that allows just these. Nothing for none.
+    /// The shape that allows exactly these types. `None` for the empty set.
     pub fn shape(self) -> Option<Shape> {
         match (self.text, self.integer || self.number, self.boolean) {
             (false, false, false) => None,

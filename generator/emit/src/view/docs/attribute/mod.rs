@@ -1,4 +1,5 @@
-//! What a page says about one attribute: the document's description, what it refers to, its values and its rules.
+//! Composes the description of one attribute on a registry page: the OpenAPI description, a link to the resource that
+//! it refers to, its allowed values and its rules.
 
 mod relevance;
 mod rules;
@@ -21,22 +22,21 @@ use crate::view::examples::references::{self, Site};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
 
-/// What was said of the attributes of shared objects, by [`Entry::shared`], name and [`Entry::is_argument`]. A large API
-/// has each such object on dozens of pages.
+/// Finished descriptions of the attributes of shared objects, by [`Entry::shared`], name and [`Entry::is_argument`]. A
+/// large API has each such object on dozens of pages.
 pub type Cache = Mutex<HashMap<(String, bool), Vec<Block>>>;
 
 /// The type that a page is about.
 pub struct Owner<'a> {
     pub docs: &'a Documentation<'a>,
-    /// That of the resource, also on the pages of its data sources.
+    /// The resource's type name, also on the pages of its data sources.
     pub type_name: &'a str,
-    /// The words for one of its objects; empty for an action or an ephemeral resource.
+    /// The noun for one of its objects, such as "SSH key"; empty for an action or an ephemeral resource.
     pub noun: String,
-    /// The address of those objects: empty, or the list of a data source.
+    /// The attribute that lists the objects in a plural data source; otherwise empty.
     pub root: &'a str,
     /// The operation that creates or reads it.
     pub operation: &'a Operation,
-    /// Whether no attribute is about an object that is yet to be created.
     pub is_data_source: bool,
     /// The resources that its path parameters address.
     pub parents: BTreeMap<&'a str, Target<'a>>,
@@ -48,9 +48,9 @@ pub struct Entry<'a> {
     pub attribute: &'a Attribute,
     /// Identifies its object on all pages, if that is a shared one or inside one.
     pub shared: Option<&'a str>,
-    /// Whether the reader sets it.
+    /// Whether the user sets it.
     pub is_argument: bool,
-    /// Whether its object has an attribute of that name, or the type itself unless the object is shared.
+    /// Whether a name is that of a sibling attribute or, outside shared objects, of a top-level one.
     pub is_known: &'a dyn Fn(&str) -> bool,
 }
 
@@ -96,17 +96,17 @@ impl Owner<'_> {
         blocks
     }
 
-    /// The document's description or else ours, with a link if the attribute is a reference.
+    /// The document's description or else a generated one, with a link if the attribute is a reference.
     fn description(&self, entry: &Entry<'_>) -> Vec<Block> {
         let (site, attribute) = (self.in_object(entry.site), entry.attribute);
         let is_root = entry.site.object.is_empty();
         let mut parameters = self.operation.path_parameters.values();
         let is_in_path =
             is_root && parameters.any(|one| one == site.name) || references::is_in_path(attribute);
-        let is_foreign =
+        let is_generic =
             attribute.is(Fact::BorrowedDescription) || self.docs.shared.has(site.name, attribute);
         let own = match attribute.description_and_default().0 {
-            own if is_foreign || own == Page::UNDESCRIBED => "",
+            own if is_generic || own == Page::UNDESCRIBED => "",
             own if is_in_path => relevance::without_purpose(own),
             own if self.is_data_source && site.object.is_empty() => {
                 own.strip_suffix(" to create.").unwrap_or(own)
@@ -123,14 +123,14 @@ impl Owner<'_> {
                 .target(self.type_name, site, attribute)
         });
         let is_key =
-            is_foreign || is_in_path || target.is_some() || references::is_collapsed(attribute);
+            is_generic || is_in_path || target.is_some() || references::is_collapsed(attribute);
         let says_little = || {
             (is_key || site.name == "id")
                 && !attribute.is_mapped()
                 && unexplained::only_names_key(&blocks, site.name)
         };
         if (blocks.is_empty() || says_little())
-            && let Some(sentence) = self.by_name(site, attribute, target, is_key)
+            && let Some(sentence) = self.describe_by_name(site, attribute, target, is_key)
         {
             return vec![Block::Paragraph(sentence)];
         }
@@ -143,7 +143,7 @@ impl Owner<'_> {
         blocks
     }
 
-    /// The site from one of the type's objects, which for a list is an element.
+    /// Makes the site relative to one object of the type, by removing a data source's list from its address.
     fn in_object<'s>(&self, site: Site<'s>) -> Site<'s> {
         let object = match site.object.split_once('.').unwrap_or((site.object, "")) {
             (first, rest) if first == self.root => rest,

@@ -1,5 +1,6 @@
-//! Which sentences of a description hold on a page. The document writes for those who send requests, and one
-//! description serves the argument of a resource and the attribute of its data source.
+//! Removes from an attribute's description the sentences that do not apply on a registry page, such as "See `GET
+//! /labels`". OpenAPI descriptions address HTTP clients, and one of them serves both a resource's argument and its data
+//! source's read-only attribute.
 
 use crate::naming::Verb;
 use crate::view::docs::markdown::sentences;
@@ -29,10 +30,10 @@ const INSTRUCTIONS: [&str; 22] = [
     "To ",
     "You must",
 ];
-/// Words of sentences about a message.
+/// Phrases that mark a sentence as being about an HTTP message.
 const MESSAGES: [&str; 3] = ["this API call", "this query parameter", "this response"];
 
-/// The paragraph without the sentences that do not hold. That which begins a description says what the value is, and stays.
+/// Removes the sentences that do not apply. The first sentence of a description defines the value, and usually stays.
 pub fn relevant(paragraph: String, is_first: bool, is_argument: bool) -> String {
     let is_condition = |one: &str| {
         [
@@ -48,12 +49,12 @@ pub fn relevant(paragraph: String, is_first: bool, is_argument: bool) -> String 
         return paragraph;
     }
     let is_kept = |(at, sentence): &(usize, &str)| match is_first && *at == 0 {
-        // What it announces would be left without it.
+        // Keep the introduction of a list.
         _ if sentence.ends_with(':') => true,
         true => is_argument || !is_condition(sentence) || sentence.contains(", "),
         false => {
             !is_about_requests(sentence)
-                && !points_nowhere(sentence)
+                && !has_lost_link(sentence)
                 && (is_argument || !is_instruction(sentence))
         }
     };
@@ -64,7 +65,8 @@ pub fn relevant(paragraph: String, is_first: bool, is_argument: bool) -> String 
     Vec::from_iter(kept.map(|(_, one)| one)).join(" ")
 }
 
-/// A path parameter is described for one operation, as in "The ID of the tag to remove."
+/// Removes the operation from a path parameter's description: "The ID of the tag to remove." becomes "The ID of the
+/// tag".
 pub fn without_purpose(description: &str) -> &str {
     let description = match description.split_once("; ") {
         Some((subject, source)) if source.contains("endpoint") && !source.contains(". ") => subject,
@@ -115,7 +117,7 @@ fn has_link(sentence: &str) -> bool {
 }
 
 /// Whether it refers to a page of the API's site, whose link is gone.
-fn points_nowhere(sentence: &str) -> bool {
+fn has_lost_link(sentence: &str) -> bool {
     let starts = ["For more", "Learn more", "Read more", "Refer to", "See "];
     starts.iter().any(|start| sentence.starts_with(start))
         && !has_link(sentence)
@@ -129,7 +131,7 @@ fn is_instruction(sentence: &str) -> bool {
         && !sentence.starts_with("Set of")
 }
 
-/// Whether it tells the reader to call the API, or where a message has the value.
+/// Whether the sentence tells the reader to call the API, or is about a request or response.
 fn is_about_requests(sentence: &str) -> bool {
     let has_call = sentence.contains('/')
         && ["GET", "PATCH", "POST", "PUT", "DELETE"]

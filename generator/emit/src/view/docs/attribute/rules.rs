@@ -1,4 +1,6 @@
-//! Our own sentences about an argument. What holds for all arguments is in the guide to resource behavior instead.
+//! Generates the sentences that follow an argument's description on a registry page: relations to other arguments, an
+//! example, the default, and the changes that force replacement. Rules for all arguments are in the guide to resource
+//! behavior instead.
 
 use crate::model::{Attribute, Change, Kind, Literal, Validator};
 use crate::view::docs::prose::{code, series};
@@ -13,7 +15,7 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
     let replacements = replacements.map(|change| {
         format!(
             "{} forces a new resource.",
-            changing(change, &attribute.kind)
+            describe_change(change, &attribute.kind)
         )
     });
     relations
@@ -22,7 +24,7 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .chain(replacements)
 }
 
-fn codes(names: &[String], conjunction: &str) -> String {
+fn code_series(names: &[String], conjunction: &str) -> String {
     series(
         &Vec::from_iter(names.iter().map(|name| code(name))),
         conjunction,
@@ -30,20 +32,22 @@ fn codes(names: &[String], conjunction: &str) -> String {
 }
 
 fn relation(name: &str, validator: &Validator) -> Option<String> {
-    let with_own = |others: &[String]| codes(&[&[name.to_owned()], others].concat(), "and");
+    let with_own = |others: &[String]| code_series(&[&[name.to_owned()], others].concat(), "and");
     Some(match validator {
         Validator::OnlyWith { attribute, values } => format!(
             "Only allowed when {} is {}.",
             code(attribute),
-            codes(values, "or")
+            code_series(values, "or")
         ),
         Validator::NeededWith { attribute, values } => format!(
             "Required when {} is {}.",
             code(attribute),
-            codes(values, "or")
+            code_series(values, "or")
         ),
-        Validator::Requires(others) => format!("Requires {}.", codes(others, "and")),
-        Validator::ConflictsWith(others) => format!("Conflicts with {}.", codes(others, "and")),
+        Validator::Requires(others) => format!("Requires {}.", code_series(others, "and")),
+        Validator::ConflictsWith(others) => {
+            format!("Conflicts with {}.", code_series(others, "and"))
+        }
         Validator::AtLeastOneOf(others) => {
             format!("At least one of {} must be set.", with_own(others))
         }
@@ -54,7 +58,7 @@ fn relation(name: &str, validator: &Validator) -> Option<String> {
     })
 }
 
-/// Only one that shows more than the type, the allowed values and the description do.
+/// The "Example:" sentence, if it shows more than the type, the allowed values and the description do.
 fn example(name: &str, attribute: &Attribute) -> Option<String> {
     let value = literals::illustration(name, attribute)?;
     let (description, server_default) = attribute.description_and_default();
@@ -97,11 +101,11 @@ fn states_default(description: &str, value: &str) -> bool {
     words.any(|word| word.trim_matches(|one: char| "`'\".,;:()*".contains(one)) == value)
 }
 
-fn changing(change: &Change, kind: &Kind) -> String {
+fn describe_change(change: &Change, kind: &Kind) -> String {
     let is_number = matches!(kind, Kind::Integer | Kind::Number);
     let values = |values: &[String]| match values {
         [] => "any value".to_owned(),
-        _ => codes(values, "or"),
+        _ => code_series(values, "or"),
     };
     let words = match change {
         Change::Shrinks if is_number => "A decrease",

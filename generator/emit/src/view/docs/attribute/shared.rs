@@ -1,11 +1,13 @@
-//! Descriptions that many different objects or references have. They come from a base schema, and describe none of them.
+//! Finds descriptions that many unrelated objects or references share. Such a text comes from a base schema and
+//! describes none of them, so registry pages omit it.
 
 use crate::model::{Attribute, AttributeMap, Kind, Provider};
 use crate::view::examples::references::is_collapsed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-/// So many attributes, of different nouns and with different members, make a description shared.
-const LEAST: usize = 3;
+/// A description is shared if its attributes have at least this many different nouns, and as many different sets of
+/// members.
+const MIN_USES: usize = 3;
 
 #[derive(Default)]
 struct Uses<'a> {
@@ -26,7 +28,7 @@ impl<'a> SharedDescriptions<'a> {
         {
             count(attributes, &mut uses);
         }
-        uses.retain(|_, one| one.nouns.len() >= LEAST && one.shapes.len() >= LEAST);
+        uses.retain(|_, one| one.nouns.len() >= MIN_USES && one.shapes.len() >= MIN_USES);
         Self(uses.into_keys().collect())
     }
 
@@ -53,7 +55,7 @@ fn count<'a>(attributes: &'a AttributeMap, uses: &mut HashMap<&'a str, Uses<'a>>
             let own = uses.entry(&attribute.description).or_default();
             let stem = name.trim_end_matches('s').trim_end_matches("_id");
             own.nouns.extend(stem.rsplit('_').next());
-            if own.shapes.len() < LEAST {
+            if own.shapes.len() < MIN_USES {
                 let names = members.map(|all| all.keys().map(String::as_str).collect());
                 own.shapes.insert(names.unwrap_or_else(|| vec![stem]));
             }

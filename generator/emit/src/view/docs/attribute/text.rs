@@ -1,4 +1,5 @@
-//! The document's description of an attribute, as sentences of a page.
+//! Cleans up an attribute's OpenAPI description for a registry page: removes placeholders and artefacts of code
+//! generators, rewrites property names as attribute names, and repairs punctuation.
 
 use super::Entry;
 use super::relevance::relevant;
@@ -10,9 +11,9 @@ use crate::view::docs::prose::series;
 
 /// Shorter paragraphs share a line, which keeps the list of attributes compact.
 const LONGEST_JOINED: usize = 300;
-/// What stands in place of a description.
-const BLANKS: [&str; 7] = ["n/a", "none", "null", "string", "tbd", "todo", "undefined"];
-/// The last words of what a generator writes about a name, as in "The displayName field."
+/// Placeholders that documents have instead of a description.
+const PLACEHOLDERS: [&str; 7] = ["n/a", "none", "null", "string", "tbd", "todo", "undefined"];
+/// The last words of generated descriptions that only repeat a name, as in "The displayName field."
 const CODE_NOUNS: [&str; 8] = [
     "class",
     "dto",
@@ -24,14 +25,15 @@ const CODE_NOUNS: [&str; 8] = [
     "serializer",
 ];
 
+/// Parses the description, and returns its cleaned blocks.
 pub fn blocks(description: &str, entry: &Entry<'_>) -> Vec<Block> {
     let (name, mut all) = (entry.site.name, Vec::new());
     let parsed = first_section(parse(without_signature(description), Links::Resolvable));
-    for block in without_oneofs(unwrapped(parsed), entry) {
+    for block in without_oneofs(unwrap_single_item(parsed), entry) {
         let mut text = match block {
             Block::Paragraph(text) if entry.attribute.is_mapped() => text,
             Block::Paragraph(text) => relevant(
-                without_label(spaced(text), entry),
+                without_label(restore_spaces(text), entry),
                 all.is_empty(),
                 entry.is_argument,
             ),
@@ -44,7 +46,7 @@ pub fn blocks(description: &str, entry: &Entry<'_>) -> Vec<Block> {
             Block::List { start, mut items } => {
                 for block in items.iter_mut().flatten() {
                     if let Block::Paragraph(text) = block {
-                        rename(text, entry.is_known);
+                        rename_properties(text, entry.is_known);
                     }
                 }
                 all.push(Block::List { start, items });
@@ -55,13 +57,13 @@ pub fn blocks(description: &str, entry: &Entry<'_>) -> Vec<Block> {
                 continue;
             }
         };
-        if !has_words(&text) || is_blank(&text, name) {
+        if !has_words(&text) || is_placeholder(&text, name) {
             continue;
         }
         drop_identifier(&mut text, name);
-        rename(&mut text, entry.is_known);
+        rename_properties(&mut text, entry.is_known);
         if matches!(entry.attribute.kind, Kind::List(_) | Kind::Set(_)) && text.contains("omma") {
-            // That is how the request has it, and not how the user writes it.
+            // The request joins the elements with commas, but the user writes a list.
             text = [
                 "comma-separated list",
                 "comma separated list",
@@ -91,14 +93,14 @@ pub fn blocks(description: &str, entry: &Entry<'_>) -> Vec<Block> {
 }
 
 /// A description that is a list of one item is a paragraph with a stray marker.
-fn unwrapped(mut blocks: Vec<Block>) -> Vec<Block> {
+fn unwrap_single_item(mut blocks: Vec<Block>) -> Vec<Block> {
     match &mut blocks[..] {
         [Block::List { items, .. }] if items.len() == 1 => items.remove(0),
         _ => blocks,
     }
 }
 
-/// Protocol Buffers describe a `oneof` in their own terms, with a list of its fields.
+/// Replaces the boilerplate of a Protocol Buffers `oneof`, and its list of fields, by "Set at most one of…".
 fn without_oneofs(blocks: Vec<Block>, entry: &Entry<'_>) -> Vec<Block> {
     let (mut kept, mut blocks) = (
         Vec::with_capacity(blocks.len()),
@@ -145,7 +147,7 @@ fn without_oneofs(blocks: Vec<Block>, entry: &Entry<'_>) -> Vec<Block> {
 }
 
 /// Restores the space in "a key.The key", where two lines were joined without one.
-fn spaced(mut text: String) -> String {
+fn restore_spaces(mut text: String) -> String {
     const STARTS: [&str; 10] = [
         "For ", "If ", "It ", "Only ", "See ", "Specify ", "The ", "This ", "Use ", "When ",
     ];
@@ -179,14 +181,14 @@ fn without_label(text: String, entry: &Entry<'_>) -> String {
     match is_mark
         || label.contains(' ')
             && !label.contains(['`', '*', '['])
-            && is_blank(label, entry.site.name)
+            && is_placeholder(label, entry.site.name)
     {
         true => rest.to_owned(),
         false => text,
     }
 }
 
-/// A docstring goes on with the parameters of its class.
+/// Cuts a Python docstring before its `Args:` or similar section.
 fn without_signature(description: &str) -> &str {
     let starts = description.match_indices('\n').map(|(at, _)| at);
     let mut starts = starts.filter(|at| {
@@ -219,14 +221,17 @@ fn has_words(text: &str) -> bool {
 }
 
 /// Whether the paragraph is a placeholder, or only the name of a field or a class.
-fn is_blank(text: &str, name: &str) -> bool {
+fn is_placeholder(text: &str, name: &str) -> bool {
     let text = text.trim_end_matches('.');
     let Some((before, last)) = text.rsplit_once(' ') else {
         let is_class = text.starts_with(char::is_uppercase)
             && stems(text).len() > 1
             && text.ends_with(char::is_lowercase)
             && text.bytes().all(|one| one.is_ascii_alphabetic());
-        return is_class || BLANKS.iter().any(|one| one.eq_ignore_ascii_case(text));
+        return is_class
+            || PLACEHOLDERS
+                .iter()
+                .any(|one| one.eq_ignore_ascii_case(text));
     };
     let identifier = before.strip_prefix("The ").unwrap_or(before);
     let is_identifier = || {
@@ -240,7 +245,7 @@ fn is_blank(text: &str, name: &str) -> bool {
 }
 
 /// Puts `` `retry_count` `` in place of `retryCount`.
-fn rename(text: &mut String, is_known: &dyn Fn(&str) -> bool) {
+fn rename_properties(text: &mut String, is_known: &dyn Fn(&str) -> bool) {
     let mut end = text.len();
     while let Some(hump) = text.as_bytes()[..end]
         .windows(2)
@@ -269,7 +274,7 @@ fn rename(text: &mut String, is_known: &dyn Fn(&str) -> bool) {
     }
 }
 
-/// "The state of…" for "TunnelState is the state of…", as comments in Go begin.
+/// Turns "TunnelState is the state of…", as Go comments begin, into "the state of…".
 fn drop_identifier(text: &mut String, name: &str) {
     let Some((first, rest)) = text.split_once(' ') else {
         return;
@@ -287,7 +292,7 @@ fn drop_identifier(text: &mut String, name: &str) {
     }
 }
 
-/// Leaves a first word alone that may be an identifier, such as the attribute's own name.
+/// Capitalises the first word, unless it may be an identifier, such as the attribute's own name.
 fn capitalise(text: &mut String, name: &str) {
     // A comment in Go begins with the field's name, which its generator has removed.
     if text.starts_with("of the ") && name.bytes().all(|one| one.is_ascii_lowercase()) {
@@ -307,7 +312,7 @@ fn capitalise(text: &mut String, name: &str) {
 }
 
 /// Adds the colon to a last sentence that leads into a list without one, as "It must be" does.
-pub fn mark_announcement(blocks: &mut [Block]) {
+pub fn add_colon_before_list(blocks: &mut [Block]) {
     const OPEN_ENDS: [&str; 8] = [
         "are",
         "be",

@@ -1,4 +1,5 @@
-//! Our sentence for an attribute that the document leaves unexplained: a key, or one that most objects have.
+//! Generates a description from an attribute's name where the document has no useful one: for keys ("The ID of the
+//! site.") and for common attributes such as `created_at`.
 
 use super::Owner;
 use crate::model::{Attribute, Kind};
@@ -9,11 +10,12 @@ use crate::view::examples::parents::Target;
 use crate::view::examples::references::{self, Site};
 use tfsdk_conventions::id;
 
-/// Words that say no more about a key than that it is one.
+/// Words that add nothing to the description of a key.
 const KEY_WORDS: &str = "a an for id identifier identify it its numeric object of resource the this unique universally uuid";
 
 impl Owner<'_> {
-    pub(super) fn by_name(
+    /// `target` is the resource that the attribute refers to, if any.
+    pub(super) fn describe_by_name(
         &self,
         site: Site<'_>,
         attribute: &Attribute,
@@ -30,7 +32,7 @@ impl Owner<'_> {
         } else {
             "was"
         };
-        // `hive_id` of a hive is its own.
+        // In a `hive` resource, `hive_id` is the object's own ID.
         let prefixed = site.name.rsplit_once('_').filter(|(stem, last)| {
             noun.is_some()
                 && self.type_name.ends_with(&format!("_{stem}"))

@@ -1,10 +1,11 @@
-//! The values of an enum, stated once: a list or a table in the description that explains them becomes that statement.
+//! States the values of an enum once in an attribute's description on a registry page. If the OpenAPI description has a
+//! list or table that explains them, it is merged into that statement.
 
-use super::text::{append, ends_with_colon, mark_announcement};
+use super::text::{add_colon_before_list, append, ends_with_colon};
 use crate::model::{Attribute, Kind};
 use crate::naming::fold;
 use crate::view::docs::markdown::{Block, code};
-use crate::view::examples::literals;
+use crate::view::examples::sample;
 
 /// Longer meanings get a line each.
 const LONGEST_LABEL: usize = 32;
@@ -15,7 +16,7 @@ struct Explained {
     meaning: Vec<Block>,
 }
 
-/// What is still to be said of the values, after everything else.
+/// The list of values to append at the end of the description.
 pub struct Values {
     label: &'static str,
     all: Vec<Explained>,
@@ -23,7 +24,7 @@ pub struct Values {
 
 /// Takes the explanation of the values out of `blocks`, or rewrites it in place if a sentence announces it.
 pub fn take(blocks: &mut Vec<Block>, attribute: &Attribute, is_argument: bool) -> Option<Values> {
-    let allowed = literals::allowed(attribute).map(Vec::as_slice);
+    let allowed = sample::allowed(attribute).map(Vec::as_slice);
     let label = if is_argument && allowed.is_some() {
         "Allowed values:"
     } else {
@@ -33,9 +34,9 @@ pub fn take(blocks: &mut Vec<Block>, attribute: &Attribute, is_argument: bool) -
     let found = blocks.iter().enumerate().find_map(|(at, block)| {
         let items = items(block)?;
         let explained = match allowed {
-            Some(allowed) => of_enum(&items, allowed),
-            None if attribute.kind == Kind::Boolean => of_enum(&items, &booleans()),
-            None => of_terms(&items, at == 0),
+            Some(allowed) => explain_allowed(&items, allowed),
+            None if attribute.kind == Kind::Boolean => explain_allowed(&items, &booleans()),
+            None => explain_code_spans(&items, at == 0),
         };
         Some((at, explained?))
     });
@@ -55,7 +56,7 @@ pub fn take(blocks: &mut Vec<Block>, attribute: &Attribute, is_argument: bool) -
     blocks.pop();
     let is_trivial =
         attribute.kind == Kind::Boolean && all.iter().all(|one| one.meaning.is_empty());
-    mark_announcement(blocks);
+    add_colon_before_list(blocks);
     let mut values = Some(Values { label, all });
     if let Some(announced) = values.take_if(|_| ends_with_colon(blocks)) {
         announced.continue_sentence(blocks);
@@ -147,7 +148,7 @@ fn items(block: &Block) -> Option<Vec<(String, &[Block])>> {
 }
 
 /// Each allowed value with its item. Items about other values are left out, since the provider rejects those.
-fn of_enum(items: &[(String, &[Block])], allowed: &[String]) -> Option<Vec<Explained>> {
+fn explain_allowed(items: &[(String, &[Block])], allowed: &[String]) -> Option<Vec<Explained>> {
     let mut all = Vec::from_iter(allowed.iter().map(|value| Explained::new(value, "", &[])));
     let mut explained = 0;
     for (line, rest) in items {
@@ -175,8 +176,9 @@ fn of_enum(items: &[(String, &[Block])], allowed: &[String]) -> Option<Vec<Expla
     (explained > 0 && explained * 2 >= allowed.len().min(items.len())).then_some(all)
 }
 
-/// The values of an attribute without a validator: a list of code spans that stands alone, or mostly repeats them.
-fn of_terms(items: &[(String, &[Block])], stands_alone: bool) -> Option<Vec<Explained>> {
+/// Reads the values of an attribute without a validator from a list of code spans, if that list opens the description
+/// or its labels mostly repeat the values.
+fn explain_code_spans(items: &[(String, &[Block])], stands_alone: bool) -> Option<Vec<Explained>> {
     let explained = |(line, rest): &(String, &[Block])| {
         let (value, _) = line.strip_prefix('`')?.split_once('`')?;
         let label = after_term(line, value)?;

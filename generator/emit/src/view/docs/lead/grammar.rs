@@ -1,4 +1,4 @@
-//! Articles and plurals.
+//! Chooses English articles and plurals for the generated sentences of registry pages.
 
 use crate::naming;
 

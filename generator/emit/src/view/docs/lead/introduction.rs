@@ -1,6 +1,6 @@
-//! Which of the document's sentences may introduce a page.
+//! Selects the sentences of a schema's description that may introduce a registry page.
 //!
-//! A schema's description is written for readers of the API: it is often a title, a fragment, or about a message. A
+//! Such a description is written for readers of the API: it is often a title, a fragment, or about an HTTP message. A
 //! missing sentence costs less than a wrong one, so the text must begin with a whole sentence about the object.
 
 use crate::naming::{self, Verb};
@@ -8,7 +8,7 @@ use crate::view::docs::markdown::{Block, sentences, unformatted};
 use std::collections::BTreeSet;
 
 /// Words of sentences that are about messages and code, and not about the object.
-const WIRE_TALK: &str = "api apis array class dto endpoint http json mixin oneof openapi param parameter payload request \
+const PROTOCOL_WORDS: &str = "api apis array class dto endpoint http json mixin oneof openapi param parameter payload request \
     response rest returned schema sdk serializer struct swagger";
 /// Words that add nothing to a name.
 const FILLERS: &str = "a about an are by contain data define describe description detail existing field for id in info \
@@ -20,7 +20,7 @@ const VERBS: &str = "allow are can cannot consist contain control define determi
 /// Words that begin a subordinate clause, whose verb does not make a sentence.
 const SUBORDINATORS: &str = "how if that what when where whether which who whose";
 /// Beginnings of sentences that need the one before.
-const SEQUELS: [&str; 8] = [
+const CONTINUATIONS: [&str; 8] = [
     "For example",
     "However",
     "It ",
@@ -31,8 +31,9 @@ const SEQUELS: [&str; 8] = [
     "Those ",
 ];
 
-/// The parts of a description that tell more than the `known` text about the object called `name`.
-pub fn about(
+/// Keeps the parts of a description that add to the `known` text about the object called `name`. `is_shared` recognises
+/// sentences of a base schema.
+pub fn select(
     blocks: Vec<Block>,
     name: &str,
     known: &str,
@@ -104,11 +105,11 @@ impl Filter<'_> {
     fn keeps(&self, sentence: &str) -> bool {
         let text = unformatted(sentence);
         if (self.is_shared)(sentence)
-            || !self.follows_kept && SEQUELS.iter().any(|one| text.starts_with(one))
+            || !self.follows_kept && CONTINUATIONS.iter().any(|one| text.starts_with(one))
         {
             return false;
         }
-        // The rules are those of English.
+        // The rules below only work for English.
         if text
             .chars()
             .filter(|one| !one.is_ascii() && one.is_alphabetic())
@@ -121,9 +122,10 @@ impl Filter<'_> {
         let new = Vec::from_iter(
             words
                 .iter()
-                .filter(|word| !self.known.contains(*word) && !is_in(FILLERS, word)),
+                .filter(|word| !self.known.contains(*word) && !has_word(FILLERS, word)),
         );
-        let is_about_messages = new.iter().any(|word| is_in(WIRE_TALK, word)) || has_request(&text);
+        let is_about_messages =
+            new.iter().any(|word| has_word(PROTOCOL_WORDS, word)) || has_request(&text);
         let is_sentence = match self.follows_kept {
             true => {
                 (words.len() > 3 || text.ends_with(':'))
@@ -138,7 +140,7 @@ impl Filter<'_> {
     }
 }
 
-/// Removes a last sentence that ends in a colon, since what it announces is not kept.
+/// Removes a last sentence that ends in a colon, since the list that it introduces is not kept.
 fn drop_announcement(kept: &mut Vec<Block>) {
     if let Some(Block::Paragraph(text)) =
         kept.pop_if(|last| matches!(last, Block::Paragraph(text) if text.ends_with(':')))
@@ -149,16 +151,17 @@ fn drop_announcement(kept: &mut Vec<Block>) {
     }
 }
 
-fn is_in(list: &str, word: &str) -> bool {
+fn has_word(list: &str, word: &str) -> bool {
     list.as_bytes()
         .split(|byte| *byte == b' ')
         .any(|one| one == word.as_bytes())
 }
 
+/// Splits text into lower-case, singular words.
 pub fn stems(text: &str) -> Vec<String> {
     let ascii = text.replace(|one: char| !one.is_ascii(), " ");
     let words = naming::words(&ascii).unwrap_or_default();
-    let stem = |word: String| match is_in("has is its this", &word) {
+    let stem = |word: String| match has_word("has is its this", &word) {
         true => word,
         false => naming::singular(&word),
     };
@@ -167,7 +170,7 @@ pub fn stems(text: &str) -> Vec<String> {
 
 fn has_request(text: &str) -> bool {
     text.split(|one: char| !one.is_ascii_alphabetic())
-        .any(|word| is_in("DELETE GET PATCH POST PUT", word))
+        .any(|word| has_word("DELETE GET PATCH POST PUT", word))
 }
 
 fn describes_operation(words: &[String], subject: &BTreeSet<String>) -> bool {
@@ -179,18 +182,22 @@ fn describes_operation(words: &[String], subject: &BTreeSet<String>) -> bool {
 
 /// Whether a verb follows a subject, outside of a subordinate clause.
 fn has_main_verb(words: &[String], subject: &BTreeSet<String>) -> bool {
-    let main = Vec::from_iter(words.iter().take_while(|word| !is_in(SUBORDINATORS, word)));
+    let main = Vec::from_iter(
+        words
+            .iter()
+            .take_while(|word| !has_word(SUBORDINATORS, word)),
+    );
     // In "to allow" and "access control list", the word is no finite verb.
     let is_finite = |at: usize| {
-        let is_ambiguous = is_in("control help hold offer", main[at]);
-        is_in(VERBS, main[at])
-            && !is_in("a an and for of or the to", main[at - 1])
+        let is_ambiguous = has_word("control help hold offer", main[at]);
+        has_word(VERBS, main[at])
+            && !has_word("a an and for of or the to", main[at - 1])
             && !subject.contains(main[at])
             && (!is_ambiguous || subject.contains(main[at - 1]) && main.len() > at + 2)
     };
     let has_subject = main
         .first()
-        .is_some_and(|first| subject.contains(*first) || !is_in(VERBS, first));
+        .is_some_and(|first| subject.contains(*first) || !has_word(VERBS, first));
     has_subject
         && !describes_operation(words, subject)
         && (1..main.len()).any(|at| at + 1 < words.len() && is_finite(at))
@@ -202,7 +209,7 @@ mod tests {
 
     fn introduction(description: &str) -> String {
         let blocks = parse(description, Links::Resolvable);
-        print(&super::about(
+        print(&super::select(
             blocks,
             "hive",
             "Manages a hive in ACME.",

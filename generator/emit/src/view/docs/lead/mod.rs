@@ -1,4 +1,5 @@
-//! The first paragraphs of a page: what the type manages or reads, and what the document adds to that.
+//! Writes the *lead* of a registry page: an opening sentence such as "Manages a frame of a hive.", followed by the
+//! useful sentences of the OpenAPI description.
 
 mod grammar;
 mod introduction;
@@ -20,6 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 use vocabulary::{Vocabulary, capitalised};
 
+/// Writes the leads of all pages of a provider.
 pub struct Leads<'a> {
     provider: &'a Provider,
     pub vocabulary: Vocabulary<'a>,
@@ -50,8 +52,8 @@ impl<'a> Leads<'a> {
     pub fn resource(&self, type_name: &str, parents: &Parents<'_>) -> Vec<Block> {
         let resource = &self.provider.resources[type_name];
         let parent = parents.nearest(type_name, resource);
-        let lead = self.link(type_name, parent).unwrap_or_else(|| {
-            let (words, place) = self.placed(
+        let lead = self.association_lead(type_name, parent).unwrap_or_else(|| {
+            let (words, place) = self.noun_and_scope(
                 self.short(type_name),
                 &resource.description,
                 &resource.reasons,
@@ -62,14 +64,14 @@ impl<'a> Leads<'a> {
                 with_article(&words, is_one_of_many(resource))
             )
         });
-        self.completed(type_name, lead, &resource.description, &resource.reasons)
+        self.join_description(type_name, lead, &resource.description, &resource.reasons)
     }
 
     /// The lead of an association, if its other side is known to be an object of its own.
-    fn link(&self, type_name: &str, parent: Option<&str>) -> Option<String> {
+    fn association_lead(&self, type_name: &str, parent: Option<&str>) -> Option<String> {
         let parent = parent
             .filter(|_| Fact::Association.is_among(&self.provider.resources[type_name].reasons))?;
-        let own = without_shared(self.short(type_name), self.short(parent));
+        let own = without_parent_words(self.short(type_name), self.short(parent));
         let other = own
             .trim_end_matches("_association")
             .trim_end_matches("_attachment");
@@ -90,17 +92,19 @@ impl<'a> Leads<'a> {
         })
     }
 
-    /// The words for an object, and where it is: "frame" and "of a hive", or "hive" and "in ACME".
-    fn placed(
+    /// Returns the object's noun and its scope: "frame" and "of a hive", or "hive" and "in ACME".
+    fn noun_and_scope(
         &self,
         name: &str,
         description: &str,
         reasons: &[Reason],
         parent: Option<&str>,
     ) -> (String, String) {
-        let own = parent.map_or(name, |parent| without_shared(name, self.short(parent)));
+        let own = parent.map_or(name, |parent| {
+            without_parent_words(name, self.short(parent))
+        });
         let words = self.phrase(own, description, reasons);
-        // "A hive frame of a hive" says it twice.
+        // Avoid "a hive frame of a hive".
         let is_new = |parent: &String| {
             stems(parent)
                 .last()
@@ -124,9 +128,9 @@ impl<'a> Leads<'a> {
         let parent = parents.above(name.unwrap_or(type_name), &source.read, false);
         let (words, place) = match name.zip(resource) {
             Some((name, one)) => {
-                self.placed(self.short(name), &one.description, &one.reasons, parent)
+                self.noun_and_scope(self.short(name), &one.description, &one.reasons, parent)
             }
-            None => self.placed(
+            None => self.noun_and_scope(
                 self.short(type_name).trim_end_matches("_list"),
                 "",
                 &source.reasons,
@@ -158,7 +162,7 @@ impl<'a> Leads<'a> {
                 series(&keys, "or")
             ),
         };
-        self.completed(type_name, lead, &source.description, &source.reasons)
+        self.join_description(type_name, lead, &source.description, &source.reasons)
     }
 
     /// "of an account" for `/accounts/{account_id}/members`, where no resource manages accounts.
@@ -173,12 +177,12 @@ impl<'a> Leads<'a> {
             .then(|| format!("of {}", indefinite(&self.vocabulary.words(stem))))
     }
 
-    /// The words for one object of a resource type.
+    /// The noun for one object of a resource type.
     pub fn noun(&self, type_name: &str) -> String {
         self.nouns[type_name].clone()
     }
 
-    /// The same for a data source, whose objects may be those of a resource.
+    /// The noun for one object of a data source, which may be that of a resource.
     pub fn source_noun(&self, type_name: &str, source: &DataSource) -> String {
         let name = self.short(type_name).trim_end_matches("_list");
         match (self.resource_of(type_name, source), &source.lookup) {
@@ -206,14 +210,14 @@ impl<'a> Leads<'a> {
             .into_iter()
             .find(|one| matches!(one, Block::Paragraph(_)));
         let vendor = &self.vocabulary.vendor;
-        introduction::about(Vec::from_iter(first), vendor, vendor, &|_| false)
+        introduction::select(Vec::from_iter(first), vendor, vendor, &|_| false)
     }
 
     fn short<'n>(&self, type_name: &'n str) -> &'n str {
         without_prefix(&self.provider.name, type_name)
     }
 
-    /// The document's words for `name`, unless they say less.
+    /// The noun for the type `name`: the document's own, unless that is less specific than the name.
     fn phrase(&self, name: &str, description: &str, reasons: &[Reason]) -> String {
         let own = stems(name);
         let is_prose = |noun: &&str| {
@@ -262,8 +266,8 @@ impl<'a> Leads<'a> {
         }
     }
 
-    /// What was written for Terraform's users needs no lead.
-    fn completed(
+    /// Joins the opening sentence and the description. A description written for Terraform's users stays as it is.
+    fn join_description(
         &self,
         type_name: &str,
         lead: String,
@@ -289,7 +293,7 @@ impl<'a> Leads<'a> {
             Page::noun(reasons).unwrap_or_default()
         );
         let known = format!("{type_name} {lead}");
-        let mut kept = introduction::about(blocks, &subject, &known, &|sentence| {
+        let mut kept = introduction::select(blocks, &subject, &known, &|sentence| {
             self.shared.contains(sentence)
         });
         match kept.first_mut() {
@@ -330,7 +334,7 @@ fn has_key(read: &Operation) -> bool {
     read.path.trim_end_matches('/').ends_with('}')
 }
 
-/// Settings are written to the path at which they are read, and it ends in no key.
+/// Whether the resource is a member of a collection, and not a singleton such as settings, whose path ends in no key.
 pub fn is_one_of_many(resource: &Resource) -> bool {
     let (create, read) = (&resource.operations.create, &resource.operations.read);
     let is_fixed = |read: &Operation| {
@@ -343,7 +347,7 @@ pub fn is_one_of_many(resource: &Resource) -> bool {
 }
 
 /// `node_pool` for `kubernetes_node_pool` below `kubernetes_cluster`.
-fn without_shared<'n>(name: &'n str, parent: &str) -> &'n str {
+fn without_parent_words<'n>(name: &'n str, parent: &str) -> &'n str {
     let mut rest = name;
     while let Some((word, after)) = rest.split_once('_')
         && parent.split('_').any(|own| own == word)
@@ -353,7 +357,8 @@ fn without_shared<'n>(name: &'n str, parent: &str) -> &'n str {
     rest
 }
 
-/// `ldap_provider` for `provider_ldap`, if the description is "LDAPProvider Serializer".
+/// Reorders the words of `name` as the description has them: `ldap_provider` for `provider_ldap` and "LDAPProvider
+/// Serializer".
 fn in_order_of(description: &str, name: &str) -> String {
     let title = Some(description).filter(|text| text.len() < 2 * name.len() + 16);
     let mut said = title.and_then(naming::words).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! How the document writes the words of type names: `SSH`, `GitHub`, `Droplet`.
+//! Learns how the OpenAPI document capitalises the words of type names (`SSH`, `GitHub`, `Droplet`), so that registry
+//! pages spell them alike.
 
 use crate::model::Provider;
 use crate::naming;
@@ -36,7 +37,8 @@ impl<'a> Vocabulary<'a> {
         own
     }
 
-    /// `SSH keys` for `ssh_keys`. A capital alone counts only at the start: later, it is more often a habit than a name.
+    /// `SSH keys` for `ssh_keys`. A merely capitalised word keeps its capital only at the start: later, it is rarely a
+    /// proper noun.
     pub fn words(&self, name: &str) -> String {
         let mut is_name = true;
         let words = name.split('_').filter(|word| !word.is_empty()).map(|word| {

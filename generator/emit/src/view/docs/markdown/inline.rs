@@ -1,7 +1,7 @@
-//! One line of Markdown, in which all text is escaped and every link leads somewhere.
+//! Prints the inline events of a parsed description as one line of Markdown, with all text escaped and broken links
+//! reduced to their text.
 
 use crate::source::is_invisible;
-use crate::view::docs::prose::{is_plain, plain};
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 
 /// The folders of `docs/`, to which a mapping may link.
@@ -71,7 +71,7 @@ impl Line {
         }
     }
 
-    /// Takes an inline event, and returns any other: it ends the line.
+    /// Consumes an inline event. Returns any other event, which ends the line.
     pub fn push<'e>(&mut self, event: Event<'e>) -> Option<Event<'e>> {
         match &event {
             Event::InlineHtml(tag) if tag.starts_with("<!--") || is_break(tag) => self.text(" "),
@@ -309,6 +309,44 @@ pub fn is_literal(text: &str) -> bool {
         && !text.ends_with(' ')
         && !text.contains("  ")
         && text.match_indices('_').all(|(at, _)| is_inside_word(at))
+}
+
+/// Collapses text to one line without invisible characters.
+pub fn plain(text: &str) -> String {
+    if is_plain(text) {
+        return text.to_owned();
+    }
+    let mut line = String::with_capacity(text.len());
+    for part in text.split('\n').filter(|part| !part.is_empty()) {
+        let mut gap = true;
+        let mut add = |text: &str, gap: bool| {
+            if gap && !line.is_empty() {
+                line.push(' ');
+            }
+            line.push_str(text);
+        };
+        if is_plain(part) {
+            add(part, gap);
+            continue;
+        }
+        for letter in part.chars() {
+            if letter.is_whitespace() {
+                gap = true;
+            } else if !is_invisible(letter) {
+                add(letter.encode_utf8(&mut [0; 4]), std::mem::take(&mut gap));
+            }
+        }
+    }
+    line
+}
+
+/// Whether there is nothing to change: words of ASCII with one space between them, as most texts are.
+fn is_plain(text: &str) -> bool {
+    // Without an early exit, the compiler looks at many bytes at once.
+    let printable = text
+        .bytes()
+        .fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));
+    printable && !text.starts_with(' ') && !text.ends_with(' ') && !text.contains("  ")
 }
 
 /// A code span. The empty string is shown in quotes.

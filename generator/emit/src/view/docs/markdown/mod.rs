@@ -11,7 +11,7 @@ mod sentences;
 mod tests;
 mod unmarked;
 
-pub use inline::{Links, code, unformatted};
+pub use inline::{Links, code, plain, unformatted};
 pub use parse::parse;
 pub use print::{print, print_item};
 pub use sentences::sentences;

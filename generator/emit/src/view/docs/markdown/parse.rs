@@ -1,4 +1,4 @@
-//! From a description to its blocks.
+//! Parses an OpenAPI description as CommonMark into [`Block`]s, with all text escaped.
 
 use super::Block;
 use super::inline::{Line, Links, is_literal};
@@ -7,7 +7,7 @@ use crate::source::is_invisible;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 /// Deeper lists and quotes are flattened, which bounds the recursion.
-const DEEPEST: usize = 6;
+const MAX_DEPTH: usize = 6;
 
 pub fn parse(text: &str, links: Links) -> Vec<Block> {
     match text {
@@ -58,7 +58,9 @@ impl Reader<'_> {
                 _ => Block::Paragraph(text),
             }));
             match event {
-                Event::Start(Tag::List(_) | Tag::Item | Tag::BlockQuote(_)) if depth >= DEEPEST => {
+                Event::Start(Tag::List(_) | Tag::Item | Tag::BlockQuote(_))
+                    if depth >= MAX_DEPTH =>
+                {
                     flattened += 1
                 }
                 Event::End(TagEnd::List(_) | TagEnd::Item | TagEnd::BlockQuote(_)) => {
@@ -112,7 +114,7 @@ impl Reader<'_> {
                 String::from_iter(info.chars().take_while(char::is_ascii_alphanumeric))
             }
             // The body of a docstring is indented like code.
-            CodeBlockKind::Indented if depth < DEEPEST && is_prose(&text) => {
+            CodeBlockKind::Indented if depth < MAX_DEPTH && is_prose(&text) => {
                 return parse_at(&text, self.links, depth + 1);
             }
             CodeBlockKind::Indented => String::new(),
@@ -121,7 +123,8 @@ impl Reader<'_> {
         Vec::from_iter((!text.is_empty()).then_some(Block::Code { language, text }))
     }
 
-    /// Lowering has removed the known tags, so this is a comment, or text that begins with a placeholder.
+    /// Reads an HTML block as text. Known tags were removed when the model was built, so it is a comment, or begins
+    /// with a placeholder such as `<id>`.
     fn html(&mut self, depth: usize) -> Vec<Block> {
         let text = self.raw();
         let text = text.trim_start();
@@ -132,7 +135,7 @@ impl Reader<'_> {
             Some((_, after)) => after.to_owned(),
             None => text.replacen('<', "&lt;", 1),
         };
-        match depth < DEEPEST {
+        match depth < MAX_DEPTH {
             true => parse_at(&rest, self.links, depth + 1),
             false => parse_at(&rest.replace('<', "&lt;"), self.links, depth),
         }

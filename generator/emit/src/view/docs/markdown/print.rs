@@ -1,4 +1,4 @@
-//! From blocks to the text of a page.
+//! Prints parsed [`Block`]s as the Markdown of a registry page.
 
 use super::Block;
 use crate::view::docs::fence;

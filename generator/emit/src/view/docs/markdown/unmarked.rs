@@ -1,4 +1,4 @@
-//! Lists that their authors wrote without markers, which CommonMark would run together.
+//! Adds list markers to descriptions that list terms line by line without them, which CommonMark would run together.
 
 use super::Block;
 

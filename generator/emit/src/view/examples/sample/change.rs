@@ -1,7 +1,8 @@
-//! Two small valid configurations that differ in one value that can change in place.
+//! Finds the values for a test's update step: two small valid configurations that differ in one value that can change
+//! in place.
 
 use super::members::with;
-use super::{Sample, of};
+use super::{Sample, allowed, nth};
 use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Kind, Literal, Presence, Reset, Returned, Sent, Validator,
 };
@@ -30,7 +31,7 @@ pub struct Change {
 
 /// `None` if no attribute has two values between which it can change.
 pub fn change(attributes: &AttributeMap) -> Option<Change> {
-    inside(attributes, DEPTH)
+    change_member(attributes, DEPTH)
 }
 
 /// The optional attributes whose removal has an effect, the best first, each with a value that is not its default.
@@ -47,8 +48,8 @@ pub fn removable(attributes: &AttributeMap) -> impl Iterator<Item = (&String, Js
     });
     optional.filter_map(|(name, attribute)| {
         // An update may allow only the first values of an enum.
-        let count = if is_enum(attribute) { 1 } else { 3 };
-        let samples = (0..count).filter_map(|which| of(attribute, which));
+        let count = if allowed(attribute).is_some() { 1 } else { 3 };
+        let samples = (0..count).filter_map(|which| nth(attribute, which));
         let mut values = samples
             .filter(|one| !one.has_placeholder())
             .filter_map(|one| one.to_json());
@@ -100,7 +101,8 @@ fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
     candidates
 }
 
-fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
+/// Changes one attribute of an object, at most `depth` levels down.
+fn change_member(attributes: &AttributeMap, depth: usize) -> Option<Change> {
     candidates(attributes)
         .into_iter()
         .find_map(|(name, attribute)| {
@@ -119,13 +121,14 @@ fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
         })
 }
 
+/// Two different values of one attribute.
 fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
     let is_unchecked = attribute.validators.is_empty();
-    let before = of(attribute, 0)?.to_json()?;
+    let before = nth(attribute, 0)?.to_json()?;
     let after = match (&attribute.kind, attribute.kind.object()) {
-        (Kind::Object(members), _) => return inside(members, depth.checked_sub(1)?),
+        (Kind::Object(members), _) => return change_member(members, depth.checked_sub(1)?),
         (Kind::List(_) | Kind::Set(_), Some(members)) if is_unchecked && before[0].is_object() => {
-            let one = inside(members, depth.checked_sub(1)?)?;
+            let one = change_member(members, depth.checked_sub(1)?)?;
             return Some(Change {
                 before: json!([one.before]),
                 after: json!([one.after]),
@@ -134,7 +137,7 @@ fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
         }
         (_, Some(_)) => return None,
         _ => (1..=2)
-            .filter_map(|which| of(attribute, which)?.to_json())
+            .filter_map(|which| nth(attribute, which)?.to_json())
             .find(|after| *after != before)?,
     };
     Some(Change {
@@ -154,12 +157,7 @@ fn can_change(attribute: &Attribute) -> bool {
 
 /// Whether it may be the discriminator of variants that were merged into one object.
 fn selects_variant(attribute: &Attribute) -> bool {
-    is_enum(attribute) && attribute.is(Fact::NeededByVariant)
-}
-
-fn is_enum(attribute: &Attribute) -> bool {
-    let mut validators = attribute.validators.iter();
-    validators.any(|validator| matches!(validator, Validator::OneOf(_)))
+    allowed(attribute).is_some() && attribute.is(Fact::NeededByVariant)
 }
 
 /// The attributes whose values decide which others are allowed.

@@ -1,6 +1,7 @@
-//! Which attributes a smallest valid object has: the required ones, and what rules about several want.
+//! Chooses the attributes of the smallest valid object: the required ones, and those that validators such as
+//! `ExactlyOneOf` and `Requires` demand.
 
-use super::{Sample, of};
+use super::{Sample, nth};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use std::collections::{BTreeMap, HashSet};
 
@@ -8,16 +9,16 @@ use std::collections::{BTreeMap, HashSet};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     pub name: String,
-    /// Nothing where no value was found that passes the checks.
+    /// `None` if no valid value was found.
     pub value: Option<Sample>,
 }
 
-/// The members of one of several different objects, by name.
+/// The members of the smallest valid object, sorted by name. Different values of `which` give different samples.
 pub fn members(attributes: &AttributeMap, which: usize) -> Vec<Member> {
     with(attributes, &[], which)
 }
 
-/// The same with the `wanted` attributes, as far as they can be set and the rules allow them.
+/// Like [`members`], with the `wanted` attributes as far as they can be set and the validators allow them.
 pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Member> {
     let mut chosen = Chosen {
         attributes,
@@ -60,7 +61,7 @@ struct Chosen<'a> {
     by_name: BTreeMap<&'a str, (&'a String, &'a Attribute)>,
     which: usize,
     values: BTreeMap<&'a String, Option<Sample>>,
-    /// What conflicts with those that were taken.
+    /// The attributes that conflict with chosen ones.
     excluded: HashSet<&'a str>,
 }
 
@@ -71,7 +72,7 @@ impl<'a> Chosen<'a> {
         };
         let is_new = !self.values.contains_key(name);
         if is_new {
-            self.values.insert(name, of(attribute, self.which));
+            self.values.insert(name, nth(attribute, self.which));
             for validator in &attribute.validators {
                 if let Validator::ConflictsWith(others) = validator {
                     self.excluded.extend(others.iter().map(String::as_str));
@@ -81,7 +82,7 @@ impl<'a> Chosen<'a> {
         is_new
     }
 
-    /// Whether an attribute was added for a rule.
+    /// Adds one attribute that a union or a validator demands. Returns whether there was one.
     fn follow_rules(&mut self) -> bool {
         let forms: Vec<&str> = self
             .settable()
@@ -122,7 +123,7 @@ impl<'a> Chosen<'a> {
             .map(|(name, one)| (name.as_str(), one))
     }
 
-    /// Takes the first that can be shown whole, unless one of them is there already.
+    /// Unless one of `names` is chosen already, chooses the first that has a complete sample.
     fn take_one_of(&mut self, names: &[&str]) -> bool {
         if names
             .iter()
@@ -145,7 +146,7 @@ impl<'a> Chosen<'a> {
         });
         let find = |is_good: fn(&Sample) -> bool| {
             open.iter().find(|&&name| {
-                let sample = of(&self.attributes[name], self.which);
+                let sample = nth(&self.attributes[name], self.which);
                 sample.is_some_and(|sample| is_good(&sample) && sample.to_json().is_some())
             })
         };

@@ -1,8 +1,8 @@
-//! Numbers that pass the checks.
+//! Generates sample numbers that pass an attribute's validators.
 
 use crate::model::{Kind, Literal, Validator};
 
-/// One of several numbers that pass all checks, again from the first when there are no more.
+/// The valid number with the index `which`, wrapping around if there are fewer.
 pub fn one(kind: &Kind, validators: &[Validator], which: usize) -> Option<String> {
     let mut found: Vec<String> = Vec::new();
     for digits in candidates(validators, which) {
@@ -77,7 +77,7 @@ fn is_whole(digits: &str) -> bool {
     fraction.bytes().all(|digit| digit == b'0')
 }
 
-/// Whether the number passes; checks of something else do.
+/// Whether the number passes the validator. One for another type always passes.
 pub fn fits(digits: &str, validator: &Validator) -> bool {
     let number = Literal::Number(digits.to_owned());
     validator.refuses(&number).is_none()

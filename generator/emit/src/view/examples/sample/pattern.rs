@@ -1,22 +1,22 @@
-//! Texts that match a pattern, the shortest first: first alternatives, few rounds, letters before digits.
-//! What a pattern looks ahead or back for is not followed, so each text is to be held against it.
+//! Generates sample strings for a regular expression, the shortest first: first alternatives, few repetitions, letters
+//! before digits. Lookarounds are ignored, so the caller must validate each string against the pattern.
 
 use regex_syntax::hir::{Class, Hir, HirKind};
 
-/// Longer texts are no examples.
+/// The longest string generated.
 pub const LONGEST: usize = 120;
 
-/// More characters of a pattern are not looked at.
+/// Longer patterns are skipped.
 const LONGEST_PATTERN: usize = 4_000;
 
-/// Candidates of at least `least` characters where the pattern allows it; `others` is how many more of
-/// each kind are asked for.
+/// Returns candidates, among them one of at least `least` characters if the pattern allows it. `others` is the number
+/// of variations for each repetition count.
 pub fn matching(pattern: &str, least: usize, others: usize) -> Vec<String> {
     if pattern.len() > LONGEST_PATTERN {
         return Vec::new();
     }
     let read = |pattern: &str| regex_syntax::parse(pattern).ok();
-    let Some(parsed) = read(pattern).or_else(|| read(&without_looks(pattern))) else {
+    let Some(parsed) = read(pattern).or_else(|| read(&without_lookarounds(pattern))) else {
         return Vec::new();
     };
     let written = |rounds, choice| {
@@ -32,7 +32,7 @@ pub fn matching(pattern: &str, least: usize, others: usize) -> Vec<String> {
     for rounds in 0..3 {
         found.extend((0..others.max(3)).filter_map(|choice| written(rounds, choice)));
     }
-    // As many rounds as make it long enough.
+    // Repeat until the string is long enough.
     let long = (3..=least.min(LONGEST))
         .filter_map(|rounds| written(rounds, 0))
         .find(|text| text.chars().count() >= least);
@@ -45,12 +45,12 @@ struct Writer {
     /// How many characters were picked from classes.
     picked: usize,
     choice: usize,
-    /// Rounds beyond those that a loop must make.
+    /// Repetitions beyond the minimum.
     more: usize,
 }
 
 impl Writer {
-    /// Nothing when the text becomes too long, or cannot be text.
+    /// `None` if the string becomes too long, or is not UTF-8.
     fn write(&mut self, part: &Hir) -> Option<()> {
         if self.text.len() > LONGEST {
             return None;
@@ -87,7 +87,7 @@ impl Writer {
     }
 }
 
-/// One character of the class: letters go first, and one after the other.
+/// Picks a character of the class: lower case before upper case before digits, rotated by `which`.
 fn pick(ranges: &[regex_syntax::hir::ClassUnicodeRange], which: usize) -> Option<char> {
     let holds = |letter: &char| {
         let mut ranges = ranges.iter();
@@ -111,8 +111,8 @@ fn pick(ranges: &[regex_syntax::hir::ClassUnicodeRange], which: usize) -> Option
     marks.or(printable).or_else(first)
 }
 
-/// The pattern without what it looks ahead or back for.
-fn without_looks(pattern: &str) -> String {
+/// Removes lookaheads and lookbehinds.
+fn without_lookarounds(pattern: &str) -> String {
     let mut rest = pattern;
     let mut kept = String::new();
     let mut in_class = false;
@@ -169,10 +169,10 @@ mod tests {
     #[test]
     fn looks_are_left_out() {
         assert_eq!(
-            without_looks("^(?!a(b|[)])c)x\\(?=[(?=]y$"),
+            without_lookarounds("^(?!a(b|[)])c)x\\(?=[(?=]y$"),
             "^x\\(?=[(?=]y$"
         );
-        assert_eq!(without_looks("(?<name>a)(?<!b)"), "(?<name>a)");
+        assert_eq!(without_lookarounds("(?<name>a)(?<!b)"), "(?<name>a)");
     }
 
     #[test]

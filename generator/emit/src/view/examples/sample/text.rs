@@ -1,9 +1,9 @@
-//! Texts that pass the checks.
+//! Generates sample strings that pass an attribute's validators.
 
 use super::pattern;
 use crate::model::{Attribute, BYTES, Equality, Fact, Form, Literal, Validator};
 
-/// One of several texts that pass all checks, again from the first when there are no more.
+/// The valid string with the index `which`, wrapping around if there are fewer.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
     let in_path = attribute.reasons.iter();
     let in_path = in_path.filter(|reason| reason.is(Fact::PathPattern));
@@ -12,35 +12,35 @@ pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
         .collect();
     let validators: Vec<&Validator> = attribute.validators.iter().chain(&in_path).collect();
     let form = match attribute.equality {
-        Equality::Form(form) => of_form(form),
+        Equality::Form(form) => format_samples(form),
         Equality::Json => &["{}"],
-        _ if attribute.description.ends_with(BYTES) => of_form(Form::Base64),
+        _ if attribute.description.ends_with(BYTES) => format_samples(Form::Base64),
         _ => &[],
     };
-    let mut meant: Vec<&str> = form.to_vec();
+    let mut preferred: Vec<&str> = form.to_vec();
     for format in attribute.formats() {
-        meant.extend(match format {
+        preferred.extend(match format {
             "email" | "idn-email" => ["someone@example.com", "else@example.com"],
             "hostname" | "idn-hostname" => ["www.example.com", "example.com"],
             _ => continue,
         });
     }
-    choose(&meant, "example", &validators, which)
+    choose(&preferred, "example", &validators, which)
 }
 
-/// One of several keys.
+/// A valid map key with the index `which`.
 pub fn key(validators: &[&Validator], which: usize) -> Option<String> {
     choose(&[], "key", validators, which)
 }
 
 fn choose(
-    meant: &[&str],
+    preferred: &[&str],
     word: &'static str,
     checks: &[&Validator],
     which: usize,
 ) -> Option<String> {
     let mut found: Vec<String> = Vec::new();
-    let passing = candidates(meant, word, checks, which)
+    let passing = candidates(preferred, word, checks, which)
         .filter(|text| checks.iter().all(|validator| fits(text, validator)));
     for text in passing {
         if !found.contains(&text) {
@@ -54,21 +54,26 @@ fn choose(
 }
 
 fn candidates(
-    meant: &[&str],
+    preferred: &[&str],
     word: &'static str,
     checks: &[&Validator],
     which: usize,
 ) -> Box<dyn Iterator<Item = String>> {
     let only: Option<Vec<String>> = checks.iter().find_map(|validator| match validator {
         Validator::OneOf(values) => Some(values.clone()),
-        Validator::Form(form) => Some(of_form(*form).iter().map(|&text| text.into()).collect()),
+        Validator::Form(form) => Some(
+            format_samples(*form)
+                .iter()
+                .map(|&text| text.into())
+                .collect(),
+        ),
         _ => None,
     });
     if let Some(only) = only {
         return Box::new(only.into_iter());
     }
     let lengths = Lengths::of(checks);
-    let meant: Vec<String> = meant.iter().map(|&text| text.to_owned()).collect();
+    let preferred: Vec<String> = preferred.iter().map(|&text| text.to_owned()).collect();
     let patterns: Vec<String> = checks
         .iter()
         .filter_map(|check| pattern_of(check))
@@ -92,13 +97,13 @@ fn candidates(
     let least = lengths.least;
     let of_patterns = patterns.into_iter().flat_map(move |pattern| {
         let made = pattern::matching(&pattern, least, which + 1);
-        // A sign that the pattern wants at one end.
-        let sign = made.first().filter(|sign| sign.len() <= 2).cloned();
-        let ends = sign.map(|sign| [format!("{word}{sign}"), format!("{sign}{word}")]);
+        // The pattern may only require a prefix or suffix.
+        let affix = made.first().filter(|affix| affix.len() <= 2).cloned();
+        let ends = affix.map(|affix| [format!("{word}{affix}"), format!("{affix}{word}")]);
         ends.into_iter().flatten().chain(made)
     });
     Box::new(
-        meant
+        preferred
             .into_iter()
             .chain(words)
             .chain(cut)
@@ -130,14 +135,14 @@ impl Lengths {
                 _ => {}
             }
         }
-        // What is longer than that is no example.
+        // Longer strings are not generated.
         Self {
             least: least.min(pattern::LONGEST + 1),
             most,
         }
     }
 
-    /// The word with its end, cut or repeated.
+    /// `word`, cut or repeated so that it has an allowed length together with the suffix `end`.
     fn fit(&self, word: &str, end: &str) -> String {
         let room = self.most.saturating_sub(end.len());
         let wanted = self
@@ -155,8 +160,8 @@ fn length_of(length: u64) -> usize {
     usize::try_from(length).unwrap_or(usize::MAX)
 }
 
-/// Whether the text passes; checks of something else do. Of forms, a UUID alone is looked at again:
-/// what a document shows was held against the others before.
+/// Whether the string passes the validator. One for another type always passes. Of the formats, only UUID is checked:
+/// the document's examples were validated against the others earlier.
 pub fn fits(text: &str, validator: &Validator) -> bool {
     match validator {
         Validator::Form(Form::Uuid) => text.chars().filter(char::is_ascii_hexdigit).count() == 32,
@@ -164,7 +169,7 @@ pub fn fits(text: &str, validator: &Validator) -> bool {
     }
 }
 
-fn of_form(form: Form) -> &'static [&'static str] {
+fn format_samples(form: Form) -> &'static [&'static str] {
     match form {
         Form::Timestamp => &["2024-05-01T12:00:00Z", "2024-06-01T12:00:00Z"],
         Form::Date => &["2024-05-01", "2024-06-01"],

@@ -1,8 +1,9 @@
-//! Chains of method calls.
+//! Breaks a chain of method calls into lines as rustfmt does.
 
 use super::super::expression::Expression;
 use super::{OneLineChain, SMALL, Shape, TAB, columns, first_line_width, newline, str_fits};
 
+/// `None` if the chain does not fit in `shape`, the available room.
 pub(super) fn rewrite(root: &Expression, methods: &[Expression], shape: Shape) -> Option<String> {
     let root = super::rewrite(root, shape)?;
     // A root that ends with a delimiter of its own does not indent what follows.
@@ -34,6 +35,7 @@ struct Placed {
     chain: Placement,
 }
 
+/// Lays out the last call, which decides whether the chain stays on one line.
 fn place_last(
     last: &Expression,
     count: usize,

@@ -1,4 +1,5 @@
-//! Lists between delimiters: arguments, tuples, slices.
+//! Breaks arguments, tuples and slices into lines as rustfmt does. Each function returns `None` if the list does not
+//! fit in its `Shape`, the available room.
 
 use super::super::expression::{Expression, Form};
 use super::{

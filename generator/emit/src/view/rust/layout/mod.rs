@@ -7,7 +7,7 @@ mod list;
 mod tests;
 
 use super::expression::{Expression, Form};
-use unicode_width::UnicodeWidthStr;
+use super::literal::columns;
 
 const MAX_WIDTH: usize = 100;
 const TAB: usize = 4;
@@ -161,15 +161,6 @@ fn first_line_width(text: &str) -> usize {
 
 fn last_line_width(text: &str) -> usize {
     text.rsplit('\n').next().map_or(0, columns)
-}
-
-/// How many columns a text takes.
-pub(super) fn columns(text: &str) -> usize {
-    let plain = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
-    match text.bytes().fold(true, |all, byte| all & plain(byte)) {
-        true => text.len(),
-        false => text.width(),
-    }
 }
 
 fn newlines(text: &str) -> usize {

@@ -5,7 +5,7 @@ use crate::diagnostic::Sink;
 use crate::source::Sources;
 use std::path::Path;
 
-fn told(words: Words, text: &str) -> Vec<String> {
+fn told(words: Section, text: &str) -> Vec<String> {
     let sources = Sources::default();
     let number = sources
         .add(Path::new("mapping.yaml"), text.to_owned())
@@ -20,7 +20,7 @@ fn told(words: Words, text: &str) -> Vec<String> {
 /// What is said, and which two words are named.
 type Row = (&'static str, &'static str, &'static str);
 
-fn hold(words: Words, rules: &[Rule], rows: &[Row]) {
+fn hold(words: Section, rules: &[Rule], rows: &[Row]) {
     assert_eq!(rules.len(), rows.len(), "a row for each rule, in its order");
     for ((said, _), (text, one, other)) in rules.iter().zip(rows) {
         assert_eq!((said[0].0, said[1].0), (*one, *other), "{text}");
@@ -36,7 +36,7 @@ fn hold(words: Words, rules: &[Rule], rows: &[Row]) {
 #[test]
 fn words_of_attributes() {
     hold(
-        Words::Attribute,
+        Section::Attribute,
         ATTRIBUTE,
         &[
             ("{rename_from: a, from: b}", "rename_from", "from"),
@@ -102,7 +102,7 @@ fn words_of_attributes() {
 #[test]
 fn words_of_resources_and_calls() {
     hold(
-        Words::Resource,
+        Section::Resource,
         RESOURCE,
         &[
             ("{skip: [update], update: PUT /a}", "skip", "update"),
@@ -126,7 +126,7 @@ fn words_of_resources_and_calls() {
         ],
     );
     hold(
-        Words::Operation,
+        Section::Operation,
         OPERATION,
         &[
             ("{call: GET /a, list: GET /b}", "call", "list"),
@@ -137,13 +137,13 @@ fn words_of_resources_and_calls() {
         ],
     );
     hold(
-        Words::Provider,
+        Section::Provider,
         PROVIDER,
         &[("{endpoint: a, server: {url: b}}", "endpoint", "server")],
     );
     hold(
-        Words::SignIn,
-        SIGN_IN,
+        Section::Auth,
+        AUTH,
         &[
             ("{call: POST /a, flow: password}", "call", "flow"),
             ("{call: POST /a, token_url: b}", "call", "token_url"),
@@ -156,12 +156,12 @@ fn words_of_resources_and_calls() {
 #[test]
 fn nothing_is_said_of_what_is_ignored() {
     for (words, text, expected) in [
-        (Words::Attribute, "{ignore: true, default: a}", 1),
-        (Words::Attribute, "{ignore: true, const: a}", 1),
-        (Words::Attribute, "{ignore: true, from: a}", 0),
-        (Words::Attribute, "{ignore: true, required: false}", 0),
-        (Words::SignIn, "{ignore: true, call: POST /a}", 1),
-        (Words::SignIn, "{ignore: true, scheme: a}", 0),
+        (Section::Attribute, "{ignore: true, default: a}", 1),
+        (Section::Attribute, "{ignore: true, const: a}", 1),
+        (Section::Attribute, "{ignore: true, from: a}", 0),
+        (Section::Attribute, "{ignore: true, required: false}", 0),
+        (Section::Auth, "{ignore: true, call: POST /a}", 1),
+        (Section::Auth, "{ignore: true, scheme: a}", 0),
     ] {
         assert_eq!(told(words, text).len(), expected, "{text}");
     }
@@ -177,10 +177,10 @@ fn what_may_stand_together_is_not_told() {
         "{default: a, clear: omit}",
         "{write_only: true, read: never}",
     ] {
-        assert_eq!(told(Words::Attribute, text), [""; 0], "{text}");
+        assert_eq!(told(Section::Attribute, text), [""; 0], "{text}");
     }
     assert_eq!(
-        told(Words::Resource, "{skip: [read], delete: DELETE /a}"),
+        told(Section::Resource, "{skip: [read], delete: DELETE /a}"),
         [""; 0]
     );
 }

@@ -1,13 +1,13 @@
-//! `allOf`: every member applies, so their keywords come together in one schema.
+//! Merges the members of an `allOf` into one schema.
 //!
-//! Bounds are narrowed, enums intersected and all patterns kept. Against the specification, `nullable`
-//! in one member is enough: documents write it beside a lone reference and mean it.
+//! Bounds are narrowed, enums intersected and all patterns kept. Against the specification, `nullable` in one member is
+//! enough: documents write it beside a lone reference and mean it.
 
 use super::union;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::openapi::schema::keyword::required;
 use crate::openapi::schema::{Additional, Object, Property, Schema, Shape, read};
-use crate::openapi::{Api, Choice, How, Joined, Scalars, reference};
+use crate::openapi::{Api, Choice, JoinKind, Joined, Scalars, reference};
 use crate::source::{Position, Tree};
 use std::cmp::Ordering;
 use std::collections::HashSet;
@@ -20,11 +20,11 @@ pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Positi
     let place = schema.position.child("allOf");
     let mut wanted = required::Wanted::default();
     wanted.add(node);
-    // Joined one by one, the properties of many members would be copied for each of them.
-    let mut late = Vec::new();
+    // Merge properties once at the end: merging member by member would copy them each time.
+    let mut deferred = Vec::new();
     for (index, _) in members.elements().iter().enumerate() {
         let mut member = read(api, &place.child(&index.to_string()), open);
-        union::leave_out(&mut member, open);
+        union::drop_cyclic_choice(&mut member, open);
         if !matches!(member.shape, Shape::Object(_)) {
             required::collect(api, &member.position, &mut wanted);
         }
@@ -32,29 +32,29 @@ pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Positi
             (Shape::Object(own), Shape::Object(other))
                 if own.choice.is_none() && other.choice.is_none() =>
             {
-                late.append(&mut own.properties);
-                late.append(&mut other.properties);
+                deferred.append(&mut own.properties);
+                deferred.append(&mut other.properties);
             }
-            _ => add(api, schema, &mut late),
+            _ => flush_deferred(api, schema, &mut deferred),
         }
         combine(api, schema, member);
     }
-    add(api, schema, &mut late);
+    flush_deferred(api, schema, &mut deferred);
     required::apply(schema, wanted.names);
 }
 
-/// Gives an object the properties that were put off.
-fn add(api: &Api, schema: &mut Schema, late: &mut Vec<Property>) {
+/// Merges the deferred properties into the object.
+fn flush_deferred(api: &Api, schema: &mut Schema, deferred: &mut Vec<Property>) {
     if let Shape::Object(object) = &mut schema.shape
-        && !late.is_empty()
+        && !deferred.is_empty()
     {
-        late.splice(0..0, std::mem::take(&mut object.properties));
-        object.properties = gathered(api, How::All, std::mem::take(late));
+        deferred.splice(0..0, std::mem::take(&mut object.properties));
+        object.properties = merge_by_name(api, JoinKind::All, std::mem::take(deferred));
         require(object);
     }
 }
 
-/// Marks what `required` names, and names it once.
+/// Removes duplicates from `required`, and marks the properties that it names.
 fn require(object: &mut Object) {
     let mut wanted = HashSet::new();
     object.required.retain(|name| wanted.insert(name.clone()));
@@ -63,13 +63,12 @@ fn require(object: &mut Object) {
     }
 }
 
-/// Tells of an `allOf` that leads back to its own schema through nothing but `allOf`: it says
-/// nothing. Circles through `oneOf` are how variants name their base.
-pub fn refuse_circle(api: &Api, here: &Position, target: &Position, open: &[Position]) {
+/// Reports a cycle that consists only of `allOf`. Cycles through `oneOf` are normal: variants refer to their base.
+pub fn report_cycle(api: &Api, here: &Position, target: &Position, open: &[Position]) {
     let start = open.iter().position(|schema| schema == target);
-    let circle = &open[start.unwrap_or(open.len())..];
-    let ends = circle.iter().skip(1).chain([target]);
-    if circle.is_empty() || !circle.iter().zip(ends).all(|(a, b)| is_member(api, a, b)) {
+    let cycle = &open[start.unwrap_or(open.len())..];
+    let ends = cycle.iter().skip(1).chain([target]);
+    if cycle.is_empty() || !cycle.iter().zip(ends).all(|(a, b)| is_member(api, a, b)) {
         return;
     }
     api.found.borrow_mut().push(
@@ -90,12 +89,13 @@ fn is_member(api: &Api, schema: &Position, member: &Position) -> bool {
     })
 }
 
-/// A property that several schemas describe. A later member of an `allOf` refines the earlier ones.
+/// Reads a combination from [`Api::join`], such as a property that several members describe. A later member of an
+/// `allOf` refines the earlier ones.
 pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
     let parts = joined.parts.iter().rev();
     let mut parts = parts.map(|part| read(api, part, open)).collect::<Vec<_>>();
-    match joined.how {
-        How::All => {
+    match joined.kind {
+        JoinKind::All => {
             let rest = parts.split_off(1.min(parts.len()));
             let mut schema = parts.pop().unwrap_or_default();
             for part in rest {
@@ -103,7 +103,7 @@ pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
             }
             schema
         }
-        How::One => {
+        JoinKind::One => {
             let values = values_of_any(&mut parts);
             let any = parts
                 .into_iter()
@@ -116,7 +116,7 @@ pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
     }
 }
 
-/// The values of all parts, unless one of them takes any.
+/// The enum values of all parts; empty if one part has no enum.
 fn values_of_any(parts: &mut [Schema]) -> Vec<Tree> {
     let (mut values, mut known) = (Vec::new(), HashSet::new());
     if parts.iter().all(|part| !part.values.is_empty()) {
@@ -129,7 +129,7 @@ fn values_of_any(parts: &mut [Schema]) -> Vec<Tree> {
     values
 }
 
-/// What takes a value of both, without their listed values.
+/// A schema that accepts the values of either, ignoring their enums.
 fn either(api: &Api, one: Schema, other: Schema) -> Schema {
     let scalars = Scalars::of(&one.shape).zip(Scalars::of(&other.shape));
     let shape = match (one.shape, other.shape) {
@@ -139,7 +139,7 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
                 required.map(|one| one.name.clone()).collect()
             };
             let of_both = &required(&a) & &required(&b);
-            let mut properties = together(api, How::One, a.properties, b.properties);
+            let mut properties = merge_properties(api, JoinKind::One, a.properties, b.properties);
             for property in &mut properties {
                 property.required = of_both.contains(&property.name);
             }
@@ -152,7 +152,7 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
         (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => Shape::Number,
         (a, _) if let Some((one, other)) = scalars => one.or(other).shape().unwrap_or(a),
         (Shape::Array(Some(a)), Shape::Array(Some(b))) => {
-            Shape::Array(Some(api.join(How::One, &a, &b)))
+            Shape::Array(Some(api.join(JoinKind::One, &a, &b)))
         }
         (Shape::Array(_), Shape::Array(_)) => Shape::Array(None),
         _ => Shape::Any,
@@ -183,7 +183,7 @@ pub(crate) fn format_of_either(one: String, other: String) -> String {
     }
 }
 
-/// Two schemas that must both hold and cannot; or one that cannot by itself.
+/// Two schemas that no value satisfies together, or one that none satisfies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
     pub message: &'static str,
@@ -193,13 +193,13 @@ pub struct Contradiction {
 }
 
 impl Contradiction {
-    /// Whether the document says plainly that there is no value.
+    /// Whether a single schema forbids all values on purpose, as `false` does.
     pub fn is_meant(&self) -> bool {
         self.first == self.second
     }
 }
 
-/// Adds what `member` says to `schema`; where both speak, the one that came first holds.
+/// Merges `member` into `schema`. Where only one value can be kept, that of `schema` wins.
 pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
     let contradiction = |message, help| {
         Some(Box::new(Contradiction {
@@ -211,7 +211,7 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
     };
     let mut found = None;
     let first = std::mem::take(&mut schema.shape);
-    // Of several types those are left that both allow.
+    // Of several scalar types, keep those that both allow.
     let several = |shape: &Shape| matches!(shape, Shape::Scalar(_));
     let narrowed = match several(&first) || several(&member.shape) {
         true => Scalars::of(&first)
@@ -223,23 +223,27 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
         _ if let Some(shape) = narrowed => shape,
         (Shape::Any, shape) => shape,
         (shape, Shape::Any) => shape,
-        (Shape::Object(a), Shape::Object(b)) => Shape::Object(objects(api, a, b)),
-        (Shape::Object(a), Shape::Union(b)) if b.has_objects() => Shape::Object(chosen(api, a, *b)),
-        (Shape::Union(a), Shape::Object(b)) if a.has_objects() => Shape::Object(chosen(api, b, *a)),
+        (Shape::Object(a), Shape::Object(b)) => Shape::Object(merge_objects(api, a, b)),
+        (Shape::Object(a), Shape::Union(b)) if b.has_objects() => {
+            Shape::Object(with_variants(api, a, *b))
+        }
+        (Shape::Union(a), Shape::Object(b)) if a.has_objects() => {
+            Shape::Object(with_variants(api, b, *a))
+        }
         (Shape::Union(a), Shape::Union(b)) if a.is(api, &b) => Shape::Union(a),
         (Shape::Union(a), Shape::Union(b)) if a.has_objects() && b.has_objects() => {
-            let own = chosen(api, Object::default(), *a);
-            Shape::Object(chosen(api, own, *b))
+            let own = with_variants(api, Object::default(), *a);
+            Shape::Object(with_variants(api, own, *b))
         }
         (Shape::Number, Shape::Integer) | (Shape::Integer, Shape::Number) => Shape::Integer,
-        // Arrays of which both say what the elements are.
+        // Both arrays have `items`.
         (Shape::Array(Some(a)), Shape::Array(Some(b))) => Shape::Array(Some(if a == b {
             a
         } else {
-            api.join(How::All, &a, &b)
+            api.join(JoinKind::All, &a, &b)
         })),
         (Shape::Array(None), Shape::Array(b)) => Shape::Array(b),
-        // What a union may be besides is of no use when the other member allows one shape only.
+        // The other member allows only one shape, so the union adds nothing.
         (Shape::Union(_), shape) | (shape, Shape::Union(_)) => shape,
         (a, b) if !several(&a) && std::mem::discriminant(&a) == std::mem::discriminant(&b) => a,
         (a, _) => {
@@ -342,16 +346,16 @@ pub(crate) fn compared(one: &str, other: &str) -> Ordering {
     }
 }
 
-fn objects(api: &Api, a: Object, b: Object) -> Object {
+fn merge_objects(api: &Api, a: Object, b: Object) -> Object {
     let mut required = a.required;
     required.extend(b.required);
     let mut all = Object {
-        properties: together(api, How::All, a.properties, b.properties),
+        properties: merge_properties(api, JoinKind::All, a.properties, b.properties),
         required,
         additional: match (a.additional, b.additional) {
             (Additional::Unstated, other) | (other, Additional::Unstated) => other,
             (Additional::Schema(a), Additional::Schema(b)) if a != b => {
-                Additional::Schema(api.join(How::All, &a, &b))
+                Additional::Schema(api.join(JoinKind::All, &a, &b))
             }
             (Additional::Any, other) => other,
             (first, _) => first,
@@ -363,14 +367,14 @@ fn objects(api: &Api, a: Object, b: Object) -> Object {
         require(&mut all);
     }
     match b.choice {
-        Some(choice) => chosen(api, all, *choice),
+        Some(choice) => with_variants(api, all, *choice),
         None => all,
     }
 }
 
-/// An object that also has one of several forms, of which only objects count. Of two such choices
-/// only one can be kept: what the forms of the other one may have becomes optional.
-fn chosen(api: &Api, mut object: Object, mut choice: Choice) -> Object {
+/// Adds the object variants of `choice` to an object. It can have only one choice, so the properties of a second one
+/// become optional properties.
+fn with_variants(api: &Api, mut object: Object, mut choice: Choice) -> Object {
     choice.wholes.clear();
     match &object.choice {
         None => object.choice = Some(Box::new(choice)),
@@ -382,22 +386,31 @@ fn chosen(api: &Api, mut object: Object, mut choice: Choice) -> Object {
                 required: property.required || required.contains(&property.name),
                 ..property
             });
-            object.properties = together(api, How::One, own, optional.collect());
+            object.properties = merge_properties(api, JoinKind::One, own, optional.collect());
         }
     }
     object
 }
 
-/// The properties of both; what both describe, both or one of them say.
-pub(crate) fn together(api: &Api, how: How, a: Vec<Property>, b: Vec<Property>) -> Vec<Property> {
+/// The properties of both lists, merged by [`merge_by_name`].
+pub(crate) fn merge_properties(
+    api: &Api,
+    how: JoinKind,
+    a: Vec<Property>,
+    b: Vec<Property>,
+) -> Vec<Property> {
     let mut properties = a;
     properties.extend(b);
-    gathered(api, how, properties)
+    merge_by_name(api, how, properties)
 }
 
-/// Each property once; where several schemas describe it, all or one of them say.
-pub(crate) fn gathered(api: &Api, how: How, mut properties: Vec<Property>) -> Vec<Property> {
-    // Of one name, that of the first comes first.
+/// Merges properties of the same name into one, whose schema combines theirs.
+pub(crate) fn merge_by_name(
+    api: &Api,
+    how: JoinKind,
+    mut properties: Vec<Property>,
+) -> Vec<Property> {
+    // The sort is stable, so earlier schemas stay first.
     properties.sort_by(|a, b| a.name.cmp(&b.name));
     let same = properties.chunk_by(|a, b| a.name == b.name);
     same.filter_map(|same| {

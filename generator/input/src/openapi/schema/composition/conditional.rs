@@ -1,14 +1,14 @@
-//! Properties that an object has under conditions: in `then` and `else`, and in `dependentSchemas`. Each
-//! of them is optional; the condition itself is not checked.
+//! Adds to an object the properties that it has only under a condition: in `then`, `else` and `dependentSchemas`. They
+//! are optional, and the condition is not validated.
 
 use super::all_of;
 use crate::openapi::schema::{Object, Property, Schema, Shape, read as schema};
-use crate::openapi::{Api, How};
+use crate::openapi::{Api, JoinKind};
 use crate::source::{Position, Tree};
 use std::collections::HashSet;
 
-/// Adds those that `schema` does not have yet. What members of `allOf` say so is read with the schema
-/// around them: which properties there are is known there.
+/// Adds the conditional properties that `whole` lacks. Those of an inline `allOf` member are read with the enclosing
+/// schema, where all properties are known.
 pub fn read(api: &Api, whole: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
     let Some(own) = open.last().cloned() else {
         return;
@@ -38,11 +38,11 @@ pub fn read(api: &Api, whole: &mut Schema, node: &Tree, open: &mut Vec<Position>
         }
         _ => return,
     };
-    let forms = object.choice.iter().flat_map(|choice| &choice.properties);
-    let known = object.properties.iter().chain(forms);
+    let of_variants = object.choice.iter().flat_map(|choice| &choice.properties);
+    let known = object.properties.iter().chain(of_variants);
     let known: HashSet<&str> = known.map(|property| property.name.as_str()).collect();
     found.retain(|property| !known.contains(property.name.as_str()));
-    let mut found = all_of::gathered(api, How::One, found);
+    let mut found = all_of::merge_by_name(api, JoinKind::One, found);
     let required: HashSet<&String> = object.required.iter().collect();
     for property in &mut found {
         property.required = required.contains(&property.name);

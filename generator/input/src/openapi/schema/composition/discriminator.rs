@@ -1,12 +1,12 @@
-//! What tells the forms of a union apart: a property, and the form that each of its values means.
+//! Reads a union's `discriminator`, and finds the values of its property that select each variant.
 
 use super::nested_union::Part;
 use crate::naming::fold;
 use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};
 
-/// Endings of files, which are no part of a name.
-const ENDINGS: [&str; 3] = [".yaml", ".yml", ".json"];
+/// File extensions, which are not part of a schema's name.
+const EXTENSIONS: [&str; 3] = [".yaml", ".yml", ".json"];
 
 /// The `discriminator` of a schema.
 #[derive(Debug, Default)]
@@ -16,19 +16,20 @@ pub(crate) struct Discriminator {
     targets: Vec<Target>,
 }
 
-/// What one value means.
+/// One entry of the discriminator's `mapping`.
 #[derive(Debug)]
 struct Target {
     value: String,
-    /// What it refers to, step by step; empty when that leads nowhere.
+    /// The chain of references from the entry; empty if it cannot be resolved.
     steps: Vec<Position>,
     /// The last part of the reference.
     name: String,
 }
 
-/// How surely a value means a form, the surest last.
+/// How closely an entry matches a variant, the weakest first: by name only, by the same final target, by a later
+/// reference of the variant's chain, or by its own reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Likeness {
+enum MatchQuality {
     Name,
     End,
     Step,
@@ -36,7 +37,7 @@ enum Likeness {
 }
 
 impl Discriminator {
-    /// That of `node`, which stands at `place`. Of 2.0 it is the name of the property alone.
+    /// Reads the discriminator of `node`, which is at `place`. In Swagger 2.0 it is only the property's name.
     pub fn read(api: &Api, place: &Position, node: &Tree) -> Self {
         let found = match node.get("discriminator") {
             Some(Tree::String(name)) => {
@@ -75,8 +76,8 @@ impl Discriminator {
         found.collect()
     }
 
-    /// The values that mean each part. One that means a union among the parts means those of its
-    /// forms that have no value of their own.
+    /// The values that select each variant. A value that selects a nested union selects those of its variants that have
+    /// no value of their own.
     pub fn values(&self, api: &Api, parts: &[&Part]) -> Vec<Vec<String>> {
         let own: Vec<Vec<Position>> = parts
             .iter()
@@ -85,13 +86,13 @@ impl Discriminator {
         let mut values = vec![Vec::new(); parts.len()];
         let mut others = Vec::new();
         for target in &self.targets {
-            let like: Vec<Option<Likeness>> =
-                own.iter().map(|steps| target.like(api, steps)).collect();
-            match like.iter().max().copied().flatten() {
+            let quality: Vec<Option<MatchQuality>> =
+                own.iter().map(|steps| target.quality(api, steps)).collect();
+            match quality.iter().max().copied().flatten() {
                 None => others.push(target),
                 best => {
-                    let same = like.iter().zip(&mut values);
-                    let same = same.filter(|(like, _)| **like == best);
+                    let same = quality.iter().zip(&mut values);
+                    let same = same.filter(|(quality, _)| **quality == best);
                     same.for_each(|(_, values)| values.push(target.value.clone()));
                 }
             }
@@ -101,7 +102,7 @@ impl Discriminator {
             for ((part, values), taken) in parts.iter().zip(&mut values).zip(&taken) {
                 let within = part.within.as_ref();
                 let steps = within.map(|place| reference::steps(api, place));
-                if !taken && steps.is_some_and(|steps| target.like(api, &steps).is_some()) {
+                if !taken && steps.is_some_and(|steps| target.quality(api, &steps).is_some()) {
                     values.push(target.value.clone());
                 }
             }
@@ -109,11 +110,11 @@ impl Discriminator {
         values
     }
 
-    /// Where no mapping names a form and its property lists several values, gives it those that no other
-    /// form lists; of an `enum` that all share, the one that is spelled like the form's name.
-    pub fn add_listed(&self, api: &Api, forms: &[&Part], values: &mut [Vec<String>]) {
-        let listed = |form: &&Part| -> Vec<String> {
-            let own = form.schema.property(&self.property);
+    /// Gives an unmapped variant, whose property has an `enum`, the values that no other variant lists or that equal
+    /// the variant's name.
+    pub fn add_listed(&self, api: &Api, variants: &[&Part], values: &mut [Vec<String>]) {
+        let listed = |variant: &&Part| -> Vec<String> {
+            let own = variant.schema.property(&self.property);
             let own =
                 own.map(|own| crate::openapi::schema::read(api, &own.schema, &mut Vec::new()));
             let texts = own
@@ -125,14 +126,14 @@ impl Discriminator {
         if self.property.is_empty() || values.iter().all(|mapped| !mapped.is_empty()) {
             return;
         }
-        let all: Vec<_> = forms.iter().map(listed).collect();
+        let all: Vec<_> = variants.iter().map(listed).collect();
         let mut count = std::collections::HashMap::<&str, usize>::new();
         for value in all.iter().flatten() {
             *count.entry(value).or_default() += 1;
         }
-        for ((form, listed), mapped) in forms.iter().zip(&all).zip(values) {
+        for ((variant, listed), mapped) in variants.iter().zip(&all).zip(values) {
             if mapped.is_empty() && listed.len() > 1 {
-                let name = name(api, &form.place).map(|name| fold(&name));
+                let name = name(api, &variant.place).map(|name| fold(&name));
                 let is_own =
                     |value: &&String| count[value.as_str()] == 1 || name == Some(fold(value));
                 mapped.extend(listed.iter().filter(is_own).cloned());
@@ -142,27 +143,26 @@ impl Discriminator {
 }
 
 impl Target {
-    fn like(&self, api: &Api, steps: &[Position]) -> Option<Likeness> {
+    fn quality(&self, api: &Api, steps: &[Position]) -> Option<MatchQuality> {
         let (Some(start), Some(end)) = (self.steps.first(), self.steps.last()) else {
             let mut names = steps.iter().filter_map(|step| name_at(api, step));
-            return (names.any(|name| name == self.name)).then_some(Likeness::Name);
+            return (names.any(|name| name == self.name)).then_some(MatchQuality::Name);
         };
         match steps.iter().position(|step| step == start) {
-            Some(0 | 1) => Some(Likeness::Reference),
-            Some(_) => Some(Likeness::Step),
-            None => (steps.last() == Some(end)).then_some(Likeness::End),
+            Some(0 | 1) => Some(MatchQuality::Reference),
+            Some(_) => Some(MatchQuality::Step),
+            None => (steps.last() == Some(end)).then_some(MatchQuality::End),
         }
     }
 }
 
-/// What the document calls the schema at `place`: the name at the first reference that has one.
+/// The name of the schema at `place`, from the first reference that has one.
 pub(crate) fn name(api: &Api, place: &Position) -> Option<String> {
     let steps = reference::steps(api, place);
     steps.iter().find_map(|step| name_at(api, step))
 }
 
-/// A schema has a name of its own where schemas are kept, and where it is all of a file or next to
-/// that.
+/// A schema is named by its key in a section of schemas or at the top of a file, or by its file.
 fn name_at(api: &Api, place: &Position) -> Option<String> {
     let segments: Vec<String> = place.pointer.segments().collect();
     match segments.as_slice() {
@@ -180,11 +180,11 @@ fn name_at(api: &Api, place: &Position) -> Option<String> {
     }
 }
 
-/// The last part of a reference, without the ending of a file.
+/// The last part of a reference, without a file extension.
 fn last(reference: &str) -> &str {
     let last = reference.rsplit(['/', '#']).find(|part| !part.is_empty());
     let last = last.unwrap_or(reference);
-    let mut endings = ENDINGS.iter();
+    let mut endings = EXTENSIONS.iter();
     let plain = endings.find_map(|ending| last.strip_suffix(ending));
     plain.unwrap_or(last)
 }

@@ -1,42 +1,41 @@
-//! Schemas that name a discriminator and no forms: their forms are the schemas that have them in
-//! `allOf`, which is how 2.0 says what an object may be.
+//! Reads polymorphism by inheritance, as in Swagger 2.0: a base schema has a `discriminator` but no `oneOf`, and its
+//! variants are the *subtypes*, the schemas that list it in their `allOf`.
 
-use super::all_of::together;
+use super::all_of::merge_properties;
 use super::discriminator;
 use super::discriminator::Discriminator;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::openapi::schema::{Object, Property, Schema, Shape};
-use crate::openapi::{Api, Branch, Choice, How, reference, schema};
+use crate::openapi::{Api, Branch, Choice, JoinKind, reference, schema};
 use crate::source::{Position, Tree};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// More forms than anyone can choose from.
-const MOST: usize = 60;
+/// With more subtypes, their properties are merged into one object.
+const MAX_VARIANTS: usize = 60;
 
-/// By the schema that they extend, the schemas that do, each by its name in the document.
-pub(crate) type Heirs = BTreeMap<Position, Vec<Position>>;
+/// The named schemas that directly extend each base.
+pub(crate) type SubtypeIndex = BTreeMap<Position, Vec<Position>>;
 
-/// A schema that others extend.
+/// A base schema and its subtypes.
 #[derive(Debug)]
 pub(crate) struct Extended {
-    /// What tells the forms apart.
+    /// The discriminator property.
     property: String,
-    /// Whether the schema itself is one of them.
+    /// Whether the discriminator also maps a value to the base itself.
     itself: bool,
-    /// The forms by their names, with the values that a mapping gives them.
+    /// Each subtype's position, with its value in the discriminator's `mapping`.
     places: Vec<(Option<String>, Position)>,
-    /// The same, references followed.
+    /// The same positions after following references.
     ends: BTreeSet<Position>,
 }
 
-/// One form.
-struct Heir {
+struct Subtype {
     branch: Branch,
     schema: Schema,
 }
 
-/// Lets `schema`, which `node` describes, have the forms that extend it.
+/// If `schema` is such a base, adds its subtypes as variants, or else merges their properties.
 pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
     let stands_alone = ["oneOf", "anyOf"]
         .iter()
@@ -60,23 +59,33 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     if places.is_empty() || property.is_empty() {
         return;
     }
-    // One of them is being read, and has the base as a part of itself.
+    // A subtype is being read, and has reached this base through its `allOf`.
     if open.iter().any(|place| ends.contains(place)) {
         api.work.cuts.set(api.work.cuts.get() + 1);
         return;
     }
-    let mut heirs: Vec<Heir> = places
+    let mut subtypes: Vec<Subtype> = places
         .iter()
-        .map(|(value, place)| heir(api, value.clone(), place, open))
+        .map(|(value, place)| subtype(api, value.clone(), place, open))
         .collect();
-    let told = told(api, schema, property, &mut heirs);
+    let has_values = retain_allowed(api, schema, property, &mut subtypes);
     let mut properties: Vec<Property> = Vec::new();
-    for heir in &heirs {
-        properties = together(api, How::One, properties, heir.schema.properties().to_vec());
+    for subtype in &subtypes {
+        properties = merge_properties(
+            api,
+            JoinKind::One,
+            properties,
+            subtype.schema.properties().to_vec(),
+        );
     }
     let everywhere = |name: &str| {
-        let own = |heir: &Heir| heir.schema.property(name).is_some_and(|own| own.required);
-        heirs.iter().all(own)
+        let own = |subtype: &Subtype| {
+            subtype
+                .schema
+                .property(name)
+                .is_some_and(|own| own.required)
+        };
+        subtypes.iter().all(own)
     };
     for own in &mut properties {
         own.required = !itself && everywhere(&own.name);
@@ -96,11 +105,11 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     if !properties.iter().any(adds) {
         return;
     }
-    if told && !itself && heirs.len() <= MOST {
+    if has_values && !itself && subtypes.len() <= MAX_VARIANTS {
         object.choice = Some(Box::new(Choice {
             required: object.required.iter().cloned().collect(),
             discriminator: property.clone(),
-            branches: heirs.into_iter().map(|heir| heir.branch).collect(),
+            branches: subtypes.into_iter().map(|subtype| subtype.branch).collect(),
             wholes: Vec::new(),
             can_be_told: true,
             properties,
@@ -108,13 +117,13 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
         return;
     }
     if !itself {
-        tell(api, &base, property, heirs.len());
+        report_merged(api, &base, property, subtypes.len());
     }
     let own = std::mem::take(&mut object.properties);
-    object.properties = together(api, How::All, own, properties);
+    object.properties = merge_properties(api, JoinKind::All, own, properties);
 }
 
-/// What is known of a base without a look at its heirs, once for all schemas that it is a part of.
+/// Finds the subtypes of a base without reading them. The result is cached.
 fn extended(api: &Api, base: &Position, node: &Tree) -> Rc<Extended> {
     if let Some(known) = api.extended.borrow().get(base) {
         return Rc::clone(known);
@@ -126,7 +135,7 @@ fn extended(api: &Api, base: &Position, node: &Tree) -> Rc<Extended> {
             let all = extending(api, base).into_iter();
             (false, all.map(|place| (None, place)).collect())
         }
-        false => forms(api, base, mapped),
+        false => mapped_subtypes(api, base, mapped),
     };
     let ends = places.iter().map(|(_, place)| end(api, place));
     let extended = Rc::new(Extended {
@@ -140,26 +149,26 @@ fn extended(api: &Api, base: &Position, node: &Tree) -> Rc<Extended> {
     extended
 }
 
-/// The forms that a mapping names, and whether the schema itself is one of them.
-fn forms(
+/// Whether the discriminator's `mapping` names the base itself, and the subtypes that it names.
+fn mapped_subtypes(
     api: &Api,
     base: &Position,
     mapped: Vec<(&str, &Position)>,
 ) -> (bool, Vec<(Option<String>, Position)>) {
     let mut itself = false;
-    let mut forms = Vec::new();
+    let mut subtypes = Vec::new();
     for (value, place) in mapped {
         match end(api, place) == *base {
             true => itself = true,
-            false => forms.push((Some(value.to_owned()), place.clone())),
+            false => subtypes.push((Some(value.to_owned()), place.clone())),
         }
     }
-    (itself, forms)
+    (itself, subtypes)
 }
 
 /// All schemas that have `base` in their `allOf`, also through others.
 fn extending(api: &Api, base: &Position) -> Vec<Position> {
-    let all = api.heirs.get_or_init(|| find(api));
+    let all = api.subtypes.get_or_init(|| find(api));
     let mut found = Vec::new();
     let mut seen = BTreeSet::from([base.clone()]);
     let mut next = vec![base.clone()];
@@ -176,9 +185,9 @@ fn extending(api: &Api, base: &Position) -> Vec<Position> {
     found
 }
 
-/// Who extends what, among the schemas that the documents keep by name.
-fn find(api: &Api) -> Heirs {
-    let mut heirs = Heirs::new();
+/// Indexes the subtypes of every named schema.
+fn find(api: &Api) -> SubtypeIndex {
+    let mut subtypes = SubtypeIndex::new();
     for file in &api.documents {
         let source = api.sources.file(*file);
         for kept in [&["components", "schemas"][..], &["definitions"]] {
@@ -193,12 +202,12 @@ fn find(api: &Api) -> Heirs {
             for (name, _) in schemas.unwrap_or_default() {
                 let place = kept.child(name);
                 for base in bases(api, &place) {
-                    heirs.entry(base).or_default().push(place.clone());
+                    subtypes.entry(base).or_default().push(place.clone());
                 }
             }
         }
     }
-    heirs
+    subtypes
 }
 
 /// The members of `allOf` that are references.
@@ -217,7 +226,12 @@ fn end(api: &Api, place: &Position) -> Position {
     reference::resolve(api, place).unwrap_or_else(|_| place.clone())
 }
 
-fn heir(api: &Api, value: Option<String>, place: &Position, open: &mut Vec<Position>) -> Heir {
+fn subtype(
+    api: &Api,
+    value: Option<String>,
+    place: &Position,
+    open: &mut Vec<Position>,
+) -> Subtype {
     let position = end(api, place);
     let file = api.sources.file(position.file);
     let node = file.at(&position.pointer);
@@ -225,7 +239,7 @@ fn heir(api: &Api, value: Option<String>, place: &Position, open: &mut Vec<Posit
     let value = value.or_else(|| stated.and_then(Tree::as_str).map(str::to_owned));
     let mapped = value.is_some();
     let name = value.or_else(|| discriminator::name(api, place));
-    Heir {
+    Subtype {
         branch: Branch {
             position,
             name: name.unwrap_or_default(),
@@ -236,9 +250,9 @@ fn heir(api: &Api, value: Option<String>, place: &Position, open: &mut Vec<Posit
     }
 }
 
-/// Leaves out the heirs whose value the base does not allow, and says whether the others' values are
-/// known.
-fn told(api: &Api, base: &Schema, property: &str, heirs: &mut Vec<Heir>) -> bool {
+/// Drops the subtypes whose discriminator value the base's `enum` excludes. If that would drop all, keeps them and
+/// returns false.
+fn retain_allowed(api: &Api, base: &Schema, property: &str, subtypes: &mut Vec<Subtype>) -> bool {
     let values = |schema: &Schema| {
         let own = schema.property(property);
         let own = own.map(|own| schema::read(api, &own.schema, &mut Vec::new()));
@@ -248,26 +262,26 @@ fn told(api: &Api, base: &Schema, property: &str, heirs: &mut Vec<Heir>) -> bool
     if allowed.is_empty() {
         return true;
     }
-    let is_allowed = |heir: &Heir| match values(&heir.schema).as_slice() {
-        [only] if !heir.branch.mapped => allowed.contains(only),
+    let is_allowed = |subtype: &Subtype| match values(&subtype.schema).as_slice() {
+        [only] if !subtype.branch.mapped => allowed.contains(only),
         _ => allowed.iter().any(|value| match value {
-            Tree::String(text) | Tree::Number(text) => **text == *heir.branch.name,
+            Tree::String(text) | Tree::Number(text) => **text == *subtype.branch.name,
             _ => false,
         }),
     };
-    let known = heirs.iter().any(is_allowed);
+    let known = subtypes.iter().any(is_allowed);
     if known {
-        heirs.retain(is_allowed);
+        subtypes.retain(is_allowed);
     }
     known
 }
 
-fn tell(api: &Api, base: &Position, property: &str, count: usize) {
-    let (code, message, help) = match count > MOST {
+fn report_merged(api: &Api, base: &Position, property: &str, count: usize) {
+    let (code, message, help) = match count > MAX_VARIANTS {
         true => (
             Code::TooLarge,
             format!(
-                "{count} schemas extend this one with `allOf`, more than the limit of {MOST} variants"
+                "{count} schemas extend this one with `allOf`, more than the limit of {MAX_VARIANTS} variants"
             ),
             "list the variants that you need in the discriminator's `mapping`",
         ),

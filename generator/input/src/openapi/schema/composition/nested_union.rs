@@ -1,30 +1,32 @@
-//! Unions among the branches of a union: their forms are forms of the whole.
+//! Flattens nested unions: the variants of a branch that is itself a `oneOf` become variants of the outer union.
 
 use super::union::Branch;
 use crate::openapi::schema::{Schema, Shape};
 use crate::openapi::{Api, schema};
 use crate::source::Position;
 
-/// More forms than anyone can choose from: such a union stays one branch, which is no object.
-const MOST: usize = 200;
+/// Beyond this many variants, a nested union stays one branch, which is not an object.
+const MAX_VARIANTS: usize = 200;
 
-/// A branch, or one form of a branch that is a union itself.
+/// A branch, or one variant of a branch that is itself a union.
 #[derive(Debug)]
 pub struct Part {
     pub place: Position,
     pub schema: Schema,
-    /// How the union that it is a form of tells it apart.
+    /// The entries by which the nested union distinguishes this variant.
     pub given: Vec<Branch>,
-    /// Where that union is.
+    /// The position of the nested union.
     pub within: Option<Position>,
 }
 
-/// The branches, with the forms of unions in the place of those.
-pub fn spread(api: &Api, rest: Vec<(Position, Schema)>, open: &mut Vec<Position>) -> Vec<Part> {
+/// Replaces each branch that is a union by its variants.
+pub fn flatten(api: &Api, rest: Vec<(Position, Schema)>, open: &mut Vec<Position>) -> Vec<Part> {
     let mut parts = Vec::new();
     for (place, schema) in rest {
-        match forms(api, &place, &schema, open) {
-            Some(forms) if parts.len() + forms.len() <= MOST => parts.extend(forms),
+        match variants(api, &place, &schema, open) {
+            Some(variants) if parts.len() + variants.len() <= MAX_VARIANTS => {
+                parts.extend(variants)
+            }
             _ => parts.push(Part {
                 place,
                 schema,
@@ -36,7 +38,7 @@ pub fn spread(api: &Api, rest: Vec<(Position, Schema)>, open: &mut Vec<Position>
     parts
 }
 
-fn forms(
+fn variants(
     api: &Api,
     place: &Position,
     schema: &Schema,
@@ -77,7 +79,7 @@ fn forms(
     Some(parts)
 }
 
-/// The form, unless it is being read further up.
+/// Reads a variant, unless that would be a cycle.
 fn read(api: &Api, place: &Position, open: &mut Vec<Position>) -> Option<Schema> {
     (!open.contains(place)).then(|| schema::read(api, place, open))
 }

@@ -1,4 +1,4 @@
-//! `oneOf` and `anyOf` in one schema, or beside an `allOf` that has forms: a value has one form of each.
+//! Handles a schema with two unions, such as both `oneOf` and `anyOf`. Only the first keeps its variants.
 
 use super::all_of;
 use crate::diagnostic::{Code, Diagnostic};
@@ -6,16 +6,16 @@ use crate::openapi::schema::{Schema, Shape};
 use crate::openapi::{Api, Choice};
 use std::collections::HashSet;
 
-/// Adds the forms that `read` finds under `keyword` to a schema that has others. Those keep their
-/// place, and what the new ones may have becomes optional.
+/// Reads the second union, under `keyword`, through `read`. Its properties become optional ones of `schema`; if that is
+/// impossible, it is ignored with a warning.
 pub fn read(api: &Api, schema: &mut Schema, keyword: &str, read: impl FnOnce(&mut Schema)) {
-    let mut apart = Schema {
+    let mut second = Schema {
         position: schema.position.clone(),
         ..Schema::default()
     };
-    read(&mut apart);
-    let Shape::Union(choice) = &apart.shape else {
-        all_of::combine(api, schema, apart);
+    read(&mut second);
+    let Shape::Union(choice) = &second.shape else {
+        all_of::combine(api, schema, second);
         return;
     };
     let own = match &schema.shape {
@@ -23,18 +23,18 @@ pub fn read(api: &Api, schema: &mut Schema, keyword: &str, read: impl FnOnce(&mu
         Shape::Object(object) => object.choice.as_deref(),
         _ => None,
     };
-    let forms = own.iter().flat_map(|own| &own.properties);
-    let known = schema.properties().iter().chain(forms);
+    let of_variants = own.iter().flat_map(|own| &own.properties);
+    let known = schema.properties().iter().chain(of_variants);
     let known: HashSet<&str> = known.map(|own| own.name.as_str()).collect();
     let mut properties = choice.properties.iter();
     let adds = properties.any(|new| !known.contains(new.name.as_str()));
-    let told = own.is_some_and(Choice::has_objects) && choice.has_objects();
-    if told && adds {
-        all_of::combine(api, schema, apart);
+    let are_objects = own.is_some_and(Choice::has_objects) && choice.has_objects();
+    if are_objects && adds {
+        all_of::combine(api, schema, second);
         return;
     }
-    schema.nullable |= apart.nullable;
-    if apart.shape != schema.shape && (adds || choice.properties.is_empty()) {
+    schema.nullable |= second.nullable;
+    if second.shape != schema.shape && (adds || choice.properties.is_empty()) {
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Unread,

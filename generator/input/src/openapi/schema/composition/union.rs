@@ -1,47 +1,49 @@
-//! `oneOf` and `anyOf`: null branches, branches of constants, single branches and real unions.
+//! Reads `oneOf` and `anyOf`. A null branch makes the schema nullable, a single branch is merged, scalar branches
+//! become one type or enum, and anything else becomes a [`Choice`] of variants.
 
-use super::all_of::{combine, format_of_either, gathered, together};
+use super::all_of::{combine, format_of_either, merge_by_name, merge_properties};
 use super::discriminator::Discriminator;
 use super::nested_union::Part;
 use super::{discriminator, nested_union, second_union};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::openapi::schema::keyword::required;
 use crate::openapi::schema::{Additional, Object, Property, Schema, Shape};
-use crate::openapi::{Api, How, Scalars, reference, schema};
+use crate::openapi::{Api, JoinKind, Scalars, reference, schema};
 use crate::source::{Position, Tree};
 use std::collections::{BTreeSet, HashSet};
 
-/// Several forms, of which a value has one.
+/// The variants of a union.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Choice {
-    /// The property that tells the forms apart; empty when the document names none.
+    /// The discriminator property; empty if the document names none.
     pub discriminator: String,
+    /// The variants that are objects with properties.
     pub branches: Vec<Branch>,
-    /// Forms that are no objects with properties.
+    /// The other variants: scalars, lists and maps.
     pub wholes: Vec<Whole>,
-    /// Whether a value tells which form it has: at most one form of each other type than objects,
-    /// and some form that is an object with properties, or two others.
+    /// Whether a value shows which variant it is: apart from objects with properties, there is at most one variant of
+    /// each type.
     pub can_be_told: bool,
-    /// What the objects may have, all of them together.
+    /// The properties of all object variants together.
     pub properties: Vec<Property>,
-    /// What the schema around the forms requires of each of them.
+    /// The properties that the enclosing schema requires of each variant.
     pub required: BTreeSet<String>,
 }
 
-/// One form.
+/// A variant that is an object with properties.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Branch {
-    /// Where it stands, references followed.
+    /// Its position after following references.
     pub position: Position,
     /// The value of the discriminator, or what the document calls the schema; may be empty.
     pub name: String,
     /// Whether the document says that the discriminator has `name` as its value.
     pub mapped: bool,
-    /// The property that tells this form apart, where it is another one than that of the choice.
+    /// Its discriminator property, if that differs from the union's.
     pub told_by: String,
 }
 
-/// A form that is no object with properties: the value is all of it.
+/// A variant that is not an object with properties. `name` is its type, such as `list`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Whole {
     pub name: &'static str,
@@ -60,8 +62,8 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
             _ => false,
         };
         match chooses {
-            true => second_union::read(api, schema, keyword, |apart| {
-                read_into(api, apart, keyword, list, node, open);
+            true => second_union::read(api, schema, keyword, |second| {
+                read_into(api, second, keyword, list, node, open);
             }),
             false => read_into(api, schema, keyword, list, node, open),
         }
@@ -71,8 +73,8 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     }
 }
 
-/// Takes away a choice among schemas of which one is being read: a variant that names its base.
-pub fn leave_out(member: &mut Schema, open: &[Position]) {
+/// Removes the choice of an `allOf` member if one of its variants is being read: that variant extends its own base.
+pub fn drop_cyclic_choice(member: &mut Schema, open: &[Position]) {
     if let Shape::Object(object) = &mut member.shape
         && let Some(choice) = &object.choice
         && choice
@@ -102,7 +104,7 @@ fn read_into(
     let owner = schema.position.clone();
     let place = owner.child(keyword);
     let branches = branches(api, &place, list, open);
-    // A base that is read for one of its own forms has nothing of the other forms.
+    // A base that is read as part of one variant must not get the other variants' properties.
     let is_base = branches
         .iter()
         .any(|branch| open.contains(&branch.position) && branch.position != owner);
@@ -122,14 +124,14 @@ fn read_into(
     if rest.len() == 1 {
         let (_, mut only) = rest.remove(0);
         only.nullable = false;
-        // A recursive schema is known by the place where it stands, not by this reference to it.
+        // A recursive schema is identified by its own position, not by this reference to it.
         if schema.shape == Shape::Any {
             schema.position = only.position.clone();
         }
         combine(api, schema, only);
         return;
     }
-    let rest = nested_union::spread(api, rest, open);
+    let rest = nested_union::flatten(api, rest, open);
     let restricts = |branch: &Schema| match &branch.shape {
         Shape::Any => branch.values.is_empty(),
         Shape::Object(object) => object.properties.is_empty() && object.choice.is_none(),
@@ -162,7 +164,7 @@ fn read_into(
                 object.choice = Some(Box::new(choice));
             } else {
                 let own = std::mem::take(&mut object.properties);
-                object.properties = together(api, How::One, own, choice.properties);
+                object.properties = merge_properties(api, JoinKind::One, own, choice.properties);
             }
         }
         // A type beside constants is how 3.1 spells an `enum` whose values have descriptions.
@@ -189,15 +191,15 @@ fn is_guessed(schema: &Schema, node: &Tree) -> bool {
         && stated.iter().all(|keyword| node.get(keyword).is_none())
 }
 
-/// `{nullable: true}`: before 3.1 there was no other word for null, and it is meant as that.
+/// Whether a branch is just `{nullable: true}`, which documents before 3.1 use for null.
 fn only_nullable(branch: &Tree) -> bool {
     let flag = |name: &str| branch.get(name).and_then(Tree::as_bool) == Some(true);
-    let says = ["nullable", "x-nullable", "title", "description"];
+    let neutral = ["nullable", "x-nullable", "title", "description"];
     let members = branch.members();
     (flag("nullable") || flag("x-nullable"))
         && members
             .iter()
-            .all(|(name, _)| says.contains(&name.as_ref()))
+            .all(|(name, _)| neutral.contains(&name.as_ref()))
 }
 
 /// The shape of a schema that its branches alone describe.
@@ -219,7 +221,7 @@ fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
     } else {
         let choice = choice(api, &schema.position, &rest, node);
         schema.shape = match &choice.properties[..] {
-            // Forms that differ in nothing but what they restrict.
+            // Object variants that differ only in their constraints.
             [] if !choice.can_be_told
                 && rest.iter().all(|Part { schema: branch, .. }| {
                     matches!(branch.shape, Shape::Object(_))
@@ -242,14 +244,14 @@ fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
     }
 }
 
-/// The branches with their names.
+/// Builds the choice, and names each variant.
 fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
     let discriminator = Discriminator::read(api, place, node);
     let objects: Vec<&Part> = rest.iter().filter(|part| is_object(&part.schema)).collect();
     let mut values = discriminator.values(api, &objects);
     discriminator.add_listed(api, &objects, &mut values);
     let mut branches = Vec::new();
-    let mut untold = None;
+    let mut unidentified = None;
     for (part, values) in objects.into_iter().zip(values) {
         let position = reference::resolve(api, &part.place).unwrap_or_else(|_| part.place.clone());
         let branch = |name: String, mapped| Branch {
@@ -264,8 +266,8 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
             branches.extend(values.into_iter().map(|value| branch(value, true)));
         } else if given.is_empty() {
             let name = discriminator::name(api, &part.place);
-            if name.is_none() && !says(api, &part.schema, &discriminator.property) {
-                untold.get_or_insert(position.clone());
+            if name.is_none() && !has_constant(api, &part.schema, &discriminator.property) {
+                unidentified.get_or_insert(position.clone());
             }
             let title = || part.schema.title.clone();
             branches.push(branch(name.unwrap_or_else(title), false));
@@ -274,13 +276,13 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
         }
     }
     let mut property = discriminator.property;
-    if let Some(form) = untold.filter(|_| !property.is_empty()) {
+    if let Some(variant) = unidentified.filter(|_| !property.is_empty()) {
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,
                 format!("no value of the discriminator `{property}` identifies this variant"),
             )
-            .at(&form, "this variant")
+            .at(&variant, "this variant")
             .at(
                 &place.child("discriminator"),
                 "so the discriminator is ignored",
@@ -293,7 +295,7 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
         property.clear();
     }
     let all = rest.iter().flat_map(|part| part.schema.properties());
-    let mut counted = gathered(api, How::One, all.cloned().collect());
+    let mut counted = merge_by_name(api, JoinKind::One, all.cloned().collect());
     for property in &mut counted {
         property.required = rest
             .iter()
@@ -314,8 +316,8 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
     }
 }
 
-/// Whether the schema of an object allows one value only for the property.
-fn says(api: &Api, schema: &Schema, property: &str) -> bool {
+/// Whether the object's schema allows only one value for `property`.
+fn has_constant(api: &Api, schema: &Schema, property: &str) -> bool {
     let own = schema.property(property);
     own.is_some_and(|own| schema::read(api, &own.schema, &mut Vec::new()).values.len() == 1)
 }
@@ -327,7 +329,7 @@ fn same(api: &Api, one: &Position, other: &Position) -> bool {
     if one == other {
         return true;
     }
-    // In another file, the same references lead elsewhere.
+    // In another file, the same references would have other targets.
     let file = api.sources.file(one.file);
     one.file == other.file
         && matches!(
@@ -340,7 +342,7 @@ fn is_object(schema: &Schema) -> bool {
     !schema.properties().is_empty()
 }
 
-/// The forms beside objects; none when a value would not tell which of them it has.
+/// The variants other than objects with properties. `None` if a value would not show which one it is.
 fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
     let mut found: Vec<Whole> = Vec::new();
     let mut single: Option<Scalars> = None;
@@ -366,7 +368,7 @@ fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
             position: place.clone(),
         });
     }
-    if let (Some(scalars), Some(position)) = (single, api.join_all(How::One, singles)) {
+    if let (Some(scalars), Some(position)) = (single, api.join_all(JoinKind::One, singles)) {
         let name = match scalars.shape()? {
             Shape::String => "text",
             Shape::Boolean => "boolean",
@@ -379,7 +381,7 @@ fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
 }
 
 impl Choice {
-    /// Requires these properties in each form that has them.
+    /// Requires these properties in each variant that has them.
     pub(crate) fn require(&mut self, names: impl IntoIterator<Item = String>) {
         self.required.extend(names);
         for property in &mut self.properties {
@@ -387,12 +389,12 @@ impl Choice {
         }
     }
 
-    /// Whether some form is an object with properties, and a value tells which.
+    /// Whether the variants can be distinguished, and one is an object with properties.
     pub fn has_objects(&self) -> bool {
         self.can_be_told && !self.branches.is_empty()
     }
 
-    /// Whether both are the same forms, told apart alike, wherever they are written.
+    /// Whether both have the same variants and discriminators, wherever they are written.
     pub(crate) fn is(&self, api: &Api, other: &Self) -> bool {
         let branches = self.branches.iter().zip(&other.branches);
         let wholes = self.wholes.iter().zip(&other.wholes);
@@ -409,7 +411,7 @@ impl Choice {
             })
     }
 
-    /// Whether all forms are objects with properties.
+    /// Whether all variants are objects with properties.
     pub fn of_objects(&self) -> bool {
         self.can_be_told && self.wholes.is_empty() && !self.branches.is_empty()
     }

@@ -1,4 +1,4 @@
-//! What a schema says of single values: their format and their bounds.
+//! Reads the format and the numeric bounds of a scalar schema.
 
 use crate::openapi::schema::composition::all_of;
 use crate::source::Tree;
@@ -10,7 +10,7 @@ pub fn number(node: &Tree, name: &str) -> Option<String> {
     }
 }
 
-/// The format, also where 3.1 states it by what a text holds.
+/// The `format`, or else the one that 3.1's `contentEncoding` and `contentMediaType` imply.
 pub fn format(node: &Tree) -> String {
     let text = |name: &str| node.get(name).and_then(Tree::as_str);
     // 2.0 has a type of its own for files.
@@ -19,7 +19,7 @@ pub fn format(node: &Tree) -> String {
     }
     let encoding = text("contentEncoding").unwrap_or_default();
     let media = text("contentMediaType").unwrap_or_default();
-    let held = match (encoding.to_ascii_lowercase().as_str(), media) {
+    let implied = match (encoding.to_ascii_lowercase().as_str(), media) {
         ("base64" | "base64url", _) => "byte",
         ("", "application/json") => "json",
         // How 3.1 says `format: binary`.
@@ -37,10 +37,11 @@ pub fn format(node: &Tree) -> String {
         }
         _ => "",
     };
-    text("format").unwrap_or(held).to_owned()
+    text("format").unwrap_or(implied).to_owned()
 }
 
-/// An inclusive and an exclusive bound. An exclusive one of whole numbers is moved by one.
+/// Returns the inclusive and the exclusive bound at one end. For an integer (`whole`), an exclusive bound becomes
+/// inclusive by adding `step`.
 pub fn bound(
     node: &Tree,
     name: &str,
@@ -49,7 +50,7 @@ pub fn bound(
     step: i128,
 ) -> (Option<String>, Option<String>) {
     let (inclusive, exclusive) = match node.get(exclusive) {
-        // 3.1 has a second number, 3.0 a word about the only one.
+        // In 3.1 the exclusive keyword is a number; in 3.0 it is a flag on the other keyword.
         Some(Tree::Number(digits)) => (number(node, name), Some(digits.to_string())),
         Some(Tree::Boolean(true)) => (None, number(node, name)),
         _ => (number(node, name), None),

@@ -1,20 +1,20 @@
-//! The values that a schema lists, brought to its type: a `string` that lists `1` means the text, an
-//! `integer` that lists `"1"` the number. What cannot be of the type is told and left out.
+//! Converts the values of `enum` and `const` to the schema's type: `1` in a `string` becomes `"1"`, and the reverse.
+//! Values that cannot be converted are reported and dropped.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::openapi::schema::{Schema, Shape};
 use crate::source::Tree;
 use std::collections::HashSet;
 
-/// Longer lists of wrong values are cut.
-const MOST: usize = 3;
+/// The most invalid values that a message lists.
+const MAX_SHOWN: usize = 3;
 
-/// Brings `schema.values` in order, and tells what contradicts.
-pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic>) {
+/// Converts `schema.values`, removes duplicates, and reports conflicts.
+pub(crate) fn normalise(schema: &mut Schema, node: &Tree, diagnostics: &mut Vec<Diagnostic>) {
     if let (Some(constant), Some(listed)) = (node.get("const"), node.get("enum"))
         && !listed.elements().contains(constant)
     {
-        told.push(
+        diagnostics.push(
             Diagnostic::warning(
                 Code::Conflict,
                 "`const` is not one of the values of `enum`, so no value would be allowed",
@@ -29,15 +29,15 @@ pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
         _ => None,
     });
     if let (Shape::String, Some(digits)) = (&schema.shape, fraction) {
-        told.push(
+        diagnostics.push(
             Diagnostic::note(
                 Code::Conflict,
                 format!(
                     "`{}` lists the number `{digits}` where the type is `string`: trailing zeros are lost",
-                    word(node)
+                    keyword(node)
                 ),
             )
-            .at(&schema.position.child(word(node)), "listed here")
+            .at(&schema.position.child(keyword(node)), "listed here")
             .help("quote such values, as in `\"1.10\"`"),
         );
     }
@@ -55,27 +55,27 @@ pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
     if wrong.is_empty() {
         return;
     }
-    let texts = wrong.iter().take(MOST).map(|one| match one {
+    let texts = wrong.iter().take(MAX_SHOWN).map(|one| match one {
         Tree::Array(_) => "a list".to_owned(),
         Tree::Object(_) => "an object".to_owned(),
         single => format!("`{}`", single.to_json()),
     });
     let mut texts = texts.collect::<Vec<_>>().join(", ");
-    if wrong.len() > MOST {
-        texts.push_str(&format!(" and {} more", wrong.len() - MOST));
+    if wrong.len() > MAX_SHOWN {
+        texts.push_str(&format!(" and {} more", wrong.len() - MAX_SHOWN));
     }
-    let word = word(node);
+    let keyword = keyword(node);
     let keeps = match schema.values.is_empty() {
         true => "not checked",
         false => "left out",
     };
-    let noun = noun(&schema.shape);
-    told.push(
+    let type_name = type_name(&schema.shape);
+    diagnostics.push(
         Diagnostic::warning(
             Code::Conflict,
-            format!("`{word}` lists {texts} where the type is `{noun}`"),
+            format!("`{keyword}` lists {texts} where the type is `{type_name}`"),
         )
-        .at(&schema.position.child(word), keeps)
+        .at(&schema.position.child(keyword), keeps)
         .help(match schema.shape {
             Shape::Array(_) => "correct the type, or move the values to the schema in `items`",
             _ => "correct the type or the values",
@@ -83,8 +83,8 @@ pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
     );
 }
 
-/// What the values stand under.
-fn word(node: &Tree) -> &'static str {
+/// The keyword that holds the values.
+fn keyword(node: &Tree) -> &'static str {
     match node.get("const") {
         Some(_) => "const",
         None => "enum",
@@ -126,7 +126,7 @@ fn typed(shape: &Shape, value: &Tree) -> Option<Tree> {
     }
 }
 
-fn noun(shape: &Shape) -> &'static str {
+fn type_name(shape: &Shape) -> &'static str {
     match shape {
         Shape::Boolean => "boolean",
         Shape::Integer => "integer",

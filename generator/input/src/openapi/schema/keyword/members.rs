@@ -1,8 +1,7 @@
-//! Arrays whose elements differ by place, and objects whose members differ by the pattern of their
-//! names.
+//! Approximates tuples as lists, and objects with `patternProperties` as maps.
 
 use crate::openapi::schema::{Additional, Schema, Shape};
-use crate::openapi::{Api, How};
+use crate::openapi::{Api, JoinKind};
 use crate::source::{Position, Tree};
 use std::collections::BTreeSet;
 
@@ -15,7 +14,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree) {
     }
 }
 
-/// The elements of a tuple have what any of its places may have. How many there are follows.
+/// A tuple becomes a list whose elements may have the schema of any position, with a maximum length.
 fn tuple(api: &Api, schema: &mut Schema, node: &Tree) {
     let (keyword, rest) = match (node.get("prefixItems"), node.get("items")) {
         (Some(Tree::Array(_)), _) => ("prefixItems", "items"),
@@ -34,24 +33,24 @@ fn tuple(api: &Api, schema: &mut Schema, node: &Tree) {
     match node.get(rest) {
         Some(Tree::Object(_)) => places.push(schema.position.child(rest)),
         Some(Tree::Boolean(true)) => {}
-        // Nobody lists places who means that anything may follow them.
+        // Assume that nothing may follow the listed items.
         _ => {
             let most = u64::try_from(count).unwrap_or(u64::MAX);
             schema.max_items = Some(schema.max_items.map_or(most, |own| own.min(most)));
         }
     }
-    schema.shape = Shape::Array(any(api, places));
+    schema.shape = Shape::Array(any_of(api, places));
 }
 
-/// What takes a value of any of these places. Places that say the same are one.
-fn any(api: &Api, places: Vec<Position>) -> Option<Position> {
-    let mut said = BTreeSet::new();
+/// The union of the schemas at `places`, without duplicates.
+fn any_of(api: &Api, places: Vec<Position>) -> Option<Position> {
+    let mut seen = BTreeSet::new();
     let different = places.into_iter().filter(|place| {
         let file = api.sources.file(place.file);
         let node = file.at(&place.pointer);
-        said.insert(format!("{} {node:?}", place.file))
+        seen.insert(format!("{} {node:?}", place.file))
     });
-    api.join_all(How::One, different.collect())
+    api.join_all(JoinKind::One, different.collect())
 }
 
 /// Members by the pattern of their names are a map of what any of the patterns allows.
@@ -77,7 +76,7 @@ fn patterns(api: &Api, schema: &mut Schema, node: &Tree) {
         Additional::Forbidden => object.keys = alternatives(&patterns),
         _ => {}
     }
-    if let Some(values) = any(api, places) {
+    if let Some(values) = any_of(api, places) {
         object.additional = Additional::Schema(values);
     }
 }

@@ -1,4 +1,4 @@
-//! Keywords as the document writes them, whether or not anything here interprets them.
+//! Looks up the raw value of any schema keyword, whether or not the generator interprets it.
 
 use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};

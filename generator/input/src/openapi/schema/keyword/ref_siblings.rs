@@ -1,12 +1,12 @@
-//! What stands beside `$ref`.
+//! Applies the keywords that a schema has beside its `$ref` to the referenced schema.
 
 use super::{members, required};
 use crate::openapi::schema::composition::{all_of, union};
-use crate::openapi::schema::{Schema, own};
+use crate::openapi::schema::{Schema, own_keywords};
 use crate::openapi::{Api, Dialect};
 use crate::source::{Position, Tree};
 
-/// What restricts the values of the schema that is referred to.
+/// The keywords that restrict values.
 const RESTRICTING: [&str; 26] = [
     "additionalProperties",
     "allOf",
@@ -36,8 +36,8 @@ const RESTRICTING: [&str; 26] = [
     "uniqueItems",
 ];
 
-/// Adds it to the schema that the reference at `position` leads to. Since 3.1 all of it applies;
-/// before that nothing does, but descriptions, flags and required properties are meant so.
+/// `schema` is the target of the reference at `position`. Since OpenAPI 3.1 all siblings apply. Earlier versions ignore
+/// them, but descriptions, flags and `required` are clearly intended, and are applied.
 pub fn read(
     api: &Api,
     schema: &mut Schema,
@@ -54,7 +54,7 @@ pub fn read(
             return;
         }
         open.push(position.clone());
-        let mut more = own(position, node);
+        let mut more = own_keywords(position, node);
         members::read(api, &mut more, node);
         all_of::all_of(api, &mut more, node, open);
         union::read(api, &mut more, node, open);

@@ -1,4 +1,4 @@
-//! Which properties of an object go together: `dependentRequired`, and `required` in the branches of
+//! Reads constraints between the properties of an object: `dependentRequired`, and `required` in the branches of
 //! `oneOf`, `anyOf` and `not`.
 
 use crate::source::Tree;
@@ -49,7 +49,7 @@ pub fn read(node: &Tree) -> Vec<Relation> {
     relations
 }
 
-/// Whether what a `not` excludes is read: two properties together, or everything.
+/// Whether the schema under a `not` is supported: it excludes two properties together, or everything.
 pub fn understands(excluded: &Tree) -> bool {
     let everything = match excluded {
         Tree::Boolean(_) => true,
@@ -70,11 +70,11 @@ fn branches(list: &Tree) -> Option<Vec<String>> {
     (names.len() > 1).then_some(names)
 }
 
-/// What a schema requires that says nothing else of an object.
+/// The `required` list of a schema that has no other constraint.
 fn required(node: &Tree) -> Option<Vec<String>> {
-    const SILENT: [&str; 4] = ["required", "title", "description", "type"];
-    let silent = |name: &str| SILENT.contains(&name) || name.starts_with("x-");
-    let alone = node.members().iter().all(|(name, _)| silent(name));
+    const NEUTRAL: [&str; 4] = ["required", "title", "description", "type"];
+    let is_neutral = |name: &str| NEUTRAL.contains(&name) || name.starts_with("x-");
+    let alone = node.members().iter().all(|(name, _)| is_neutral(name));
     let names = texts(node.get("required")?);
     (alone && !names.is_empty()).then_some(names)
 }

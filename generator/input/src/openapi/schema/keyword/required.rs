@@ -1,5 +1,5 @@
-//! What `required` lists where the properties are described elsewhere: in another member of `allOf`, or
-//! in the schema that a `$ref` beside it leads to.
+//! Applies `required` lists to properties that are declared elsewhere: in another member of `allOf`, or in the target
+//! of a sibling `$ref`.
 
 use crate::openapi::schema::{Schema, Shape};
 use crate::openapi::{Api, reference};
@@ -44,7 +44,7 @@ pub fn collect(api: &Api, place: &Position, wanted: &mut Wanted) {
     }
 }
 
-/// Lets the object have what it must have.
+/// Marks the `wanted` properties as required, also in variants.
 pub fn apply(schema: &mut Schema, wanted: BTreeSet<String>) {
     match &mut schema.shape {
         Shape::Object(object) => {

@@ -1,4 +1,4 @@
-//! Keywords that restrict values in ways that nothing here checks, told once for all schemas.
+//! Collects the schema keywords that the provider does not validate, such as `if`, and reports them in one note.
 
 use super::relation;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -8,25 +8,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const KEYWORDS: [&str; 4] = ["contains", "dependentSchemas", "if", "not"];
 
-/// Where each of them was met.
+/// The schemas that use each keyword.
 pub(crate) type Unchecked = BTreeMap<&'static str, BTreeSet<Position>>;
 
-/// Remembers those of `node`.
+/// Records the unvalidated keywords of `node`.
 pub fn read(api: &Api, position: &Position, node: &Tree) {
     for keyword in KEYWORDS {
-        let is_told = match node.get(keyword) {
+        let is_supported = match node.get(keyword) {
             None => continue,
             Some(inner) => keyword == "not" && relation::understands(inner),
         };
-        if !is_told {
+        if !is_supported {
             let mut all = api.unchecked.borrow_mut();
             all.entry(keyword).or_default().insert(position.clone());
         }
     }
 }
 
-/// Tells of them.
-pub fn tell(found: &Unchecked, sink: &mut Sink) {
+pub fn report_unchecked(found: &Unchecked, sink: &mut Sink) {
     let first = found
         .iter()
         .flat_map(|(keyword, places)| places.iter().map(move |place| (place, *keyword)))

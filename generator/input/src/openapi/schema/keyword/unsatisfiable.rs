@@ -1,10 +1,10 @@
-//! Schemas that no value has: `false`, `not: {}` and an empty `enum`.
+//! Detects schemas that no value satisfies: `false`, `not: {}` and an empty `enum`.
 
 use crate::openapi::Contradiction;
 use crate::openapi::schema::Schema;
 use crate::source::Tree;
 
-/// Notes that nothing can satisfy the schema that `node` says.
+/// Sets `schema.contradiction` if `node` is one of those.
 pub fn read(schema: &mut Schema, node: &Tree) {
     let forbids = |inner: &Tree| match inner {
         Tree::Boolean(everything) => *everything,

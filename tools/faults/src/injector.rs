@@ -1,4 +1,5 @@
-//! When a fault strikes.
+//! Decides which request of a fault matrix run fails, and synchronises the server with the test, which may interrupt or
+//! kill the provider while that request is held.
 
 use crate::kind::{Fault, Moment, Operation};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -8,23 +9,23 @@ use tokio::sync::{Notify, watch};
 /// How long a server that refuses connections once does so: well below the shortest backoff.
 const REFUSAL: Duration = Duration::from_millis(100);
 
-/// A fault that waits for its call.
+/// The state of one fault. Once it is *armed*, it hits the requests with the operation's method.
 #[derive(Debug)]
-pub struct Strike {
+pub struct Injector {
     pub operation: Operation,
     pub fault: Fault,
     pub moment: Moment,
     armed: watch::Sender<bool>,
     /// A read between two attempts must not arm the fault a second time.
     was_armed: AtomicBool,
-    /// Whether the step has begun in which it strikes.
+    /// Whether the Terraform step under test has begun.
     begun: watch::Sender<bool>,
-    struck: Notify,
-    /// Whether something else has happened while the struck call was held.
+    triggered: Notify,
+    /// Whether a held request may go on.
     released: watch::Sender<bool>,
 }
 
-impl Strike {
+impl Injector {
     pub fn new(operation: Operation, fault: Fault, moment: Moment) -> Self {
         Self {
             operation,
@@ -33,53 +34,53 @@ impl Strike {
             armed: watch::Sender::new(operation.begins_after().is_none()),
             was_armed: AtomicBool::new(false),
             begun: watch::Sender::new(false),
-            struck: Notify::new(),
+            triggered: Notify::new(),
             released: watch::Sender::new(!matches!(moment, Moment::Interrupted | Moment::Killed)),
         }
     }
 
-    /// Whether a call of `method` is struck now.
+    /// Whether a request with `method` must fail now.
     pub fn hits(&self, method: &str) -> bool {
         *self.armed.borrow() && method == self.operation.method()
     }
 
-    /// Whether even the connection fails now.
+    /// Whether the TLS handshake must fail now.
     pub fn hits_encryption(&self) -> bool {
         *self.armed.borrow() && self.fault == Fault::Encryption
     }
 
-    /// A call of `method` is about to be answered well.
-    pub async fn answering(&self, method: &str) {
+    /// Arms the fault if the successful response to `method` is the one that precedes it.
+    pub async fn before_response(&self, method: &str) {
         if self.operation.begins_after() == Some(method)
             && !self.was_armed.swap(true, Ordering::Relaxed)
         {
             self.armed.send_replace(true);
-            // So that a listener has gone before the next call.
+            // Give the listener time to close before the next request.
             tokio::time::sleep(Duration::from_millis(30)).await;
         }
     }
 
-    /// It has struck.
-    pub fn strike(&self) {
-        self.struck.notify_one();
+    /// Signals that the fault has hit a request, and disarms a one-time fault.
+    pub fn trigger(&self) {
+        self.triggered.notify_one();
         if self.moment == Moment::Once {
             self.armed.send_replace(false);
         }
     }
 
-    /// The step begins in which it strikes.
+    /// Signals that the Terraform step under test begins.
     pub fn begin(&self) {
         self.begun.send_replace(true);
     }
 
-    /// Whatever was to happen while a struck call is held has happened.
+    /// Lets a held request go on.
     pub fn release(&self) {
         self.released.send_replace(true);
     }
 
-    /// Holds a struck call. That of a killed provider is never answered.
+    /// Holds a failing request until [`Self::release`], which never comes for a killed provider.
     pub async fn hold(&self) {
-        // The other end lives as long as this.
+        // This cannot fail: `self` owns the sender.
         let _ = self
             .released
             .subscribe()
@@ -87,13 +88,13 @@ impl Strike {
             .await;
     }
 
-    /// Waits until it has struck.
-    pub async fn struck(&self) {
-        self.struck.notified().await;
+    /// Waits until the fault has hit a request.
+    pub async fn triggered(&self) {
+        self.triggered.notified().await;
     }
 
     /// Waits until connections are to be refused.
-    pub async fn refuses(&self) {
+    pub async fn until_refusing(&self) {
         let mut armed = self.armed.subscribe();
         let is_armed = armed.wait_for(|armed| *armed).await.is_ok();
         if !is_armed || self.fault != Fault::Refused {
@@ -101,10 +102,10 @@ impl Strike {
         }
     }
 
-    /// Waits until they are accepted again.
-    pub async fn refused(&self) {
+    /// Signals the refusal, and waits until connections are to be accepted again.
+    pub async fn until_accepting(&self) {
         let _ = self.begun.subscribe().wait_for(|begun| *begun).await;
-        self.struck.notify_one();
+        self.triggered.notify_one();
         if self.moment != Moment::Once {
             std::future::pending::<()>().await;
         }

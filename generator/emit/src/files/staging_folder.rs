@@ -1,4 +1,5 @@
-//! The folder that files are first written to, and what becomes of it when a run is killed.
+//! The temporary folder in which files are staged before they are renamed into place, and the cleanup of such folders
+//! after a killed run.
 
 use super::MARKER;
 use std::fs::{DirEntry, File};
@@ -8,25 +9,24 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 const PREFIX: &str = ".gen-";
-/// Letters that make the name one of its own.
+/// The length of the name's random suffix.
 const RANDOM: usize = 6;
-/// Says that the folder is ours; it is locked as long as the run lives.
+/// The file that marks the folder as ours. It is locked while the run lives.
 const OWNER: &str = "owner";
 
-/// A folder that goes when it is dropped.
-pub struct Beside {
+/// A staging folder, removed on drop.
+pub struct StagingFolder {
     // Dropped first: where files are locked, an open one cannot be removed.
     _owner: File,
     folder: TempDir,
 }
 
-impl Beside {
-    /// Makes one in `around`.
-    pub fn new(around: &Path) -> Result<Self> {
+impl StagingFolder {
+    pub fn new(parent: &Path) -> Result<Self> {
         let folder = tempfile::Builder::new()
             .prefix(PREFIX)
             .rand_bytes(RANDOM)
-            .tempdir_in(around)?;
+            .tempdir_in(parent)?;
         let mut owner = File::create_new(folder.path().join(OWNER))?;
         // The marker comes after the lock: without it nobody takes the folder for abandoned. A
         // file system that cannot lock gets no marker.
@@ -44,9 +44,9 @@ impl Beside {
     }
 }
 
-/// Removes what killed runs left in `around`. What cannot be removed harms nobody.
-pub fn remove_abandoned(around: &Path) {
-    let Ok(entries) = std::fs::read_dir(around) else {
+/// Removes the staging folders that killed runs left in `parent`. Failures are harmless, and ignored.
+pub fn remove_abandoned(parent: &Path) {
+    let Ok(entries) = std::fs::read_dir(parent) else {
         return;
     };
     for entry in entries.flatten() {
@@ -68,7 +68,7 @@ pub fn remove_abandoned(around: &Path) {
     }
 }
 
-/// Whether no living run can be about to write to it.
+/// Whether the folder is too old for a live run to be about to write to it.
 fn is_old(folder: &DirEntry) -> bool {
     let changed = folder.metadata().and_then(|metadata| metadata.modified());
     changed.is_ok_and(|time| {
@@ -77,7 +77,7 @@ fn is_old(folder: &DirEntry) -> bool {
     })
 }
 
-/// Whether it carries the marker and nobody holds it.
+/// Whether the owner file has the marker and is not locked.
 fn is_abandoned(owner: &Path) -> bool {
     let is_file = owner
         .symlink_metadata()
