@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// The number of reads until an object is ready, or gone after an asynchronous delete.
-const READS_UNTIL_DONE: u32 = 2;
+const POLLS: u32 = 2;
 
 #[derive(Clone, Debug)]
 struct Object {
@@ -26,7 +26,6 @@ impl Api {
         self.objects.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Ids and names of all objects.
     pub fn names(&self) -> BTreeMap<String, Json> {
         let objects = self.objects();
         let names = objects.iter();
@@ -63,11 +62,7 @@ impl Api {
                 let id = objects.last_key_value().map_or(1, |(last, _)| last + 1);
                 let object = Object {
                     name: body["name"].clone(),
-                    reads: if collection == "kegs" {
-                        0
-                    } else {
-                        READS_UNTIL_DONE
-                    },
+                    reads: if collection == "kegs" { 0 } else { POLLS },
                     version: 1,
                     is_deleting: false,
                 };
@@ -123,13 +118,13 @@ impl Object {
     }
 
     fn is_gone(&self) -> bool {
-        self.is_deleting && self.reads >= READS_UNTIL_DONE
+        self.is_deleting && self.reads >= POLLS
     }
 
     fn response(&self, status: u16, collection: &str, id: u64) -> Response {
         let mut body = json!({"id": id.to_string(), "name": self.name});
         if matches!(collection, "kegs" | "vats") {
-            let state = if self.reads < READS_UNTIL_DONE {
+            let state = if self.reads < POLLS {
                 "FILLING"
             } else {
                 "FULL"

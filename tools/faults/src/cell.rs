@@ -22,7 +22,6 @@ pub struct Cell {
     pub moment: Moment,
 }
 
-/// The outcome of one Terraform run.
 #[derive(Debug)]
 pub struct Run {
     /// `None` if the provider was killed.
@@ -74,9 +73,9 @@ const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Runs `phase` on its own runtime, so that a killed provider's pending tasks end with it. The server shares its one
 /// thread, so a busy machine delays both alike and cannot reorder their steps.
-fn in_own_runtime<T>(phase: impl Future<Output = T>) -> Result<T> {
+fn in_own_runtime<T>(work: impl Future<Output = T>) -> Result<T> {
     let runtime = Builder::new_current_thread().enable_all().build()?;
-    let done = runtime.block_on(async { tokio::time::timeout(TIMEOUT, phase).await });
+    let done = runtime.block_on(async { tokio::time::timeout(TIMEOUT, work).await });
     runtime.shutdown_background();
     done.context("a run does not come to its end")
 }

@@ -120,7 +120,6 @@ impl OutputFolder {
     }
 }
 
-/// A file in the folder.
 pub(super) struct Existing {
     /// With LF line endings, so that a checkout with `core.autocrlf` equals what was generated.
     pub text: String,

@@ -4,7 +4,6 @@
 use super::{Problem, has_marker};
 use std::collections::BTreeSet;
 
-/// All paths so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Paths {
     all: BTreeSet<String>,

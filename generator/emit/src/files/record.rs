@@ -6,7 +6,6 @@ use super::{MARKER, Problem, paths};
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Value};
 
-/// The record's path in the crate.
 pub const RECORD: &str = ".generated.toml";
 
 #[derive(Default)]

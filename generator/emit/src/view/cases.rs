@@ -34,7 +34,6 @@ pub fn lifecycle(provider: &Provider) -> LifecycleView {
     }
 }
 
-/// The tests of all resources.
 pub fn cases(provider: &Provider) -> Cases {
     let parents = sweep::Parents::of(provider);
     let resources = provider.resources.iter().map(|(name, resource)| {

@@ -72,7 +72,6 @@ pub(crate) struct BesideView {
     pub lines: Vec<String>,
 }
 
-/// All shared objects.
 #[derive(Clone, Debug, Serialize)]
 pub struct ObjectsView {
     pub modules: Vec<String>,
@@ -94,7 +93,6 @@ pub struct ListView {
     pub list: String,
 }
 
-/// `Cargo.toml`.
 #[derive(Clone, Debug, Serialize)]
 pub struct ManifestView {
     pub package: String,
@@ -112,7 +110,6 @@ pub struct ManifestView {
     pub lints: Vec<String>,
 }
 
-/// A managed resource.
 #[derive(Clone, Debug, Serialize)]
 pub struct ResourceView {
     pub module: String,
@@ -128,7 +125,6 @@ pub struct ResourceView {
     pub page: PageView,
 }
 
-/// A data source.
 #[derive(Clone, Debug, Serialize)]
 pub struct DataSourceView {
     pub module: String,
@@ -142,7 +138,6 @@ pub struct DataSourceView {
     pub page: PageView,
 }
 
-/// An action.
 #[derive(Clone, Debug, Serialize)]
 pub struct ActionView {
     pub module: String,
@@ -154,7 +149,6 @@ pub struct ActionView {
     pub page: PageView,
 }
 
-/// An ephemeral resource.
 #[derive(Clone, Debug, Serialize)]
 pub struct EphemeralView {
     pub module: String,
@@ -183,7 +177,6 @@ pub struct KeysView {
     pub keys: Vec<KeyView>,
 }
 
-/// One key.
 #[derive(Clone, Debug, Serialize)]
 pub struct KeyView {
     /// Of length 0 for an attribute that is in no collection.
@@ -209,7 +202,6 @@ pub struct CustomStubView {
     pub name: String,
 }
 
-/// The attributes of a nested object.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct ObjectView {
     pub name: String,
@@ -265,7 +257,6 @@ pub struct IdentityView {
     pub schema: String,
 }
 
-/// An example configuration.
 #[derive(Clone, Debug, Serialize)]
 pub struct ExampleView {
     pub path: String,

@@ -276,11 +276,7 @@ impl<'a> Crate<'a> {
             .map(|name| self.printer.module(name).to_owned())
             .collect();
         modules.sort();
-        let list = ObjectsView { modules };
-        (!list.modules.is_empty())
-            .then_some(list)
-            .into_iter()
-            .collect()
+        hooks::lists(modules)
     }
 }
 

@@ -38,7 +38,6 @@ pub enum Typed {
     Many(Container, Option<Primitive>),
 }
 
-/// A scalar type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Primitive {
     String,
@@ -47,7 +46,6 @@ pub enum Primitive {
     Boolean,
 }
 
-/// The type of a collection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Container {
     List,

@@ -6,7 +6,6 @@ use super::{Mapping, OperationMapping, ResourceMapping};
 macro_rules! walks {
     ($calls:ident, $other_calls:ident, $iter:ident, $values:ident $(, $mutable:tt)?) => {
         impl ResourceMapping {
-            /// All operations of the entry.
             pub fn $calls(&$($mutable)? self) -> impl Iterator<Item = &$($mutable)? OperationMapping> {
                 let steps = [
                     &$($mutable)? self.create,
@@ -44,7 +43,6 @@ walks!(calls, other_calls, iter, values);
 walks!(calls_mut, other_calls_mut, iter_mut, values_mut, mut);
 
 impl Mapping {
-    /// All operations.
     pub fn calls(&self) -> impl Iterator<Item = &OperationMapping> {
         let resources = self.resources.values().flat_map(ResourceMapping::calls);
         resources.chain(self.other_calls())
@@ -58,7 +56,6 @@ impl OperationMapping {
         self.call.as_deref().or(list)
     }
 
-    /// Its body template.
     pub fn template(&self) -> Option<&str> {
         match &self.body {
             Some(crate::model::Body::Fixed(text)) => Some(text),

@@ -68,7 +68,6 @@ impl KeyHelp {
         helps.collect()
     }
 
-    /// The names of all keys.
     pub fn names() -> impl Iterator<Item = &'static str> {
         all_keys().map(|(_, key)| key.name)
     }
@@ -94,7 +93,6 @@ impl Setting {
     }
 }
 
-/// The settings of all examples.
 pub(super) fn example_settings() -> Vec<Setting> {
     examples().flat_map(settings).collect()
 }

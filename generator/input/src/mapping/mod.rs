@@ -53,7 +53,6 @@ use crate::model::{Confidence, Gone, OnDestroy, SoftDelete};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The whole file.
 #[derive(Clone, Debug, Default)]
 pub struct Mapping {
     /// Where the file states none, loading takes that of the existing crate.
@@ -70,7 +69,6 @@ pub struct Mapping {
     /// In file order; those of included files first.
     pub rules: Vec<Rule>,
     pub lint: Lint,
-    /// Hand-written types.
     pub custom: CustomMapping,
     /// Exclusions: a resource's name, `METHOD /path`, `/path`, or `/path/**`.
     pub ignore: Vec<Placed<String>>,
@@ -153,7 +151,6 @@ pub struct ParameterMapping {
     pub environment: Option<String>,
 }
 
-/// The `provider` block.
 #[derive(Clone, Debug, Default)]
 pub struct ProviderMapping {
     pub position: Position,
@@ -168,7 +165,6 @@ pub struct ProviderMapping {
     /// Path parameters that the provider block supplies, by their OpenAPI or Terraform names.
     pub parameters: BTreeMap<String, Placed<ParameterMapping>>,
     pub headers: BTreeMap<String, String>,
-    /// Authentication schemes.
     pub auth: BTreeMap<String, AuthMapping>,
     pub connection: ConnectionMapping,
     pub hooks: HooksMapping,

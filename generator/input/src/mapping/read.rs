@@ -126,12 +126,7 @@ impl Reader<'_> {
         resource.envelope = self.envelope(tree, at);
         for (key, value, place) in self.members(tree, at, &keys::RESOURCE) {
             match key {
-                "at" => {
-                    resource.at = self.text(value, &place).map(|value| Placed {
-                        value,
-                        position: place,
-                    });
-                }
+                "at" => resource.at = self.placed(value, place),
                 "create" => resource.create = Some(self.operation(value, &place)),
                 "read" => self.reads(value, &place, &mut resource),
                 "members" => resource.parts.members = self.member_sets(value, &place),

@@ -44,7 +44,6 @@ impl Method {
 /// Vendor extensions, `x-…`, by name.
 pub type Extensions = BTreeMap<String, Tree>;
 
-/// A whole API.
 #[derive(Debug)]
 pub struct Api {
     pub sources: Sources,
@@ -273,7 +272,6 @@ impl Api {
     }
 }
 
-/// A combination of schemas.
 #[derive(Clone, Debug)]
 pub(super) struct Joined {
     pub kind: JoinKind,
@@ -299,7 +297,6 @@ pub(super) struct Work {
     pub cuts: Cell<usize>,
 }
 
-/// An OpenAPI operation.
 #[derive(Clone, Debug)]
 pub struct Operation {
     pub id: Option<String>,
@@ -395,7 +392,6 @@ pub enum Location {
     Cookie,
 }
 
-/// A parameter of an operation.
 #[derive(Clone, Debug)]
 pub struct Parameter {
     pub name: String,
@@ -423,7 +419,6 @@ pub enum Written {
     Slashes,
 }
 
-/// A request body.
 #[derive(Clone, Debug)]
 pub struct RequestBody {
     pub required: bool,

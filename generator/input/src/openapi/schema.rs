@@ -86,7 +86,6 @@ pub enum Shape {
     Union(Box<Choice>),
 }
 
-/// An object.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Object {
     /// Sorted by name.
@@ -100,7 +99,6 @@ pub struct Object {
     pub choice: Option<Box<Choice>>,
 }
 
-/// A property of an object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Property {
     pub name: String,
@@ -138,7 +136,6 @@ impl Schema {
         (!name.contains('/')).then(|| self.position.pointer.last())
     }
 
-    /// The properties of an object; none for other shapes.
     pub fn properties(&self) -> &[Property] {
         match &self.shape {
             Shape::Object(object) => &object.properties,
@@ -146,7 +143,6 @@ impl Schema {
         }
     }
 
-    /// The property `name` of an object.
     pub fn property(&self, name: &str) -> Option<&Property> {
         let all = self.properties();
         let found = all.binary_search_by(|property| property.name.as_str().cmp(name));

@@ -21,7 +21,6 @@ struct MethodView {
     example: String,
 }
 
-/// A section for each authentication method.
 pub fn authentication_guide(provider: &Provider) -> GuideView {
     let methods = provider.authentication.iter();
     let methods = methods.filter(|one| provider.extensions.offers(one.name()));

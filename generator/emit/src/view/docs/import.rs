@@ -7,7 +7,6 @@ use crate::model::{Attribute, Kind, Resource, import_names};
 use crate::view::examples::hcl::{self, quoted};
 use crate::view::{IdentityView, ImportView};
 
-/// An attribute of the identity.
 struct Part<'a> {
     name: String,
     attribute: &'a Attribute,

@@ -45,7 +45,6 @@ fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attri
     Some(all)
 }
 
-/// The page of a resource.
 pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let (provider, resource) = (docs.provider, &docs.provider.resources[type_name]);
     let mut all = timeouts::resource_attributes(resource);
@@ -147,7 +146,6 @@ impl PageView {
     }
 }
 
-/// The page of a data source.
 pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let (provider, source) = (docs.provider, &docs.provider.data_sources[type_name]);
     let subject = Subject::of_data_source(type_name, source);
@@ -215,7 +213,6 @@ fn not_found_attributes(source: &model::DataSource) -> Vec<(&'static str, model:
     }))
 }
 
-/// The page of an action.
 pub fn action(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let action = &docs.provider.actions[type_name];
     let shown = timeouts::action_arguments(action);
@@ -231,7 +228,6 @@ pub fn action(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView
     page
 }
 
-/// The page of an ephemeral resource.
 pub fn ephemeral(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageView {
     let one = &docs.provider.ephemeral[type_name];
     let all = schema::mark_provider_defaults(

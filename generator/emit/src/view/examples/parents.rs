@@ -61,7 +61,6 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// The resources that others can refer to.
 pub struct Parents<'a> {
     provider: &'a Provider,
     by_path: BTreeMap<Vec<&'a str>, Target<'a>>,

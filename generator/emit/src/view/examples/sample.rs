@@ -39,7 +39,6 @@ pub enum Sample {
 }
 
 impl Sample {
-    /// A scalar as a string.
     fn single(&self) -> Option<String> {
         match self {
             Sample::Text(text) | Sample::Number(text) => Some(text.clone()),

@@ -19,7 +19,6 @@ const MOST_BEFORE_REFERENCE: usize = 4;
 /// Deeper objects set only their required attributes.
 const DEEPEST_FILLED: usize = 4;
 
-/// The examples of a provider.
 pub struct Usage<'a> {
     provider: &'a model::Provider,
     pub parents: Parents<'a>,

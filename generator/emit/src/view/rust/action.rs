@@ -1,6 +1,6 @@
 //! Prints a `model::Action` as the Rust declaration in `src/actions/`.
 
-use super::attribute::{AttributePrinter, described};
+use super::attribute::{AttributePrinter, described, texts};
 use super::expression::{Expression, atom, call, slice, string};
 use super::layout::right_side;
 use super::{operation, waiting};
@@ -50,8 +50,7 @@ fn declaration(type_name: &str, action: &model::Action, arguments: Expression) -
         chain = chain.method("limit", [waiting::digits(limit)]);
     }
     if !action.tells.is_empty() {
-        let places = action.tells.iter().map(|place| string(place)).collect();
-        chain = chain.method("tells", [slice(places)]);
+        chain = chain.method("tells", [texts(&action.tells)]);
     }
     described(chain, &action.deprecated, &action.description)
 }

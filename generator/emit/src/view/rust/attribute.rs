@@ -29,7 +29,6 @@ impl<'a> AttributePrinter<'a> {
         }
     }
 
-    /// The module of a shared object.
     pub fn module(&self, object: &str) -> &str {
         self.modules.get(object).map_or("", String::as_str)
     }

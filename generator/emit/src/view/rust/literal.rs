@@ -143,7 +143,6 @@ fn escaped(character: char) -> String {
     }
 }
 
-/// How many columns a text takes.
 pub(super) fn columns(text: &str) -> usize {
     let plain = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
     match text.bytes().fold(true, |all, byte| all & plain(byte)) {

@@ -98,8 +98,7 @@ fn binding(resource: &model::Resource) -> Expression {
     }
     chain = super::state::imports(chain, resource);
     if !resource.owns_listed.is_empty() {
-        let names = resource.owns_listed.iter().map(|name| string(name));
-        chain = chain.method("owns_listed", [slice(names.collect())]);
+        chain = chain.method("owns_listed", [texts(&resource.owns_listed)]);
     }
     let changes = resource.attributes.replacing_changes();
     if !changes.is_empty() {

@@ -30,7 +30,6 @@ pub enum Value {
     Either(&'static [Value]),
 }
 
-/// One key of a block.
 pub struct Key {
     pub name: &'static str,
     pub value: Value,

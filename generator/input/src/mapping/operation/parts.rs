@@ -96,10 +96,7 @@ impl Reader<'_> {
                 "list" => list = self.explicit_operation(value, &position),
                 "add" => add = self.member_write(value, &position),
                 "remove" => remove = self.member_write(value, &position),
-                _ => {
-                    let text = self.text(value, &position);
-                    key = text.map(|value| Placed { value, position });
-                }
+                _ => key = self.placed(value, position),
             }
         }
         if matches!(tree, Tree::Object(_)) && tree.get("add").and(tree.get("remove")).is_none() {

@@ -6,7 +6,6 @@ use crate::model::{Consistency, LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// Those settings of one resource.
 #[derive(Clone, Debug, Default)]
 pub struct WaitingMapping {
     /// `None` if the mapping has no `wait`, so that waits are inferred.

@@ -6,7 +6,6 @@ use crate::model::{Gone, LifeStep};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The `defaults` section.
 #[derive(Clone, Debug, Default)]
 pub struct Defaults {
     /// In seconds.

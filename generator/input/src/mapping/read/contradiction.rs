@@ -252,7 +252,7 @@ impl Reader<'_> {
                 self.contradiction(("ignore", key), nothing_else, at);
             }
         }
-        if section.is_attribute() && tree.get("const").is_some() {
+        if matches!(section, Section::Attribute) && tree.get("const").is_some() {
             let because = "an ignored attribute is not sent, unlike a `const` with `hide: true`";
             self.contradiction(("ignore", "const"), because, at);
         }
@@ -293,12 +293,6 @@ impl Reader<'_> {
                 .help(format!("add `{other}`, or remove `{key}`")),
             );
         }
-    }
-}
-
-impl Section {
-    fn is_attribute(self) -> bool {
-        matches!(self, Section::Attribute)
     }
 }
 

@@ -140,10 +140,7 @@ impl Reader<'_> {
                     continue;
                 }
                 if key == "expires" {
-                    expires = self.text(value, &place).map(|value| Placed {
-                        value,
-                        position: place,
-                    });
+                    expires = self.placed(value, place);
                     continue;
                 }
                 let operation = self.operation(value, &place);

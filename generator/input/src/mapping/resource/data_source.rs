@@ -77,9 +77,7 @@ impl Reader<'_> {
             let elements = self.elements_of(value, &place, "a list of names");
             for (index, element) in elements.iter().enumerate() {
                 let position = place.child(&index.to_string());
-                if let Some(value) = self.text(element, &position) {
-                    names.push(Placed { value, position });
-                }
+                names.extend(self.placed(element, position));
             }
             for (index, name) in names.iter().enumerate() {
                 if names[..index].iter().any(|other| other.value == name.value) {

@@ -5,7 +5,6 @@ use crate::mapping::{Placed, keys};
 use crate::model::Page;
 use crate::source::{Position, Tree};
 
-/// Of one resource or data source.
 #[derive(Clone, Debug, Default)]
 pub struct PageMapping {
     pub description: Option<String>,

@@ -30,8 +30,7 @@ impl Reader<'_> {
                 .iter()
                 .position(|known| *known == key)
                 .unwrap_or(0);
-            let value = self.text(value, &position);
-            found[index] = value.map(|value| Placed { value, position });
+            found[index] = self.placed(value, position);
         }
         let complete = keys::ELEMENT
             .required

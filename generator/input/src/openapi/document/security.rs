@@ -36,7 +36,6 @@ pub enum Mechanism {
     Signature(String),
 }
 
-/// An OAuth 2 flow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flow {
     pub way: Way,

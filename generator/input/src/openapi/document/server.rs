@@ -14,7 +14,6 @@ pub struct Server {
     pub variables: Vec<ServerVariable>,
 }
 
-/// A variable of a server URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerVariable {
     pub name: String,

@@ -177,7 +177,6 @@ impl MediaType {
         essence == "application/json" && bare || essence.contains('*')
     }
 
-    /// Whether it is a form.
     pub fn is_form(&self) -> bool {
         let essence = self.essence();
         essence == "application/x-www-form-urlencoded" || essence == "multipart/form-data"

@@ -22,7 +22,6 @@ pub struct Cost {
     repeats: u64,
 }
 
-/// One bracket that is open.
 #[derive(Default)]
 struct Open<'a> {
     selects: bool,

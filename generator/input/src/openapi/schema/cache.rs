@@ -13,7 +13,6 @@ const LEAF: usize = 4;
 /// Room for each member of the widest schema, so that a walk over them does not push out the schema itself.
 const PER_MEMBER: usize = 16;
 
-/// Schemas by position.
 #[derive(Debug, Default)]
 pub struct Recent {
     young: HashMap<Position, Rc<Schema>>,

@@ -42,7 +42,6 @@ pub struct Owner<'a> {
     pub parents: BTreeMap<&'a str, Target<'a>>,
 }
 
-/// An attribute in its object.
 pub struct Entry<'a> {
     pub site: Site<'a>,
     pub attribute: &'a Attribute,

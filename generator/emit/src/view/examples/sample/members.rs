@@ -5,7 +5,6 @@ use super::{Sample, nth};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use std::collections::{BTreeMap, HashSet};
 
-/// An attribute of an example.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     pub name: String,

@@ -15,7 +15,6 @@ pub enum Relation {
 }
 
 impl Relation {
-    /// All properties that it is about.
     pub fn names(&self) -> Vec<&str> {
         match self {
             Relation::Requires(first, others) => std::iter::once(first)
