@@ -1,5 +1,4 @@
-//! The generator's last stage: turns the checked model into the files of a provider crate (Rust, registry pages,
-//! examples and test cases).
+//! The generator's last stage: turns the checked model into a provider crate's Rust, pages, examples and tests.
 //!
 //! `view` computes every string, `render` fills the templates with them, and `files` writes the result or compares it
 //! with the disk. Templates only print: every decision is taken before one runs.

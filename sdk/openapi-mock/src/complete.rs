@@ -1,5 +1,4 @@
-//! Adds the server's own fields to an object that a client creates on the mock: ids, timestamps, statuses, defaults and
-//! the request's parameters.
+//! Adds the server's fields to an object created on the mock: ids, timestamps, statuses, defaults and parameters.
 
 use crate::request::Request;
 use crate::route::Verb;

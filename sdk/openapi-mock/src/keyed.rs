@@ -92,8 +92,7 @@ impl<'a> Step<'a> {
         own.map(|(key, _)| key.clone()).collect()
     }
 
-    /// Finds the object that the request's keys identify. A create finds one only if it is an upsert: it has keys, or
-    /// is that of a singleton.
+    /// Finds the object with the request's keys. A create finds one only as an upsert: with keys, or of a singleton.
     fn find(&self, store: &Store) -> Option<String> {
         let keys = self.keys();
         self.all(store).into_iter().find(|key| {

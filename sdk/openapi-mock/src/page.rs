@@ -1,5 +1,4 @@
-//! Paginates the mock's list responses by page number, offset, cursor or last id. Parameters and response fields are
-//! recognised by their names.
+//! Paginates the mock's lists by page number, offset, cursor or last id, recognising parameters by their names.
 
 use crate::codec;
 use crate::request::Request;

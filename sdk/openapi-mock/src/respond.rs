@@ -1,5 +1,4 @@
-//! Builds the mock's responses: fits stored objects and errors to the schemas and envelopes that the document
-//! describes.
+//! Builds the mock's responses: fits stored objects and errors to the document's schemas and envelopes.
 
 use crate::document::media;
 use crate::faults::{self, Faults};

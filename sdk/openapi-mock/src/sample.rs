@@ -1,5 +1,4 @@
-//! Generates the values that the mock server supplies, such as ids and required fields. They depend only on the schema
-//! and a serial number.
+//! Generates the values that the mock supplies, such as ids, from only the schema and a serial number.
 
 use crate::schema::Schema;
 use crate::words::{self, among, fold};

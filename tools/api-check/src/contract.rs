@@ -1,5 +1,4 @@
-//! Extracts from rustdoc's JSON the *contract* of one public item: the signatures and member lists on which a program
-//! can depend.
+//! Extracts from rustdoc's JSON a public item's *contract*: the signatures and members that programs depend on.
 
 use crate::crates::{Definition, Item, list, tagged, text};
 use serde_json::{Value as Json, json};

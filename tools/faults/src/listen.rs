@@ -1,5 +1,4 @@
-//! The loopback HTTP server of the fault matrix. It passes requests to the in-memory `Api`, and fails those that the
-//! `Injector` selects.
+//! The fault matrix's loopback server. It passes requests to the `Api`, and fails those that the `Injector` selects.
 
 use crate::api::Api;
 use crate::injector::Injector;

@@ -1,5 +1,4 @@
-//! Minimal HTTP/1.1 for the fault matrix's server: reads a request, and writes a correct or a deliberately broken
-//! response.
+//! Minimal HTTP/1.1 for the fault matrix's server: reads a request, and writes a correct or a broken response.
 
 use crate::api::Response;
 use crate::kind::Fault;

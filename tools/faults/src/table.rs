@@ -1,5 +1,4 @@
-//! Runs all cells of the fault matrix (operation × fault × timing) in parallel, and prints the results as Markdown
-//! tables.
+//! Runs all cells of the fault matrix (operation × fault × timing) in parallel, and prints them as Markdown.
 
 use crate::cell::Cell;
 use crate::judge::Verdict;

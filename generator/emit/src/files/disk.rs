@@ -1,5 +1,4 @@
-//! Inspects the output folder before writing: reads existing files, recognises generated ones, and refuses paths that a
-//! link or a special file obstructs.
+//! Reads the output folder before writing: recognises generated files, and refuses links and special files.
 
 use super::has_marker;
 use std::collections::BTreeSet;

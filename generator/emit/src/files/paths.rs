@@ -1,5 +1,4 @@
-//! Validates the path of each output file: it stays inside the crate, and is unique even on a case-insensitive file
-//! system.
+//! Validates each output path: it stays inside the crate, and is unique even on a case-insensitive file system.
 
 use super::{Problem, has_marker};
 use std::collections::BTreeSet;

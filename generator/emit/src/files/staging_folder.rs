@@ -1,5 +1,4 @@
-//! The temporary folder in which files are staged before they are renamed into place, and the cleanup of such folders
-//! after a killed run.
+//! The temporary folder in which files are staged before being renamed into place, and its cleanup after a kill.
 
 use super::MARKER;
 use std::fs::{DirEntry, File};

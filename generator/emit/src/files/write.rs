@@ -17,8 +17,7 @@ pub struct Written {
     pub unchanged: usize,
 }
 
-/// A destination that updates a folder on [`Writing::finish`]. Files that the last run recorded and that are no longer
-/// generated are deleted.
+/// Updates a folder on [`Writing::finish`], and deletes the last run's files that are no longer generated.
 pub struct Writing {
     plan: Plan,
     written: Written,

@@ -14,8 +14,7 @@ macro_rules! copied {
     };
 }
 
-/// Copied verbatim, so no text of an OpenAPI document can reach them. Those without the `@generated` marker are written
-/// only once.
+/// Copied verbatim, so no OpenAPI text can reach them. Those without the `@generated` marker are written once.
 const COPIED: [(&str, &str); 7] = [
     copied!("", "terraform-registry-manifest.json"),
     copied!(".github/workflows/", "regeneration.yml"),

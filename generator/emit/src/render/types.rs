@@ -1,5 +1,4 @@
-//! Renders, in parallel, the code and the page of each shared object, resource, data source and list resource. They are
-//! most of a large crate.
+//! Renders in parallel the code and page of each shared object, resource, data source and list resource.
 
 use super::{Printer, page_path, text, workers};
 use crate::files::{Destination, Problem};

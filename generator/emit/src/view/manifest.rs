@@ -1,5 +1,4 @@
-//! Computes the generated crate's `Cargo.toml`: where it finds the SDK, and which fields it inherits from an enclosing
-//! workspace.
+//! Computes the generated crate's `Cargo.toml`: the SDK's source, and the fields inherited from a workspace.
 
 use super::docs::prose;
 use super::{ManifestView, name};

@@ -1,5 +1,4 @@
-//! Derives the names of Rust modules, statics and files from Terraform names. Two different inputs never get the same
-//! name.
+//! Derives the names of Rust modules, statics and files from Terraform names, without collisions.
 
 use crate::naming::identifier;
 pub use crate::naming::package;

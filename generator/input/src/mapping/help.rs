@@ -1,5 +1,4 @@
-//! Looks up the help for a mapping key: its description from the table in `keys`, and an example from
-//! `keys/examples.yaml`.
+//! Looks up the help for a mapping key: its description from `keys`, and an example from `keys/examples.yaml`.
 
 use super::keys::{BLOCKS, Block, Key, MAPPING, Value};
 use crate::source::from_yaml;

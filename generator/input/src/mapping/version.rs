@@ -1,7 +1,6 @@
 //! The mapping's `version`, and the one table of the rules that differ between versions.
 //!
-//! A fix of a wrong result applies to every version. A rule that changes a schema or documented behaviour gets a
-//! row here.
+//! A bug fix applies to every version. A rule that changes a schema or documented behaviour gets a row here.
 
 use super::Mapping;
 

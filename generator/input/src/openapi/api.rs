@@ -292,8 +292,7 @@ pub(super) enum JoinKind {
 pub(super) struct Work {
     /// Schemas read, members of `allOf`, `oneOf` and `anyOf` included.
     pub steps: Cell<usize>,
-    /// How often a schema was cut off because it is recursive or nests too deep. Schemas converted meanwhile are
-    /// incomplete, and must not be cached.
+    /// How often a recursive or too deep schema was cut off. Schemas converted meanwhile must not be cached.
     pub cuts: Cell<usize>,
 }
 

@@ -307,8 +307,7 @@ impl Bundler<'_> {
     }
 }
 
-/// Whether a schema's default may be a secret. It errs towards yes: the mock loses little without a default, and the
-/// model is not consulted.
+/// Whether a default may be a secret. It errs towards yes: the mock hardly needs defaults, and has no model to ask.
 fn may_be_secret(position: &Position, node: &Tree) -> bool {
     let text = |key| node.get(key).and_then(Tree::as_str);
     let key = position.pointer.last();

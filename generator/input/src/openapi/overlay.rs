@@ -1,5 +1,4 @@
-//! Applies OpenAPI Overlays 1.0 to the documents before they are read. Each action selects nodes by JSONPath (RFC
-//! 9535), and updates or removes them.
+//! Applies OpenAPI Overlays 1.0 to the documents: each action updates or removes nodes by JSONPath (RFC 9535).
 
 mod cost;
 

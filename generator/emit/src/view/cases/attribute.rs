@@ -4,8 +4,7 @@ use super::case;
 use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Validator};
 use tfsdk_cases::Case;
 
-/// The tests of attributes down to `depth` levels, by path. They inherit the user's overrides from `base`, the
-/// resource's main case.
+/// The tests of attributes down to `depth` levels, by path. They inherit the user's overrides in the case `base`.
 pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(String, Case)> {
     let generated = case(resource);
     let cases = paths(&resource.attributes, depth)

@@ -1,5 +1,4 @@
-//! Computes the provider's registry page, `docs/index.md`: an introduction, a working configuration, authentication and
-//! links.
+//! Computes the provider's registry page, `docs/index.md`: introduction, example, authentication and links.
 
 use super::lead::{is_one_of_many, plural};
 use super::markdown::{Block, print};
@@ -138,8 +137,7 @@ fn ranked<'a>(docs: &Documentation<'a>) -> Vec<&'a str> {
     all
 }
 
-/// A configuration that requires and configures the provider, and uses one type. It has no version, which only a
-/// release knows.
+/// Requires and configures the provider, and uses one type. It has no version, which only a release knows.
 fn example(docs: &Documentation<'_>) -> String {
     let provider = docs.provider;
     let mut blocks = vec![required_provider(provider)];

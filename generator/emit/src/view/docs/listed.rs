@@ -1,5 +1,4 @@
-//! Computes the registry page of a list resource, which `list` blocks and `terraform query` use to find existing
-//! objects.
+//! Computes the registry page of a list resource, with which `terraform query` finds existing objects.
 
 use super::Documentation;
 use super::lead::plural;

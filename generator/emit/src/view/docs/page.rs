@@ -15,8 +15,7 @@ use tfsdk_conventions::default_values;
 const NO_READ_NOTE: &str = "~> Terraform cannot read this resource back, so it does not detect changes or a removal made elsewhere.";
 const BEHAVIOR: &str = "The [resource behavior guide](../guides/resource-behavior.md) explains what happens when you omit, change or remove an argument.\n\n";
 
-/// Builds the computed attribute, such as `labels_all`, that merges the entries at `address` with the provider's
-/// defaults.
+/// The computed attribute, such as `labels_all`, that merges the entries at `address` with the provider's defaults.
 fn all_entries(resource: &model::Resource, address: &str) -> Option<model::Attribute> {
     let own = resource.attributes.find(address)?;
     let mut outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);

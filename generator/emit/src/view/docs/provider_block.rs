@@ -1,5 +1,4 @@
-//! Describes the authentication and connection arguments of the `provider` block, for the index page and the
-//! authentication guide.
+//! Describes the authentication and connection arguments of the `provider` block, for registry pages.
 
 use super::prose::{code, line};
 use crate::model::{Authentication, Beside, Connection, Flow, Grant, KeyLocation, Provider};
@@ -209,8 +208,7 @@ pub fn connection(connection: &Connection) -> Vec<Argument<'_>> {
     given.collect()
 }
 
-/// The note for a provider that runs beside an old one: the pages list only the arguments added to the old provider's
-/// block.
+/// The note that the pages list only the arguments added to the block of the old provider that runs alongside.
 pub fn old_provider_note(old: &Beside) -> String {
     format!(
         "The `provider` block also has all arguments of {}. Some of those apply only to its types.",

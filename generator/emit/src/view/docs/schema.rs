@@ -1,5 +1,4 @@
-//! Prints the "Schema" section of a registry page: attributes grouped as required, optional and read-only, and then the
-//! nested objects.
+//! Prints the "Schema" section of a registry page: required, optional and read-only attributes, then nested objects.
 
 use super::attribute::{Entry, Owner, append};
 use super::markdown::{Block, print_item};

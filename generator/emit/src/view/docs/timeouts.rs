@@ -1,5 +1,4 @@
-//! Adds to a registry page the attributes that the provider has and the API does not: `timeouts`, and those derived
-//! from a template.
+//! Adds to a registry page the attributes that the API lacks: `timeouts`, and those derived from a template.
 
 use crate::model::{self, Attribute, Attributes};
 

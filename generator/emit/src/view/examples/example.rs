@@ -6,8 +6,7 @@ use super::variables::Variables;
 use crate::model;
 use std::collections::BTreeMap;
 
-/// Requires and configures the provider, so that any other example works with it. It has no version, which only a
-/// release knows.
+/// Requires and configures the provider for all other examples. It has no version, which only a release knows.
 pub fn provider(provider: &model::Provider) -> String {
     let default = &provider.endpoint.default;
     let is_needed = default.is_empty() || default.starts_with('/');

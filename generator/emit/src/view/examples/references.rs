@@ -274,8 +274,7 @@ fn is_bare_key(attribute: &Attribute) -> bool {
         || is_described_as_id(attribute)
 }
 
-/// The attribute of `resource` that `argument` should refer to. `key` is the last word of the argument's name, if that
-/// names a key.
+/// The attribute of `resource` that `argument` refers to. `key` is the `id` or `name` that ends the argument's name.
 fn key_for<'r>(resource: &'r Resource, key: Option<&str>, argument: &Attribute) -> Option<&'r str> {
     let address = resource.import.last().map(String::as_str);
     let ids = id::OPAQUE.iter().copied();

@@ -98,8 +98,7 @@ pub fn configuration(attributes: &AttributeMap) -> Option<Json> {
     Sample::Object(members(attributes, 0)).to_json()
 }
 
-/// The attribute's sample number `which`; different numbers give different values where possible. The first is the
-/// document's example.
+/// The attribute's sample number `which`. Samples differ where possible; the first is the document's example.
 fn nth(attribute: &Attribute, which: usize) -> Option<Sample> {
     ((which == 0).then(|| documented(attribute)).flatten())
         .or_else(|| generate(&attribute.kind, attribute, which, Level::Outermost))

@@ -1,5 +1,4 @@
-//! Writes the "Example Usage" configuration of each type, with the resources that it refers to and the variables that
-//! it needs.
+//! Writes the "Example Usage" configuration of each type, with the resources and variables that it refers to.
 
 use super::example::{self, named};
 use super::parents::{Parents, Subject, Target};
@@ -231,8 +230,7 @@ impl Configuration<'_> {
         members
     }
 
-    /// Returns a reference to the target, and declares it if fewer than `most` resources are declared. `None` if there
-    /// is no room, or on a cycle.
+    /// Refers to the target, and declares it if there are fewer than `most` resources. `None` if full, or on a cycle.
     fn refer(&mut self, (type_name, key): Target<'_>, most: usize) -> Option<String> {
         if !self.finished.contains_key(type_name) && self.finished.len() < most {
             self.declare(type_name, false);

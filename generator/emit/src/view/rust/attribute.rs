@@ -1,5 +1,4 @@
-//! Prints attributes as Rust declarations, such as `string("name").required()`: an `ATTRIBUTES` slice, and a static for
-//! each nested object.
+//! Prints attributes as Rust, such as `string("name").required()`, with a static for each nested object.
 
 use super::expression::{Expression, atom, call, reference, slice, string};
 use super::layout::right_side;

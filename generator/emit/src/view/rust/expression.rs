@@ -1,5 +1,4 @@
-//! A small syntax tree for the Rust expressions of generated declarations: calls, method chains, slices and literals.
-//! `layout` breaks them into lines.
+//! A small syntax tree for the Rust expressions of generated declarations. `layout` breaks them into lines.
 
 use super::literal::{self, columns};
 

@@ -1,5 +1,4 @@
-//! Prints the model as the Rust source of a provider crate: `static` declarations made of `tfsdk-rest`'s builder calls,
-//! laid out as rustfmt would.
+//! Prints the model as a provider crate's Rust source: statics of `tfsdk-rest`'s builder calls, in rustfmt's layout.
 //!
 //! Each module turns a part of the model into an `Expression`, and `layout` breaks that into lines.
 

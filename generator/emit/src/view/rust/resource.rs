@@ -1,5 +1,4 @@
-//! Prints a `model::Resource` as the Rust declarations in `src/resources/`: its schema, and the `Binding` that names
-//! its HTTP operations.
+//! Prints a `model::Resource` as Rust in `src/resources/`: its schema, and the `Binding` with its HTTP operations.
 
 use super::attribute::{AttributePrinter, described, texts};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};

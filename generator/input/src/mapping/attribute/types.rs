@@ -119,8 +119,7 @@ impl<'a> Parser<'a> {
 }
 
 impl Reader<'_> {
-    /// Validates `type`, and returns it if it is simple. Nested types and references are read later, by `stated_type`
-    /// and `reference_key`.
+    /// Validates `type`, and returns a simple one. `stated_type` and `reference_key` read the others later.
     pub(crate) fn attribute_type(&mut self, tree: &Tree, at: &Position) -> Option<Typed> {
         let text = tree.as_str().unwrap_or_default();
         // Terraform's own names for values that only a dynamic attribute can hold.

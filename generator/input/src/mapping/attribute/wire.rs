@@ -1,5 +1,4 @@
-//! Parses an attribute's `from` and `to` keys in the mapping: the value's property path in responses and in requests,
-//! and its representation there.
+//! Parses an attribute's `from` and `to` in the mapping: its path and representation in responses and requests.
 
 use super::AttributeMapping;
 use crate::mapping::keys;
@@ -31,8 +30,7 @@ impl Reader<'_> {
 }
 
 impl AttributeMapping {
-    /// The representations (`as`) in responses and in requests. The keys of a value table are strings, whatever the
-    /// attribute's type.
+    /// The representations (`as`) in responses and in requests. The keys of a value table are always strings.
     pub fn wire_forms(&self) -> [Option<WireForm>; 2] {
         ["from", "to"].map(|key| {
             let (_, wire) = self.written.iter().find(|(name, _)| **name == *key)?;

@@ -4,8 +4,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
 
-/// The keys that only some roles take, with those roles. `""` is any operation that is not a step of a resource's
-/// lifecycle.
+/// The keys that only some roles take, with those roles. `""` is any operation outside a resource's lifecycle.
 const ROLES_BY_KEY: [(&str, &[&str]); 6] = [
     ("call", &["create", "read", "update", "delete", "list", ""]),
     ("list", &["read", "find"]),

@@ -1,5 +1,4 @@
-//! Parses `unwrap` of a resource or of `defaults` in the mapping: the property, such as `data`, that wraps the object
-//! in all responses.
+//! Parses `unwrap` in the mapping: the property, such as `data`, that wraps the object in several responses.
 
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};

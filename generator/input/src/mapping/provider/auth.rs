@@ -1,5 +1,4 @@
-//! Parses `provider.auth` in the mapping: the authentication methods that replace or add to the document's security
-//! schemes.
+//! Parses `provider.auth` in the mapping: authentication methods that replace or add to the document's schemes.
 
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::Section;

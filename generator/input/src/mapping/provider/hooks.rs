@@ -1,5 +1,4 @@
-//! Parses `provider.hooks` in the mapping, and `provider.arguments`, the extra provider arguments that the hand-written
-//! hook reads.
+//! Parses `provider.hooks` in the mapping, and `provider.arguments`, which the hand-written hook reads.
 
 use crate::mapping::keys;
 use crate::mapping::read::Reader;

@@ -1,5 +1,4 @@
-//! Normalises the property paths in a mapping's placeholders: `{values[0].scope}` and `{/values/0/scope}` become
-//! `{values.0.scope}`.
+//! Normalises placeholders in a mapping: `{values[0].scope}` and `{/values/0/scope}` become `{values.0.scope}`.
 
 use crate::source::{Tree, property_path};
 use tfsdk_conventions::placeholder;

@@ -109,8 +109,7 @@ impl Reader<'_> {
         legal.then_some(name)
     }
 
-    /// A base URL such as `https://host/path`, with variables in braces. A bare path is relative to the configured
-    /// host.
+    /// A base URL such as `https://host/path`, with variables in braces, or a path on the configured host.
     pub(crate) fn base_url(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = self.text(tree, at)?;
         if is_base_url(&text) {

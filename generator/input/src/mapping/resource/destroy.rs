@@ -1,5 +1,4 @@
-//! Parses a resource's mapping keys about deletion: `on_destroy`, `gone` (the responses that mean "not found") and
-//! `soft_delete`.
+//! Parses the mapping keys about deletion: `on_destroy`, `gone` (responses that mean "not found") and `soft_delete`.
 
 use crate::mapping::read::{Reader, shape::literal};
 use crate::mapping::{Placed, keys};

@@ -1,5 +1,4 @@
-//! Parses a resource's `element` key in the mapping, for an object that has no operations of its own and is managed
-//! inside a list or map of its parent.
+//! Parses `element` in the mapping: a resource without operations of its own, inside a list or map of its parent.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};

@@ -1,5 +1,4 @@
-//! Parses the mapping's `refresh` key: whether each object is refreshed by its own read, or all from one shared list
-//! response.
+//! Parses the mapping's `refresh` key: whether objects are refreshed by their own reads or from one shared list.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Mapping, Placed};

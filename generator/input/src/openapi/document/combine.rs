@@ -17,8 +17,7 @@ pub struct Document {
     pub operations: Range<usize>,
 }
 
-/// Fills in [`Api::servers`], sorts the operations, and reports those that two documents have. `documents` is in
-/// reverse order.
+/// Sets [`Api::servers`], sorts the operations, and reports duplicates. `documents` is in reverse order.
 pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
     let servers = documents.iter().rev().map(|document| &document.servers);
     let main = servers.clone().find(|servers| !servers.is_empty());

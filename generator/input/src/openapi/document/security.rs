@@ -114,8 +114,7 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
     found
 }
 
-/// Adds the schemes of one document to [`Api::security_schemes`]. Returns the new names of those that conflict with an
-/// earlier document's.
+/// Adds a document's schemes to [`Api::security_schemes`]. Returns the new names of conflicting ones.
 pub(crate) fn add(
     api: &mut Api,
     schemes: &Schemes,

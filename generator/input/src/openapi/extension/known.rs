@@ -78,8 +78,7 @@ pub const OTHERS: [&str; 12] = [
     "x-terraform-resource-name",
 ];
 
-/// Those that are irrelevant to a provider, and so are ignored silently: names for client code, examples, and release
-/// markers.
+/// Those ignored silently as irrelevant to a provider: names for client code, examples, and release markers.
 pub const MEANINGLESS: [&str; 49] = [
     "x-enum-varnames",
     "x-kubernetes-action",

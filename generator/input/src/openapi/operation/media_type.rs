@@ -1,7 +1,6 @@
 //! Chooses among the media types of a request or response.
 //!
-//! A body that is a single text or binary value becomes an object with the property `content`, so that later stages
-//! handle only objects.
+//! A text or binary body becomes an object with the property `content`, so that later stages handle only objects.
 
 use crate::openapi::schema::cache::Keep;
 use crate::openapi::schema::{Object, Property, Schema, Shape};
@@ -132,8 +131,7 @@ fn json_rank(essence: &str) -> Option<u8> {
     }
 }
 
-/// The media type with the best rank, preferring those with a schema. Ties go to the latest date in the name, then to
-/// the first.
+/// The best by rank, preferring those with a schema. Ties go to the latest date in the name, then to the first.
 fn preferred(
     content: &[MediaType],
     rank: impl Fn(&MediaType, &str) -> Option<u8>,

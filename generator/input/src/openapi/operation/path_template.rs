@@ -1,5 +1,4 @@
-//! Repairs paths that have the same parameter twice, which OpenAPI forbids: `/hives/{id}/frames/{id}` becomes
-//! `/hives/{hive_id}/frames/{id}`.
+//! Repairs paths that repeat a parameter: `/hives/{id}/frames/{id}` becomes `/hives/{hive_id}/frames/{id}`.
 
 use super::catch_all;
 use crate::diagnostic::{Code, Diagnostic, Sink};

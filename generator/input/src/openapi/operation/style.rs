@@ -1,5 +1,4 @@
-//! Reads how parameters are serialised (`style` and `explode`, or 2.0's `collectionFormat`), and builds the warnings
-//! for parameters that cannot be sent.
+//! Reads how parameters are serialised (`style`, `explode`, `collectionFormat`), and warns of unsendable ones.
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Style;

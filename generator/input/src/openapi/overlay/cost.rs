@@ -1,5 +1,4 @@
-//! Estimates the cost of an overlay's JSONPath from its text, so that one with nested filters or chained `..` is
-//! rejected before it is parsed or run.
+//! Estimates the cost of an overlay's JSONPath from its text, to reject nested filters or chained `..` early.
 
 use crate::source::Tree;
 use std::collections::HashMap;

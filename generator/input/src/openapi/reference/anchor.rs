@@ -1,5 +1,4 @@
-//! Indexes the schemas that a `$ref` can name without a pointer: by `$anchor`, by the older `$id: "#name"`, or by a URL
-//! in `$id`.
+//! Indexes the schemas that a `$ref` can name by `$anchor`, by the older `$id: "#name"`, or by a URL in `$id`.
 
 use crate::source::{Pointer, Tree};
 use std::collections::HashMap;

@@ -28,8 +28,7 @@ pub struct Recent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keep {
     Lately,
-    /// For a schema that cannot be converted again, or would differ because a cycle in it was cut where the conversion
-    /// began.
+    /// For a schema that cannot be converted again, or would then differ because a cycle in it was cut.
     Always,
 }
 

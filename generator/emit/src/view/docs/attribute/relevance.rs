@@ -65,8 +65,7 @@ pub fn relevant(paragraph: String, is_first: bool, is_argument: bool) -> String 
     Vec::from_iter(kept.map(|(_, one)| one)).join(" ")
 }
 
-/// Removes the operation from a path parameter's description: "The ID of the tag to remove." becomes "The ID of the
-/// tag".
+/// Removes the operation from a path parameter's description, as "to remove" in "The ID of the tag to remove."
 pub fn without_purpose(description: &str) -> &str {
     let description = match description.split_once("; ") {
         Some((subject, source)) if source.contains("endpoint") && !source.contains(". ") => subject,

@@ -5,8 +5,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Provider};
 use crate::view::examples::references::is_collapsed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-/// A description is shared if its attributes have at least this many different nouns, and as many different sets of
-/// members.
+/// A shared description has at least this many different nouns, and as many different sets of members.
 const MIN_USES: usize = 3;
 
 #[derive(Default)]

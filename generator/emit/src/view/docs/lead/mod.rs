@@ -357,8 +357,7 @@ fn without_parent_words<'n>(name: &'n str, parent: &str) -> &'n str {
     rest
 }
 
-/// Reorders the words of `name` as the description has them: `ldap_provider` for `provider_ldap` and "LDAPProvider
-/// Serializer".
+/// Orders `name` like the description: `provider_ldap` and "LDAPProvider Serializer" give `ldap_provider`.
 fn in_order_of(description: &str, name: &str) -> String {
     let title = Some(description).filter(|text| text.len() < 2 * name.len() + 16);
     let mut said = title.and_then(naming::words).unwrap_or_default();

@@ -1,5 +1,4 @@
-//! Learns how the OpenAPI document capitalises the words of type names (`SSH`, `GitHub`, `Droplet`), so that registry
-//! pages spell them alike.
+//! Learns how the OpenAPI document capitalises the words of type names (`SSH`, `GitHub`), for registry pages.
 
 use crate::model::Provider;
 use crate::naming;
@@ -37,8 +36,7 @@ impl<'a> Vocabulary<'a> {
         own
     }
 
-    /// `SSH keys` for `ssh_keys`. A merely capitalised word keeps its capital only at the start: later, it is rarely a
-    /// proper noun.
+    /// `SSH keys` for `ssh_keys`. A lone initial capital is kept only at the start: later, it is rarely a proper noun.
     pub fn words(&self, name: &str) -> String {
         let mut is_name = true;
         let words = name.split('_').filter(|word| !word.is_empty()).map(|word| {

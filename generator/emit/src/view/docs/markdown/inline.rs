@@ -1,5 +1,4 @@
-//! Prints the inline events of a parsed description as one line of Markdown, with all text escaped and broken links
-//! reduced to their text.
+//! Prints a description's inline events as one line of Markdown, with text escaped and broken links removed.
 
 use crate::source::is_invisible;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};

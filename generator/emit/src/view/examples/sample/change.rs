@@ -1,5 +1,4 @@
-//! Finds the values for a test's update step: two small valid configurations that differ in one value that can change
-//! in place.
+//! Finds the values for a test's update step: two valid configurations that differ in one updatable value.
 
 use super::members::with;
 use super::{Sample, allowed, nth};

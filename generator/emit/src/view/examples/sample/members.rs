@@ -1,5 +1,4 @@
-//! Chooses the attributes of the smallest valid object: the required ones, and those that validators such as
-//! `ExactlyOneOf` and `Requires` demand.
+//! Chooses the attributes of the smallest valid object: the required ones, and those that validators demand.
 
 use super::{Sample, nth};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};

@@ -1,5 +1,4 @@
-//! Breaks arguments, tuples and slices into lines as rustfmt does. Each function returns `None` if the list does not
-//! fit in its `Shape`, the available room.
+//! Breaks arguments, tuples and slices into lines as rustfmt does. `None` means no fit in the room of a `Shape`.
 
 use super::super::expression::{Expression, Form};
 use super::{

@@ -89,8 +89,7 @@ fn is_member(api: &Api, schema: &Position, member: &Position) -> bool {
     })
 }
 
-/// Reads a combination from [`Api::join`], such as a property that several members describe. A later member of an
-/// `allOf` refines the earlier ones.
+/// Reads a combination from [`Api::join`]. A later member of an `allOf` refines the earlier ones.
 pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
     let parts = joined.parts.iter().rev();
     let mut parts = parts.map(|part| read(api, part, open)).collect::<Vec<_>>();
@@ -372,8 +371,7 @@ fn merge_objects(api: &Api, a: Object, b: Object) -> Object {
     }
 }
 
-/// Adds the object variants of `choice` to an object. It can have only one choice, so the properties of a second one
-/// become optional properties.
+/// Adds the object variants of `choice` to an object. The properties of a second choice become optional ones.
 fn with_variants(api: &Api, mut object: Object, mut choice: Choice) -> Object {
     choice.wholes.clear();
     match &object.choice {

@@ -76,8 +76,7 @@ impl Discriminator {
         found.collect()
     }
 
-    /// The values that select each variant. A value that selects a nested union selects those of its variants that have
-    /// no value of their own.
+    /// The values that select each variant. A nested union's value goes to its variants without one of their own.
     pub fn values(&self, api: &Api, parts: &[&Part]) -> Vec<Vec<String>> {
         let own: Vec<Vec<Position>> = parts
             .iter()
@@ -110,8 +109,7 @@ impl Discriminator {
         values
     }
 
-    /// Gives an unmapped variant, whose property has an `enum`, the values that no other variant lists or that equal
-    /// the variant's name.
+    /// Gives an unmapped variant those values of its `enum` that no other variant lists or that equal its name.
     pub fn add_listed(&self, api: &Api, variants: &[&Part], values: &mut [Vec<String>]) {
         let listed = |variant: &&Part| -> Vec<String> {
             let own = variant.schema.property(&self.property);

@@ -250,8 +250,7 @@ fn subtype(
     }
 }
 
-/// Drops the subtypes whose discriminator value the base's `enum` excludes. If that would drop all, keeps them and
-/// returns false.
+/// Drops the subtypes whose value the base's `enum` excludes. If that would drop all, keeps them and returns false.
 fn retain_allowed(api: &Api, base: &Schema, property: &str, subtypes: &mut Vec<Subtype>) -> bool {
     let values = |schema: &Schema| {
         let own = schema.property(property);

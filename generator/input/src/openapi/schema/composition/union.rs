@@ -21,8 +21,7 @@ pub struct Choice {
     pub branches: Vec<Branch>,
     /// The other variants: scalars, lists and maps.
     pub wholes: Vec<Whole>,
-    /// Whether a value shows which variant it is: apart from objects with properties, there is at most one variant of
-    /// each type.
+    /// Whether a value shows its variant: apart from objects with properties, each type has at most one.
     pub can_be_told: bool,
     /// The properties of all object variants together.
     pub properties: Vec<Property>,

@@ -40,8 +40,7 @@ pub fn format(node: &Tree) -> String {
     text("format").unwrap_or(implied).to_owned()
 }
 
-/// Returns the inclusive and the exclusive bound at one end. For an integer (`whole`), an exclusive bound becomes
-/// inclusive by adding `step`.
+/// The inclusive and the exclusive bound. For an integer (`whole`), the latter becomes inclusive by adding `step`.
 pub fn bound(
     node: &Tree,
     name: &str,

@@ -1,5 +1,4 @@
-//! Reads constraints between the properties of an object: `dependentRequired`, and `required` in the branches of
-//! `oneOf`, `anyOf` and `not`.
+//! Reads constraints between properties: `dependentRequired`, and `required` under `oneOf`, `anyOf` and `not`.
 
 use crate::source::Tree;
 

@@ -1,5 +1,4 @@
-//! Applies `required` lists to properties that are declared elsewhere: in another member of `allOf`, or in the target
-//! of a sibling `$ref`.
+//! Applies `required` to properties declared elsewhere: in another member of `allOf`, or behind a sibling `$ref`.
 
 use crate::openapi::schema::{Schema, Shape};
 use crate::openapi::{Api, reference};
