@@ -1,4 +1,4 @@
-//! Responses in the shapes that the document describes.
+//! Builds the mock's responses: fits stored objects and errors to the document's schemas and envelopes.
 
 use crate::document::media;
 use crate::faults::{self, Faults};
@@ -66,6 +66,7 @@ pub fn error(request: &Request, status: u16, message: &str) -> Reply {
     Reply::new(status, Some(body))
 }
 
+/// Responds with one stored object, whose schema is `object`.
 pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) -> Reply {
     let (status, response) = request.route.success(created);
     let reply = match (media(response), &entry.value) {
@@ -117,6 +118,7 @@ pub fn success(request: &Request, status: u16, body: Value) -> Reply {
     )
 }
 
+/// Puts `payload` at `path` in an envelope, and fills in the envelope's other fields.
 pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
     let [name, rest @ ..] = path else {
         return payload;

@@ -1,4 +1,4 @@
-//! The parts of one public item on which a program can depend.
+//! Extracts from rustdoc's JSON a public item's *contract*: the signatures and members that programs depend on.
 
 use crate::crates::{Definition, Item, list, tagged, text};
 use serde_json::{Value as Json, json};

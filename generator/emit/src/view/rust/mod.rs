@@ -1,4 +1,6 @@
-//! The Rust source of a crate: builder expressions, laid out as rustfmt would.
+//! Prints the model as a provider crate's Rust source: statics of `tfsdk-rest`'s builder calls, in rustfmt's layout.
+//!
+//! Each module turns a part of the model into an `Expression`, and `layout` breaks that into lines.
 
 pub mod action;
 pub mod attribute;
@@ -12,7 +14,6 @@ pub mod ephemeral;
 pub mod expression;
 pub mod extensions;
 pub mod hooks;
-mod identity;
 pub mod layout;
 pub mod literal;
 mod operation;

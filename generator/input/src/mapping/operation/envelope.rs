@@ -1,4 +1,4 @@
-//! An envelope that several calls share: `unwrap` of a resource, or of `defaults`.
+//! Parses `unwrap` in the mapping: the property, such as `data`, that wraps the object in several responses.
 
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};

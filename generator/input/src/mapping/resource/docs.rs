@@ -1,11 +1,10 @@
-//! What the mapping adds to registry pages: `description`, `docs`, `examples`.
+//! Parses the mapping's additions to a registry page: `description`, `docs` and `examples`.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
 use crate::model::Page;
 use crate::source::{Position, Tree};
 
-/// Of one resource or data source.
 #[derive(Clone, Debug, Default)]
 pub struct PageMapping {
     pub description: Option<String>,
@@ -24,7 +23,9 @@ impl Reader<'_> {
         ) {
             match key {
                 "description" => page.description = self.text(value, &place),
-                "examples" => page.example_files = self.places(value, &place, "the path of a file"),
+                "examples" => {
+                    page.example_files = self.strings(value, &place, "the path of a file")
+                }
                 _ => self.docs(value, &place, &mut page.content),
             }
         }

@@ -1,20 +1,20 @@
-//! What the mapping says of objects that are elements of another one: `element`.
+//! Parses `element` in the mapping: a resource without operations of its own, inside a list or map of its parent.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Placed, keys};
 use crate::source::{Position, Tree};
 
-/// Where the object is.
+/// The parent's operations, and the element's location in the parent.
 #[derive(Clone, Debug)]
 pub struct ElementMapping {
     pub position: Position,
-    /// The call that reads the parent.
+    /// The operation that reads the parent.
     pub of: Placed<String>,
-    /// The call that writes it.
+    /// The operation that writes the parent.
     pub write: Placed<String>,
     /// The property of the parent that has the elements, or a JSON pointer to it.
     pub at: Placed<String>,
-    /// The property that tells one element from the others.
+    /// The property that identifies an element.
     pub key: Placed<String>,
 }
 
@@ -29,15 +29,14 @@ impl Reader<'_> {
                 .iter()
                 .position(|known| *known == key)
                 .unwrap_or(0);
-            let value = self.text(value, &position);
-            found[index] = value.map(|value| Placed { value, position });
+            found[index] = self.placed(value, position);
         }
         let complete = keys::ELEMENT
             .required
             .iter()
             .all(|key| tree.get(key).is_some());
         if !complete {
-            self.wrong(at, tree, WANTED);
+            self.reject(at, tree, WANTED);
         }
         let [Some(of), Some(write), Some(list), Some(key)] = found else {
             return None;

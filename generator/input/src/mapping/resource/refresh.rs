@@ -1,4 +1,4 @@
-//! `refresh`: where the reads of a resource come from.
+//! Parses the mapping's `refresh` key: whether objects are refreshed by their own reads or from one shared list.
 
 use crate::mapping::read::Reader;
 use crate::mapping::{Mapping, Placed};

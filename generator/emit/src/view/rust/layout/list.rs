@@ -1,4 +1,4 @@
-//! Lists between delimiters: arguments, tuples, slices.
+//! Breaks arguments, tuples and slices into lines as rustfmt does. `None` means no fit in the room of a `Shape`.
 
 use super::super::expression::{Expression, Form};
 use super::{

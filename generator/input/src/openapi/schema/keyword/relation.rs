@@ -1,5 +1,4 @@
-//! Which properties of an object go together: `dependentRequired`, and `required` in the branches of
-//! `oneOf`, `anyOf` and `not`.
+//! Reads constraints between properties: `dependentRequired`, and `required` under `oneOf`, `anyOf` and `not`.
 
 use crate::source::Tree;
 
@@ -15,7 +14,6 @@ pub enum Relation {
 }
 
 impl Relation {
-    /// All properties that it is about.
     pub fn names(&self) -> Vec<&str> {
         match self {
             Relation::Requires(first, others) => std::iter::once(first)
@@ -49,7 +47,7 @@ pub fn read(node: &Tree) -> Vec<Relation> {
     relations
 }
 
-/// Whether what a `not` excludes is read: two properties together, or everything.
+/// Whether the schema under a `not` is supported: it excludes two properties together, or everything.
 pub fn understands(excluded: &Tree) -> bool {
     let everything = match excluded {
         Tree::Boolean(_) => true,
@@ -70,11 +68,11 @@ fn branches(list: &Tree) -> Option<Vec<String>> {
     (names.len() > 1).then_some(names)
 }
 
-/// What a schema requires that says nothing else of an object.
+/// The `required` list of a schema that has no other constraint.
 fn required(node: &Tree) -> Option<Vec<String>> {
-    const SILENT: [&str; 4] = ["required", "title", "description", "type"];
-    let silent = |name: &str| SILENT.contains(&name) || name.starts_with("x-");
-    let alone = node.members().iter().all(|(name, _)| silent(name));
+    const NEUTRAL: [&str; 4] = ["required", "title", "description", "type"];
+    let is_neutral = |name: &str| NEUTRAL.contains(&name) || name.starts_with("x-");
+    let alone = node.members().iter().all(|(name, _)| is_neutral(name));
     let names = texts(node.get("required")?);
     (alone && !names.is_empty()).then_some(names)
 }
