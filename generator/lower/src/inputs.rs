@@ -1,11 +1,12 @@
-//! The files of a run, and loading them.
+//! Loads the input files of one run: the OpenAPI documents, overlays, the mapping and the lock (the previous
+//! `model.yaml`).
 
 use crate::diagnostic::Sink;
 use crate::mapping::version::Version;
 use crate::source::Sources;
 use crate::{evolve, infer, lower, mapping, openapi};
 
-/// What goes into a run. The numbers are those of files in the [`Sources`].
+/// The inputs of a run. The numbers index files in [`Sources`].
 #[derive(Clone, Debug, Default)]
 pub struct Inputs {
     pub document: usize,

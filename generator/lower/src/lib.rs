@@ -1,4 +1,10 @@
-//! From the inputs to a checked model.
+//! The middle of the generator: turns the OpenAPI document and the mapping into a checked model of the provider.
+//!
+//! [`understand`] runs the pipeline: [`load`] reads the inputs; [`infer`] proposes resources from the document;
+//! [`lower`] combines the proposals with the mapping and the *lock* (the previous run's `model.yaml`); [`evolve`] adds
+//! state upgrades; and [`check`] validates the result. Nothing after this crate decides by OpenAPI.
+//!
+//! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`.
 
 pub mod check;
 mod compare;
@@ -18,10 +24,10 @@ use gen_input::{mapping, openapi};
 use gen_model::{diagnostic, model, naming, source};
 use source::Sources;
 
-/// From text to the model: what the provider is.
+/// Builds the provider's model from the input files.
 ///
-/// The sources come back with all files that references led to, so that messages can show them; the
-/// documents are text alone then.
+/// The returned sources include every file that a `$ref` led to, so that diagnostics can quote them. The documents keep
+/// only their text, not their parsed trees.
 pub fn understand(
     sources: Sources,
     inputs: &Inputs,
@@ -57,14 +63,14 @@ pub fn understand_beside(
     if let Some(old) = old.filter(|_| !sink.has_errors()) {
         old.remove_from(&mut lowered.0, &mut mapping, sink);
     }
-    // Sharing objects needs the room that the documents' trees take.
+    // Free the documents' trees first: deduplicating nested objects needs that memory.
     let documents = api.documents.clone();
     let mut sources = api.into_sources();
     sources.forget_trees(&documents);
     (sources, complete(lowered, &mapping, inputs, sink))
 }
 
-/// Lowers all types or `only` one resource under the lock, and reports what that holds back.
+/// Lowers all types, or `only` one resource, under the lock, and reports the changes that the lock holds back.
 fn lower_locked(
     only: Option<&str>,
     api: &openapi::Api,
@@ -89,6 +95,7 @@ fn lower_locked(
     (model, known)
 }
 
+/// Deduplicates nested objects, adds state upgrades, and checks the model.
 fn complete(
     (mut model, known): (model::Provider, model::Known),
     mapping: &mapping::Mapping,
@@ -111,7 +118,7 @@ pub fn analyse(
     analyse_with(sources, inputs, sink, |_| {})
 }
 
-/// Like [`analyse`], and accepts a provider that has nothing yet.
+/// Like [`analyse`], and accepts a provider without any types.
 pub fn analyse_draft(
     sources: Sources,
     inputs: &Inputs,

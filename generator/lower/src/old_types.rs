@@ -1,7 +1,8 @@
-//! Leaves out of a model the types that stay with an old provider.
+//! For a provider that is served beside an old one during a migration, removes from the model the types that the old
+//! provider still serves.
 //!
-//! They do not enter the lock either. So a type that is reshaped before it is taken over gets no state upgrade, which
-//! would be applied to the old provider's states.
+//! Those types do not enter the lock (the stored `model.yaml`) either. So a type that changes before it is taken over
+//! gets no state upgrade, which would wrongly be applied to the old provider's states.
 
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::mapping::Mapping;
@@ -47,7 +48,7 @@ impl OldTypes {
             stays(address)
         });
         skipped.sort();
-        self.report_needless(&model.name, mapping, sink);
+        self.report_unmatched_takeovers(&model.name, mapping, sink);
         mapping.resources.retain(|short, _| {
             let name = format!("{}_{short}", model.name);
             resources.contains_key(&name) || !self.0.contains(&name)
@@ -97,8 +98,8 @@ impl OldTypes {
         }
     }
 
-    /// A misspelt name would publish a new type.
-    fn report_needless(&self, provider: &str, mapping: &Mapping, sink: &mut Sink) {
+    /// Warns of a `takes_over` for a resource that the old provider lacks: a misspelt name would publish a new type.
+    fn report_unmatched_takeovers(&self, provider: &str, mapping: &Mapping, sink: &mut Sink) {
         for (short, entry) in &mapping.resources {
             let name = format!("{provider}_{short}");
             if entry.layout.takes_over.is_some()

@@ -1,7 +1,7 @@
-//! What the provider is, in Terraform's words: data only, fully decided, sorted by name.
+//! The model: the fully decided description of a provider in Terraform's terms, as plain data sorted by name.
 //!
-//! `lower` makes it, `gen model` prints it, every generated crate carries it as `model.yaml`, and
-//! `view` spells it in Rust. Nothing in it knows OpenAPI's schemas or Rust's identifiers.
+//! `gen-lower` builds it, `gen model` prints it, every generated crate carries it as `model.yaml`, and `gen-emit` turns
+//! it into Rust. It knows neither OpenAPI's schemas nor Rust's identifiers.
 //!
 //! It holds no source positions, which would change `model.yaml` with every edit of the document.
 
@@ -108,18 +108,18 @@ pub struct Provider {
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
     pub endpoint: Endpoint,
-    /// Parts of addresses that are chosen in the provider block, by attribute.
+    /// Server URL variables that the provider block sets, by attribute.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub variables: BTreeMap<String, Variable>,
-    /// Parts of paths that the provider block may give, by attribute.
+    /// Path parameters that the provider block may set, by attribute.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub parameters: BTreeMap<String, PathParameter>,
-    /// Where some calls go instead, by attribute.
+    /// Further base URLs that some operations use, by attribute.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub servers: BTreeMap<String, Server>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub authentication: Vec<Authentication>,
-    /// Which of them go together, by their first attributes; empty when each is enough.
+    /// The sets of schemes that must be sent together, by their first attributes; empty if any one is enough.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub signing: Vec<Vec<String>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -149,13 +149,13 @@ pub struct Provider {
     /// Whether tests against a mock API are wanted.
     #[serde(default = "yes", skip_serializing_if = "is_true")]
     pub tests: bool,
-    /// What is written by hand.
+    /// The hand-written types and functions.
     #[serde(default, skip_serializing_if = "Custom::is_empty")]
     pub custom: Custom,
-    /// Objects that stand in several places, by the name that those places give instead.
+    /// Nested objects that several attributes share, by the name that those refer to.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub objects: BTreeMap<String, Attributes>,
-    /// Resources that wait for the mapping to list them, by name without the prefix.
+    /// Low-confidence resources, generated only once the mapping lists them, by name without the prefix.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub candidates: BTreeMap<String, Candidate>,
     /// What was not generated, and why. Nothing is dropped silently.
@@ -163,14 +163,14 @@ pub struct Provider {
     pub skipped: Vec<Skipped>,
 }
 
-/// Something of the document that the provider does not have.
+/// An operation or property of the document that the provider omits.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Skipped {
     /// An operation (`POST /pets/search`) or an attribute (`acme_pet.extra`).
     pub subject: String,
     pub reason: String,
-    /// The mapping says so, or a data source has it: nothing is lost by mistake.
+    /// Whether the mapping asks for the omission, or a data source covers it.
     #[serde(default, skip_serializing_if = "is_false")]
     pub deliberate: bool,
 }
@@ -188,44 +188,44 @@ pub struct Resource {
     pub deprecated: String,
     pub attributes: Attributes,
     pub operations: Operations,
-    /// Attributes that may be left out, with the provider's attribute that stands in for each.
+    /// Optional attributes, each with the provider attribute that supplies its default.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub from_provider: BTreeMap<String, String>,
-    /// The attributes that identify an object, in the order of the import text `{stand}/{id}`.
+    /// The attributes that identify an object, in the order of the import ID `{stand}/{id}`.
     pub import: Vec<String>,
     #[serde(default)]
     pub on_destroy: OnDestroy,
     /// The attribute that must be false before an object is destroyed.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub protected_by: String,
-    /// Write-only attributes with the number that counts their changes.
+    /// Write-only attributes, each with the version attribute that triggers sending it again.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub versions: BTreeMap<String, String>,
-    /// Lists, sets and maps of which only the configured elements are Terraform's.
+    /// Lists, sets and maps of which Terraform manages only the configured elements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owns_listed: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soft_delete: Option<SoftDelete>,
     #[serde(default, skip_serializing_if = "Waiting::is_empty")]
     pub waiting: Waiting,
-    /// Finds an object by what is configured, where its id is not known.
+    /// The operation that finds an object by its configured values when its id is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub find: Option<Operation>,
     #[serde(default, skip_serializing_if = "OnConflict::is_default")]
     pub on_conflict: OnConflict,
-    /// It is part of another object, which its calls read and write.
+    /// Set if the object is a list element of a parent, which its operations read and write.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub element: Option<Element>,
     #[serde(default)]
     pub schema_version: i64,
     #[serde(default, skip_serializing_if = "State::is_empty")]
     pub state: State,
-    /// Places where code of the author's own steps in, sorted: `before_create`, `encode.size`.
+    /// The hand-written hooks, sorted: `before_create`, `encode.size`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hooks: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub doubts: Vec<Doubt>,
-    /// Why it is as it is: rule and explanation, in order of decision.
+    /// The rules that shaped the resource, in the order in which they applied.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
 }
@@ -235,7 +235,7 @@ pub struct Resource {
 #[serde(deny_unknown_fields)]
 pub struct Operations {
     pub create: Operation,
-    /// Absent where nothing tells whether the object exists.
+    /// Absent if no operation can read the object.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub read: Option<Operation>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -245,7 +245,7 @@ pub struct Operations {
     /// Lists all objects, filled in from the resource's attributes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub list: Option<Operation>,
-    /// Calls that follow the making or changing of an object.
+    /// Further requests that accompany a create, read, update or delete.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub then: Vec<Then>,
 }
@@ -265,7 +265,7 @@ pub struct Attribute {
     pub plan: PlanRule,
     #[serde(default, skip_serializing_if = "is_false")]
     pub replaces: bool,
-    /// The changes that replace the object, where not all do.
+    /// The kinds of change that force replacement, if not all do.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub replaces_when: Vec<Change>,
     #[serde(default)]
@@ -276,10 +276,10 @@ pub struct Attribute {
     pub sensitive: bool,
     #[serde(default, skip_serializing_if = "is_false")]
     pub write_only: bool,
-    /// One of several forms of the object that has it: its members are that object's in the API.
+    /// A `oneOf` variant of the enclosing object, whose members the API has directly in that object.
     #[serde(default, skip_serializing_if = "is_false")]
     pub inline: bool,
-    /// A form that is no object: in the API it is all of the value.
+    /// A variant that is not an object: in the API it is the whole value.
     #[serde(default, skip_serializing_if = "is_false")]
     pub whole: bool,
     /// What is sent when it is removed from the configuration.
@@ -293,7 +293,7 @@ pub struct Attribute {
     pub default: Option<Literal>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub validators: Vec<Validator>,
-    /// A value that the document shows and that passes the checks.
+    /// An example from the document that passes the validators.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub example: Option<Literal>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -340,7 +340,7 @@ impl Attribute {
         self.returned == Returned::Always && !self.write_only
     }
 
-    /// Whether it is one of several forms of the object that has it.
+    /// Whether it is a `oneOf` variant of the enclosing object.
     pub fn is_form(&self) -> bool {
         self.whole || self.inline && matches!(self.kind, Kind::Object(_))
     }
@@ -366,11 +366,11 @@ pub enum Kind {
     Integer,
     Number,
     Boolean,
-    /// Text that travels as a number or a boolean where it reads as one.
+    /// A string that is sent as a number or a boolean if it parses as one.
     Scalar(Scalar),
     /// Any JSON value, written as JSON text.
     Json,
-    /// Any JSON value, written as a value of Terraform's own.
+    /// Any JSON value, as a dynamic Terraform value.
     Dynamic,
     List(Box<Kind>),
     Set(Box<Kind>),
@@ -378,7 +378,7 @@ pub enum Kind {
     Object(Attributes),
 }
 
-/// What single values the API takes in one place.
+/// The scalar types that the API accepts for one value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scalar {
@@ -389,7 +389,7 @@ pub enum Scalar {
 }
 
 impl Kind {
-    /// Whether values are texts, also those that stand for other types, or for JSON.
+    /// Whether Terraform sees a string, including strings that stand for other scalars or for JSON.
     pub fn is_text(&self) -> bool {
         matches!(self, Kind::String | Kind::Scalar(_) | Kind::Json)
     }
@@ -428,7 +428,7 @@ pub enum Presence {
     Optional,
     Computed,
     OptionalComputed,
-    /// Nobody: it has but one value, which Terraform does not show.
+    /// A fixed value that is sent, but is not in the Terraform schema.
     Constant,
 }
 
@@ -443,7 +443,7 @@ pub enum PlanRule {
     ChangesOnUpdate,
 }
 
-/// In which request bodies an attribute travels.
+/// Which request bodies carry an attribute.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Sent {
@@ -454,7 +454,7 @@ pub enum Sent {
     Never,
 }
 
-/// Whether answers have an attribute.
+/// Whether responses contain an attribute.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Returned {
@@ -463,22 +463,22 @@ pub enum Returned {
     Never,
 }
 
-/// When two spellings mean the same.
+/// When a configured and a returned value count as equal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Equality {
     #[default]
     Exact,
     Json,
-    /// The same JSON value, which answers may have as its text.
+    /// The same JSON value, which responses may encode as a string.
     JsonText,
-    /// What is configured of a JSON value is in it.
+    /// The configured JSON is a subset of the returned JSON.
     Subset,
     CaseInsensitive,
     Form(Form),
     Unordered,
     KeyedBy(String),
-    /// The order counts, but answers may have another one: elements are found by this property.
+    /// The order matters, but responses may change it: elements are matched by this property.
     MatchedBy(String),
 }
 

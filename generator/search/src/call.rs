@@ -1,16 +1,16 @@
-//! An operation with the sources of its inputs.
+//! A request that the search sends, and the key by which it addresses the test object.
 
 use crate::document::{BODY, Family, Operation};
 use crate::tree::{self, Steps};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value as Json, json};
 
-/// A value that may lead to an object.
+/// A value that may identify an object, such as its id or name.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Key {
     pub value: Json,
-    /// The property or parameter that had it; empty if there was none.
+    /// The property or parameter in which the value was found; empty if there was none.
     pub name: String,
     pub origin: Origin,
 }
@@ -20,15 +20,15 @@ pub struct Key {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Origin {
-    /// At this place of the create request.
+    /// At this path in the create request.
     Sent(Steps),
     /// In the object that the create returned.
     Returned,
-    /// At this place of a create response that is not the object.
+    /// At this path in the create response, outside the object.
     Told(Steps),
     /// In this header of the create response.
     Header(String),
-    /// In the object that a read or a list showed.
+    /// In the object that a read or a list returned.
     Shown,
 }
 
@@ -39,12 +39,12 @@ pub struct Call {
     pub operation: Operation,
     /// Its `path` and `query` parameters, and its `body`.
     pub request: Json,
-    /// The input that has a key, and that key.
+    /// The path of the input that carries a key, and that key.
     pub key: Option<(Steps, Key)>,
 }
 
 impl Call {
-    /// A request with what is required: the key, the values of the request `created`, and constants.
+    /// A minimal request: the key, and each required input filled from the create request `created` or from a constant.
     pub(crate) fn new(
         family: &Family,
         operation: &Operation,
@@ -86,7 +86,7 @@ impl Call {
         self.key.as_ref().map(|(_, key)| key)
     }
 
-    /// Whether it is the same request.
+    /// Whether `other` is the same request.
     pub(crate) fn repeats(&self, other: &Self) -> bool {
         self.operation.index == other.operation.index && self.request == other.request
     }

@@ -1,4 +1,5 @@
-//! What was sent and received, without any conclusion.
+//! The log of a search: each request that was sent for a test object, and its response. It holds no conclusions, so a
+//! saved log can be replayed.
 
 use crate::call::{Call, Key};
 use crate::document::Family;
@@ -10,9 +11,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Response {
-    /// 0 if there was none; the body then says why.
+    /// 0 if no response arrived; the body then has the error.
     pub status: u16,
-    /// Those that may have an id, with names in lower case.
+    /// The headers that may carry an id, with names in lower case.
     pub headers: BTreeMap<String, String>,
     pub body: Json,
 }
@@ -36,7 +37,7 @@ impl Response {
 #[serde(rename_all = "snake_case")]
 pub enum Purpose {
     Create,
-    /// To learn whether an operation shows the new object.
+    /// To learn whether an operation returns the new object.
     Find,
     /// A read by a key that no object has.
     Unused,
@@ -44,7 +45,7 @@ pub enum Purpose {
     Invalid,
     Update,
     Delete,
-    /// To see what the write before it has done.
+    /// A read that checks the effect of the preceding write.
     Check,
 }
 
@@ -58,7 +59,7 @@ pub struct Observation {
 /// The observations of one object, in order.
 #[derive(Clone, Debug)]
 pub struct Record {
-    /// Part of each of its tracers.
+    /// A string unique to the object. Every tracer (a recognisable test value) sent for it contains the marker.
     pub marker: String,
     pub observations: Vec<Observation>,
 }
@@ -82,7 +83,7 @@ impl Record {
     }
 }
 
-/// An observation as a file has it.
+/// An observation in its saved form.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {

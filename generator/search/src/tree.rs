@@ -1,4 +1,4 @@
-//! Paths into JSON values.
+//! Reads and writes JSON values by path.
 
 use serde_json::{Map, Value as Json};
 use std::collections::HashSet;
@@ -22,7 +22,7 @@ pub fn get<'a>(value: &'a Json, steps: &[String]) -> &'a Json {
     })
 }
 
-/// Sets the value at a path, with the objects and lists of one that lead there.
+/// Sets the value at a path, creating the objects and one-element lists that lead to it.
 pub fn put(target: &mut Json, steps: &[String], value: Json) {
     let Some((step, rest)) = steps.split_first() else {
         return *target = value;
@@ -96,7 +96,7 @@ pub fn is_same(one: &Json, other: &Json) -> bool {
     texts.is_some_and(|(one, other)| one.eq_ignore_ascii_case(&other))
 }
 
-/// Tells whether a value is among the leaves of `node`, as [`is_same`] compares them.
+/// A predicate for whether a value is among the leaves of `node`, as [`is_same`] compares them.
 pub(crate) fn among(node: &Json) -> impl Fn(&Json) -> bool + use<> {
     let (mut open, mut texts) = (vec![node], HashSet::new());
     while let Some(value) = open.pop() {
@@ -116,11 +116,10 @@ pub fn mentions(value: &Json, marker: &str) -> bool {
 
 /// A path as a JSON pointer.
 pub fn pointer<T: AsRef<str>>(steps: &[T]) -> String {
-    let escaped = |step: &T| format!("/{}", step.as_ref().replace('~', "~0").replace('/', "~1"));
-    steps.iter().map(escaped).collect()
+    gen_model::source::Pointer::of(steps).to_string()
 }
 
-/// A path as a mapping has it: with dots, or as a JSON pointer if a step contains one.
+/// A path in the mapping's syntax: with dots, or as a JSON Pointer if a step contains a dot or a slash.
 pub fn spelled<T: AsRef<str>>(steps: &[T]) -> String {
     let all = Vec::from_iter(steps.iter().map(AsRef::as_ref));
     match all.iter().any(|step| step.contains(['.', '/'])) || all == [FIRST] {

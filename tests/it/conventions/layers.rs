@@ -26,7 +26,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["log"],
             &["observe"],
             &["probe", "conclude"],
-            &["paper"],
+            &["simulated_server"],
         ],
     ),
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),

@@ -1,22 +1,22 @@
-//! Actions and ephemeral resources: calls that stand alone.
+//! Validates the actions and ephemeral resources of a model.
 
 use super::attribute::{self, Owner};
 use super::findings::Findings;
-use super::{operation, roots, type_name};
+use super::{check_reserved_names, check_type_name, operation};
 use crate::model::{AttributeMap, Expires, Presence, Provider};
 
 pub(super) fn check(provider: &Provider, findings: &mut Findings) {
     for (name, action) in &provider.actions {
         findings.about("actions", &action.call);
-        type_name(provider, name, findings);
+        check_type_name(provider, name, findings);
         attribute::check(name, &action.arguments, Owner::Action, findings);
-        settable(name, &action.arguments, findings);
+        check_not_computed(name, &action.arguments, findings);
         operation::check(name, "call", &action.call, &action.arguments, findings);
     }
     for (name, one) in &provider.ephemeral {
         findings.about("ephemeral", &one.open);
-        type_name(provider, name, findings);
-        roots(name, &one.attributes, findings);
+        check_type_name(provider, name, findings);
+        check_reserved_names(name, &one.attributes, findings);
         attribute::check(name, &one.attributes, Owner::DataSource, findings);
         let calls = [
             ("open", Some(&one.open)),
@@ -37,8 +37,8 @@ pub(super) fn check(provider: &Provider, findings: &mut Findings) {
     }
 }
 
-/// An action has no answer that could hold a value.
-fn settable(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
+/// Reports computed arguments: an action cannot return values.
+fn check_not_computed(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
     for (name, attribute) in attributes {
         let place = format!("{place}.{name}");
         let computed = [Presence::Computed, Presence::OptionalComputed];
@@ -50,7 +50,7 @@ fn settable(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
             );
         }
         if let Some(members) = attribute.kind.object() {
-            settable(&place, members, findings);
+            check_not_computed(&place, members, findings);
         }
     }
 }

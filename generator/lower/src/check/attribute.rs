@@ -1,4 +1,5 @@
-//! Attributes: names, presence against plan rule, defaults against types.
+//! Validates a model's attributes: their names, and that presence, plan rule, default and equality agree with each
+//! other and with the type.
 
 use super::findings::{Findings, literal_words, type_words};
 use crate::model::{
@@ -7,12 +8,12 @@ use crate::model::{
 };
 use crate::naming;
 
-/// Whose attributes they are. A data source has no plan.
+/// The kind of type that has the attributes. A data source has no plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Owner {
     Resource,
     DataSource,
-    /// Nothing is answered, and what is left out is filled in before the call.
+    /// An action returns nothing, and defaults are filled in just before its request.
     Action,
 }
 
@@ -30,14 +31,14 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, owner: Owner, findin
                 lower-case letters, digits and underscores",
             );
         }
-        single(&place, attribute, owner, findings);
+        check_attribute(&place, attribute, owner, findings);
         if let Some(nested) = attribute.kind.object() {
             check(&place, nested, owner, findings);
         }
     }
 }
 
-fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findings) {
+fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findings) {
     let computed = matches!(
         attribute.presence,
         Presence::Computed | Presence::OptionalComputed
@@ -138,7 +139,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
     let list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
     match &attribute.equality {
         Equality::Exact => {}
-        // A text may hold JSON that the API writes in its own way.
+        // A string may hold JSON that the API reformats.
         Equality::Json if attribute.kind.innermost().is_text() => {}
         Equality::JsonText | Equality::Subset
             if matches!(
@@ -159,7 +160,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             });
             let wrong = match found.map(|found| &found.kind) {
                 None => Some(format!("its elements have no `{key}` to match them by")),
-                Some(kind) if is_single(kind) => None,
+                Some(kind) if is_scalar(kind) => None,
                 Some(kind) => Some(format!(
                     "elements must be matched by a scalar, but their `{key}` is {}",
                     type_words(kind)
@@ -191,7 +192,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
     }
 }
 
-/// The values that stand for a deletion.
+/// Validates the values that `on_destroy` resets the object to.
 pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findings) {
     let OnDestroy::Reset(values) = &resource.on_destroy else {
         return;
@@ -223,7 +224,7 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
     }
 }
 
-pub(super) fn is_single(kind: &Kind) -> bool {
+pub(super) fn is_scalar(kind: &Kind) -> bool {
     let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
     numbers || kind.is_text() && *kind != Kind::Json
 }

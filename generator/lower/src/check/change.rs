@@ -1,6 +1,7 @@
-//! Conditions of replacement: each names a change that its attribute can have.
+//! Validates conditional replacement (`replace` with `when` in the mapping): each condition must be a change that its
+//! attribute can undergo.
 
-use super::attribute::is_single;
+use super::attribute::is_scalar;
 use super::findings::{Findings, type_words};
 use crate::model::{Attribute, Change, Equality, Kind, Literal, Presence};
 
@@ -16,11 +17,11 @@ pub(super) fn check(place: &str, attribute: &Attribute, findings: &mut Findings)
             &format!("its `replace` condition cannot apply: {why}"),
         );
     }
-    let is_followed = match &attribute.kind {
+    let has_prior_members = match &attribute.kind {
         Kind::List(element) | Kind::Map(element) => matches!(**element, Kind::Object(_)),
         kind => matches!(kind, Kind::Object(_)),
     };
-    if let Some(inner) = attribute.kind.object().filter(|_| !is_followed) {
+    if let Some(inner) = attribute.kind.object().filter(|_| !has_prior_members) {
         for (name, _) in inner.replacing_changes() {
             let why = "elements of sets and of nested collections have no prior value to compare";
             findings.add(&format!("{place}.{name}"), "when", why);
@@ -28,6 +29,7 @@ pub(super) fn check(place: &str, attribute: &Attribute, findings: &mut Findings)
     }
 }
 
+/// Why `attribute` can never undergo `change`, if so.
 fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
     let kind = &attribute.kind;
     let is_keyed = matches!(
@@ -54,7 +56,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
             }
             _ => "`shrinks` and `grows` need a number or a collection",
         },
-        Change::Between { .. } if !is_single(kind) => "`from` and `to` apply only to scalars",
+        Change::Between { .. } if !is_scalar(kind) => "`from` and `to` apply only to scalars",
         Change::Between { from, to } => {
             return from
                 .iter()
@@ -65,7 +67,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
     Some(why.to_owned())
 }
 
-/// Why the attribute never has this value.
+/// Why the attribute can never have `value`, if so.
 fn refused(value: &str, attribute: &Attribute) -> Option<String> {
     let number = || Literal::Number(value.to_owned());
     let literal = match attribute.kind {

@@ -1,4 +1,5 @@
-//! Broken invariants as messages: in the user's words, with the place that can mend them.
+//! Turns failed checks of the model into diagnostics. Each points at where the user can fix it: the mapping entry, the
+//! operation in the document, or the field of a stored `model.yaml`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Mapping, ResourceMapping};
@@ -6,7 +7,7 @@ use crate::model::{Kind, Literal, Operation, Provider};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
 
-/// Where things were decided.
+/// The inputs that diagnostics about a model point into.
 #[derive(Clone, Copy, Debug)]
 pub struct Origins<'a> {
     pub mapping: &'a Mapping,
@@ -21,19 +22,19 @@ pub(super) fn fault(why: impl Into<String>) -> Fault {
     (why.into(), None)
 }
 
-/// Where findings go.
+/// Reports failed checks to a [`Sink`].
 pub(super) struct Findings<'a> {
     sink: &'a mut Sink,
     origins: Origins<'a>,
     prefix: String,
     /// The model file, when there is neither document nor mapping.
     pub(super) file: Option<&'a Tree>,
-    /// The key of the model under which the subject is.
+    /// The section of the model that has the current type, such as `resources`.
     section: &'static str,
-    /// The call that the resource or data source is made of.
-    home: Option<Position>,
-    /// One message for each subject and word is enough.
-    told: BTreeSet<(String, String)>,
+    /// The position of the current type's main operation in the document.
+    main_operation: Option<Position>,
+    /// The pairs of subject and mapping key that are reported or excused. Each gets at most one message.
+    reported: BTreeSet<(String, String)>,
 }
 
 impl<'a> Findings<'a> {
@@ -48,27 +49,27 @@ impl<'a> Findings<'a> {
             prefix: format!("{provider}_"),
             file: None,
             section: "name",
-            home: None,
-            told: BTreeSet::new(),
+            main_operation: None,
+            reported: BTreeSet::new(),
         }
     }
 
-    /// What follows is about something that is made of this call.
+    /// Sets the section and the main operation of the type that is checked next.
     pub(super) fn about(&mut self, section: &'static str, operation: &Operation) {
         self.section = section;
         let pointer = Pointer::root()
             .child("paths")
             .child(&operation.path)
             .child(&operation.method.as_str().to_ascii_lowercase());
-        self.home = Some(Position {
+        self.main_operation = Some(Position {
             file: self.origins.document,
             pointer,
         });
     }
 
-    /// Nothing is wrong with this, whatever is added later.
+    /// Suppresses later findings for this subject and key.
     pub(super) fn excuse(&mut self, subject: &str, key: &str) {
-        self.told.insert((subject.to_owned(), key.to_owned()));
+        self.reported.insert((subject.to_owned(), key.to_owned()));
     }
 
     pub(super) fn has_entry(&self, type_name: &str) -> bool {
@@ -91,7 +92,7 @@ impl<'a> Findings<'a> {
                 .any(|call| call.placeholders().any(|one| one == address))
     }
 
-    /// Whether the mapping gives the attribute the one value that it has.
+    /// Whether the mapping gives the attribute a `const` value.
     pub(super) fn has_constant(&self, subject: &str) -> bool {
         let found = subject.split_once('.').and_then(|(type_name, address)| {
             let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
@@ -100,14 +101,14 @@ impl<'a> Findings<'a> {
         found.is_some_and(|(_, entry)| entry.constant.is_some())
     }
 
-    /// `subject` is a type name, or an attribute behind one: `kiosk_drink.recipe.steps`. `key` is
-    /// the word of the mapping that decides it.
+    /// Reports an error. `subject` is a type name, perhaps with an attribute path: `kiosk_drink.recipe.steps`. `key` is
+    /// the mapping key that controls the faulty setting.
     pub(super) fn add(&mut self, subject: &str, key: &str, what: &str) {
         self.add_with_fix(subject, key, what, None);
     }
 
     pub(super) fn add_with_fix(&mut self, subject: &str, key: &str, what: &str, fix: Option<&str>) {
-        if !self.told.insert((subject.to_owned(), key.to_owned())) {
+        if !self.reported.insert((subject.to_owned(), key.to_owned())) {
             return;
         }
         let (type_name, address) = match subject.split_once('.') {
@@ -134,17 +135,17 @@ impl<'a> Findings<'a> {
         let entry = resource
             .zip(address)
             .and_then(|(resource, address)| entry(resource, address));
-        let mut diagnostic = match (entry, resource, &self.home) {
+        let mut diagnostic = match (entry, resource, &self.main_operation) {
             (Some((name, entry)), _, _) => diagnostic
                 .at(&entry.position.child(key), "configured here")
-                .help(typed(name, key)),
+                .help(help_for_entry(name, key)),
             (None, Some(resource), _) => diagnostic
                 .at(&resource.position.child(key), "configured here")
-                .help(advice(own, address, key)),
-            (None, None, Some(home)) => diagnostic
-                .at(home, "generated from this operation")
-                .help(advice(own, address, key)),
-            (None, None, None) => diagnostic.help(advice(own, address, key)),
+                .help(help_without_entry(own, address, key)),
+            (None, None, Some(main_operation)) => diagnostic
+                .at(main_operation, "generated from this operation")
+                .help(help_without_entry(own, address, key)),
+            (None, None, None) => diagnostic.help(help_without_entry(own, address, key)),
         };
         if let Some(fix) = fix {
             diagnostic = diagnostic.help(fix);
@@ -153,7 +154,7 @@ impl<'a> Findings<'a> {
     }
 }
 
-/// What the mapping says of an attribute, under its old name if it was renamed.
+/// The mapping's entry for an attribute, under its old name if it was renamed.
 fn entry<'m>(
     resource: &'m ResourceMapping,
     address: &str,
@@ -175,8 +176,8 @@ fn entry<'m>(
         .map(|(name, entry)| (name.as_str(), entry))
 }
 
-/// What to type in an entry that says something else.
-fn typed(name: &str, key: &str) -> String {
+/// The help for an attribute that has a mapping entry.
+fn help_for_entry(name: &str, key: &str) -> String {
     match key {
         "replace" => format!(
             "remove `replace` from the entry of `{name}`; to update it in place, name an \
@@ -189,8 +190,8 @@ fn typed(name: &str, key: &str) -> String {
     }
 }
 
-/// What to type where the mapping says nothing yet.
-fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
+/// The help where the mapping has no entry for the attribute.
+fn help_without_entry(resource: &str, address: Option<&str>, key: &str) -> String {
     match address {
         Some(address) => format!(
             "set `{key}` for `{address}` under the `attributes` of `{resource}` in the mapping, or `ignore` the attribute"
@@ -205,7 +206,7 @@ fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
     }
 }
 
-/// A type as a user would call it.
+/// A type in words, for messages.
 pub(super) fn type_words(kind: &Kind) -> String {
     match kind {
         Kind::String => "a string".to_owned(),
@@ -222,7 +223,7 @@ pub(super) fn type_words(kind: &Kind) -> String {
     }
 }
 
-/// A default as a user would call it.
+/// A literal in words, for messages.
 pub(super) fn literal_words(literal: &Literal) -> String {
     match literal {
         Literal::String(text) => format!("the string {}", serde_json::Value::from(text.as_str())),

@@ -1,4 +1,6 @@
-//! No guess may do harm, whichever rule has made it. What the mapping states is the user's to decide.
+//! The last guard against inferred operations that could damage existing objects, such as a "create" that overwrites a
+//! collection. `infer::safety` should have removed them. Resources with a mapping entry are the user's decision, and
+//! are not checked.
 
 use super::findings::Findings;
 use crate::model::{
@@ -6,7 +8,7 @@ use crate::model::{
 };
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
-    // A stored model opens as it was released.
+    // A stored model must keep opening as it did when it was released.
     if findings.file.is_some() || findings.has_entry(name) {
         return;
     }
@@ -39,7 +41,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     }
 }
 
-/// Why the create is a write on a whole collection, as far as the finished resource shows that without the document.
+/// Why the create is a write on a whole collection, judging by the lowered resource alone.
 pub(crate) fn changes_others(resource: &Resource) -> Option<&'static str> {
     let (create, name) = (&resource.operations.create, resource.import.last()?);
     let in_query = create.arguments().filter_map(|one| one.attribute());

@@ -1,4 +1,4 @@
-//! Blocks and derived attributes.
+//! Validates the attributes that a resource presents as Terraform blocks, and those that it derives from a template.
 
 use super::findings::{Fault, Findings, fault};
 use super::{attribute, operation};
@@ -11,7 +11,7 @@ const TIMEOUTS: &str = "timeouts";
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     for (derived, template) in &resource.state.derived {
-        if let Err((why, fix)) = derivable(resource, derived, template) {
+        if let Err((why, fix)) = check_derived(resource, derived, template) {
             let what = format!("`{derived}` cannot be derived: {why}");
             findings.add_with_fix(name, "derived", &what, fix.as_deref());
         }
@@ -23,7 +23,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     collect("", &resource.attributes, &mut all);
     for (address, nesting) in &resource.state.blocks {
         let outcome = match all.get(address) {
-            Some(attribute) => fits(attribute, *nesting)
+            Some(attribute) => check_nesting(attribute, *nesting)
                 .and_then(|()| has_allowed_members(&all, address, *nesting))
                 .and_then(|()| is_reachable(resource, &all, address)),
             None if address == TIMEOUTS
@@ -63,7 +63,8 @@ fn collect<'a>(
     }
 }
 
-fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
+/// Checks that the attribute's type and settings allow a block with this nesting.
+fn check_nesting(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
     let (why, fix) = match (&attribute.kind, nesting) {
         _ if attribute.write_only => ("it is write-only", "make its attributes write-only instead"),
         _ if !attribute.replaces_when.is_empty() => {
@@ -158,7 +159,7 @@ fn is_reachable(
     }
 }
 
-fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Fault> {
+fn check_derived(resource: &Resource, name: &str, template: &str) -> Result<(), Fault> {
     if !naming::is_legal(name) || naming::is_reserved(name) || name == TIMEOUTS {
         return Err(fault("it is not a valid attribute name"));
     }
@@ -176,7 +177,7 @@ fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Faul
                 return Err((why, near.map(|near| format!("did you mean `{near}`?"))));
             }
             Some(one) if one.sensitive || one.write_only => "is a secret",
-            Some(one) if !attribute::is_single(&one.kind) || one.presence == Presence::Constant => {
+            Some(one) if !attribute::is_scalar(&one.kind) || one.presence == Presence::Constant => {
                 "is not a scalar stored in the state"
             }
             Some(_) => continue,

@@ -1,4 +1,4 @@
-//! Where a finding is in a model file.
+//! Finds the node of a stored `model.yaml` that a failed check should point at.
 
 use crate::source::{Pointer, Tree};
 

@@ -1,5 +1,5 @@
-//! Invariants of the model. Whatever breaks one would fail later, in Rust or in Terraform, with a
-//! message that no longer knows the document.
+//! Validates a finished model before any code is generated. A violation would otherwise fail later, in Rust or in
+//! Terraform, with a message that cannot point at the document or the mapping.
 
 mod action;
 mod attribute;
@@ -13,7 +13,8 @@ mod overlap;
 pub(crate) mod placeholder_path;
 mod state;
 
-/// A request sends the attribute at `address`, and so a part of each object around it.
+/// Exempts an attribute that an update sends, and the objects around it, from the rule that a change must force
+/// replacement.
 fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
     let outer = address.match_indices('.').map(|(at, _)| &address[..at]);
     for address in outer.chain([address]) {
@@ -49,7 +50,7 @@ pub fn check_file(provider: &Provider, number: usize, tree: &Tree, sink: &mut Si
     check_all(provider, findings);
 }
 
-/// Whether a resource on trial keeps the invariants.
+/// Whether a tentatively lowered resource passes the checks. Nothing is reported.
 pub(crate) fn is_sound(resource: &Resource) -> bool {
     passes(|findings| check_resource("trial", resource, findings))
 }
@@ -78,20 +79,20 @@ fn check_all(provider: &Provider, mut findings: Findings) {
     }
     for (name, resource) in &provider.resources {
         findings.about("resources", &resource.operations.create);
-        type_name(provider, name, &mut findings);
+        check_type_name(provider, name, &mut findings);
         check_resource(name, resource, &mut findings);
         harm::check(name, resource, &mut findings);
         state::check(name, resource, &mut findings);
     }
     for (name, data_source) in &provider.data_sources {
         findings.about("data_sources", &data_source.read);
-        type_name(provider, name, &mut findings);
+        check_type_name(provider, name, &mut findings);
         check_data_source(name, data_source, &mut findings);
     }
     action::check(provider, &mut findings);
 }
 
-fn type_name(provider: &Provider, name: &str, findings: &mut Findings) {
+fn check_type_name(provider: &Provider, name: &str, findings: &mut Findings) {
     if !naming::is_type_name(name) {
         findings.add(name, "at", "this is not a valid Terraform name");
     }
@@ -110,7 +111,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     for then in &resource.operations.then {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
-        // Another call than the update tells of their changes.
+        // These attributes are updated by a further request, not by the update.
         if then.when.is_after_update() {
             for carried in then.carried().into_iter().chain(then.edited()) {
                 excuse_replacement(name, carried, findings);
@@ -125,7 +126,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     for carried in updated.filter_map(Argument::attribute) {
         excuse_replacement(name, carried, findings);
     }
-    roots(name, &resource.attributes, findings);
+    check_reserved_names(name, &resource.attributes, findings);
     attribute::check(
         name,
         &resource.attributes,
@@ -181,7 +182,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
 }
 
 fn check_data_source(name: &str, data_source: &DataSource, findings: &mut Findings) {
-    roots(name, &data_source.arguments, findings);
+    check_reserved_names(name, &data_source.arguments, findings);
     attribute::check(
         name,
         &data_source.arguments,
@@ -211,7 +212,7 @@ fn check_data_source(name: &str, data_source: &DataSource, findings: &mut Findin
         );
     }
     match &data_source.lookup {
-        Lookup::One => roots(name, &data_source.attributes, findings),
+        Lookup::One => check_reserved_names(name, &data_source.attributes, findings),
         Lookup::Many(under) => {
             let taken = data_source.arguments.contains_key(under);
             if taken || !naming::is_legal(under) || naming::is_reserved(under) {
@@ -228,8 +229,8 @@ fn check_data_source(name: &str, data_source: &DataSource, findings: &mut Findin
     }
 }
 
-/// Terraform keeps some names for itself, at the root only.
-fn roots(name: &str, attributes: &AttributeMap, findings: &mut Findings) {
+/// Reports top-level attributes with a name that Terraform reserves.
+fn check_reserved_names(name: &str, attributes: &AttributeMap, findings: &mut Findings) {
     for reserved in attributes.keys().filter(|key| naming::is_reserved(key)) {
         findings.add(
             &format!("{name}.{reserved}"),

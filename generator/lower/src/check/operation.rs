@@ -1,4 +1,5 @@
-//! Calls: every parameter of the path stands for an attribute that exists.
+//! Validates the operations of a model: every path parameter, query argument and body placeholder must refer to an
+//! existing attribute of a suitable type.
 
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
@@ -33,7 +34,7 @@ pub(super) fn check(
                 key,
                 &format!("no attribute supplies `{{{parameter}}}` of `{call}`"),
             ),
-            Some(name) => scalar((owner, key), &call, name, attributes, findings),
+            Some(name) => require_scalar((owner, key), &call, name, attributes, findings),
         }
     }
     for parameter in operation.path_parameters.keys() {
@@ -52,17 +53,17 @@ pub(super) fn check(
             | Argument::Styled {
                 attribute: name, ..
             } => {
-                there((owner, key), &call, name, attributes, findings);
+                require_attribute((owner, key), &call, name, attributes, findings);
             }
         }
     }
     for name in &operation.always {
-        there((owner, key), &call, name, attributes, findings);
+        require_attribute((owner, key), &call, name, attributes, findings);
     }
     match &operation.body {
         Body::Only(names) => {
             for name in names {
-                there((owner, key), &call, name, attributes, findings);
+                require_attribute((owner, key), &call, name, attributes, findings);
             }
         }
         Body::Fixed(text) => {
@@ -76,7 +77,7 @@ pub(super) fn check(
         _ => {}
     }
     for name in operation.among.values() {
-        scalar((owner, key), &call, name, attributes, findings);
+        require_scalar((owner, key), &call, name, attributes, findings);
     }
     let inner = attributes
         .values()
@@ -92,7 +93,7 @@ pub(super) fn check(
         }
     }
     if let Some(whole) = &operation.content {
-        scalar((owner, key), &call, whole.attribute(), attributes, findings);
+        require_scalar((owner, key), &call, whole.attribute(), attributes, findings);
     }
     let pointer = &operation.unwraps;
     if !pointer.is_empty() && !pointer.starts_with('/') {
@@ -104,14 +105,14 @@ pub(super) fn check(
     }
 }
 
-fn scalar(
+fn require_scalar(
     (owner, key): (&str, &str),
     call: &str,
     name: &str,
     attributes: &AttributeMap,
     findings: &mut Findings,
 ) {
-    match there((owner, key), call, name, attributes, findings).as_ref() {
+    match require_attribute((owner, key), call, name, attributes, findings).as_ref() {
         None
         | Some(Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean) => {}
         Some(other) => findings.add(
@@ -125,8 +126,8 @@ fn scalar(
     }
 }
 
-/// The type of a value that a call needs.
-fn there(
+/// The type of the attribute `name` that `call` needs. Reports an error if there is none.
+fn require_attribute(
     (owner, key): (&str, &str),
     call: &str,
     name: &str,
@@ -154,7 +155,7 @@ fn there(
     found.ok()
 }
 
-/// The attribute `name`, which may lead into objects.
+/// The attribute at the dotted path `name`.
 pub(super) fn at<'a>(name: &str, attributes: &'a AttributeMap) -> Option<&'a Attribute> {
     match name.split_once('.') {
         None => attributes.get(name),
@@ -165,7 +166,7 @@ pub(super) fn at<'a>(name: &str, attributes: &'a AttributeMap) -> Option<&'a Att
     }
 }
 
-/// The parameters of a path; none when its braces do not match.
+/// The parameters of a path; `None` if its braces do not match.
 fn parameters(path: &str) -> Option<Vec<&str>> {
     let mut found = Vec::new();
     let mut rest = path;
@@ -178,7 +179,7 @@ fn parameters(path: &str) -> Option<Vec<&str>> {
         if name.is_empty() || name.contains('{') || rest[..open].contains('}') {
             return None;
         }
-        // One that may be several segments.
+        // `{name+}` may span several segments.
         found.push(name.strip_suffix('+').unwrap_or(name));
         rest = &rest[close + 1..];
     }

@@ -1,4 +1,4 @@
-//! No attribute is sent at or inside the place of another: one would overwrite the other.
+//! Checks that no attribute is sent at or inside another's property path, where one would overwrite the other.
 
 use super::findings::Findings;
 use crate::model::{AttributeMap, Presence, Sent};
@@ -13,14 +13,16 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
         sent().filter(|(_, one)| one.wire.starts_with('/') || !one.sent_at.is_empty())
     {
         let path = moved.request_path();
-        let is_apart = |sent| {
+        let is_in_other_request = |sent| {
             matches!(
                 (moved.sent, sent),
                 (Sent::OnCreate, Sent::OnUpdate) | (Sent::OnUpdate, Sent::OnCreate)
             )
         };
         let around = sent().find(|(other, one)| {
-            *other != name && !is_apart(one.sent) && path.starts_with(&one.request_path())
+            *other != name
+                && !is_in_other_request(one.sent)
+                && path.starts_with(&one.request_path())
         });
         if let Some((other, _)) = around {
             let word = if moved.sent_at.is_empty() {

@@ -1,4 +1,5 @@
-//! What the path in a placeholder selects: an attribute, or a part of its value.
+//! Resolves the dotted path of a mapping placeholder, such as `{spec.ports.0}`, to the type of the attribute or part
+//! that it selects.
 
 use super::findings::type_words;
 use crate::model::{AttributeMap, Kind};
@@ -6,9 +7,9 @@ use std::fmt;
 
 /// Why a path selects nothing.
 pub(crate) enum Unresolved {
-    /// With the names that there are.
+    /// There is no such attribute. Holds the list of those that exist.
     NoAttribute(String),
-    /// The step, and what it would have to be.
+    /// The step that fails, and why.
     Step(String, String),
 }
 
@@ -21,7 +22,7 @@ impl fmt::Display for Unresolved {
     }
 }
 
-/// `path` with Terraform's name for each member that it calls as the API does.
+/// `path` with each API property name replaced by its Terraform attribute name.
 pub(crate) fn respelled(path: &str, attributes: &AttributeMap) -> String {
     let mut steps = path.split('.');
     let first = steps.next().unwrap_or_default();
@@ -57,7 +58,7 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
     let (step, rest) = path.split_once('.').unwrap_or((path, ""));
     let why = match kind {
         _ if path.is_empty() => return Ok(kind.clone()),
-        // Only the value shows what it has.
+        // The members of a JSON or dynamic value are unknown until run time.
         Kind::Json | Kind::Dynamic if !path.contains('*') => return Ok(Kind::String),
         Kind::List(element) | Kind::Set(element) if step == "*" => {
             return Ok(Kind::List(Box::new(inside(element, rest)?)));

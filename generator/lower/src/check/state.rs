@@ -1,4 +1,4 @@
-//! Import formats, identities, upgrades and former names.
+//! Validates a resource's import formats, resource identity, state upgrades and former names.
 
 use super::findings::{Fault, Findings, fault};
 use super::{attribute, operation};
@@ -78,7 +78,7 @@ fn identity(resource: &Resource) -> Result<(), Fault> {
     }
 }
 
-/// Whether an object can be read when these attributes are known.
+/// Checks that these attributes are enough to read the object.
 fn identifies(names: &[&str], resource: &Resource) -> Result<(), Fault> {
     for name in names {
         let Some(one) = operation::at(name, &resource.attributes) else {
@@ -86,7 +86,7 @@ fn identifies(names: &[&str], resource: &Resource) -> Result<(), Fault> {
             let fix = near.map(|near| format!("did you mean `{near}`?"));
             return Err((format!("there is no attribute `{name}`"), fix));
         };
-        if !attribute::is_single(&one.kind) || one.write_only || one.presence == Presence::Constant
+        if !attribute::is_scalar(&one.kind) || one.write_only || one.presence == Presence::Constant
         {
             return Err(fault(format!(
                 "`{name}` is not a scalar stored in the state"

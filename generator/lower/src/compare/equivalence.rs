@@ -1,4 +1,5 @@
-//! Equality apart from documentation, which is not read from a lock and changes no plan.
+//! Compares the attributes of two models while ignoring descriptions, examples and reasons. Those change no plan, and
+//! are not read from the previous model.
 
 use crate::model::{Attribute, AttributeMap, Kind};
 

@@ -1,4 +1,4 @@
-//! The errors about states that need an upgrade which cannot be derived, with the lines that state one.
+//! Builds the errors for a state upgrade that cannot be derived, each with the mapping lines that would resolve it.
 
 use super::AFRESH;
 use super::derive::{Loss, Obstacle, Remedy};
@@ -7,7 +7,7 @@ use crate::mapping::Placed;
 use crate::model::Migration;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// The upgrade of one resource from one schema version.
+/// The resource and schema version that the errors are about.
 pub(super) struct Advice<'a> {
     pub resource: &'a str,
     /// A variant of a split resource has no entry of its own.
@@ -18,6 +18,7 @@ pub(super) struct Advice<'a> {
 }
 
 impl Advice<'_> {
+    /// The error for a stored value that the upgrade would lose.
     pub(super) fn undecided(&self, Loss { path, successor }: &Loss) -> Diagnostic {
         let message = format!(
             "upgrading `{}` would discard the stored value of `{path}`, which the API may never return again",
@@ -67,7 +68,7 @@ impl Advice<'_> {
         Diagnostic::error(Code::UpgradeUnderivable, message).help(help)
     }
 
-    /// A list replaces the one in the mapping, so it repeats what that drops.
+    /// The mapping line for `remedy`. Its `drop` list replaces the mapping's, so it repeats the existing entries.
     fn line(&self, remedy: Option<&Remedy>) -> Suggestion {
         let dropped = self.stated.iter().map(|step| &step.value);
         let dropped = dropped.filter(|step| matches!(step, Migration::Drop(_)));

@@ -1,8 +1,9 @@
-//! Changes as a section in the style of Keep a Changelog. Lines are only ever added to a changelog.
+//! Writes the changes between two models into the provider's `CHANGELOG.md`, in the style of Keep a Changelog. It only
+//! ever adds lines.
 
 use super::{Change, Rule};
 
-/// The file in the crate. It has no marker: it is the author's too.
+/// The file's name in the crate. It has no "generated" marker, because the author edits it too.
 pub const FILE: &str = "CHANGELOG.md";
 
 const UNRELEASED: &str = "## [Unreleased]";
@@ -104,7 +105,8 @@ fn heading_of(rule: Rule) -> &'static str {
     }
 }
 
-/// Users do not know the model's fields, and need not hear of another request with the same effect.
+/// The changelog line for `change`. Request changes are omitted if harmless, and otherwise described without the
+/// model's field names.
 fn entry(change: &Change) -> Option<String> {
     let mut sentence = match (change.rule, change.breaking) {
         (Rule::Request, false) => return None,

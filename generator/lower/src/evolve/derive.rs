@@ -1,18 +1,19 @@
-//! The migrations that follow from two schemas of one resource.
+//! Derives the state upgrade steps (move, drop, wrap, convert) that turn a state of a resource's old schema into one of
+//! its new schema, and lists the changes that need the author's decision.
 
 use super::{pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
 
-/// Begins the name under which a value waits while two attributes exchange their names.
+/// Prefix of the temporary name that a value has while two attributes swap names.
 pub(super) const PARKED: &str = "_renaming_";
 
-/// What a state of the old schema needs.
+/// The result of comparing two schemas.
 #[derive(Debug, Default)]
 pub(super) struct Derived {
     pub(super) steps: Vec<Migration>,
-    /// A list became a set or the reverse: both are stored alike, but the schema is another.
+    /// A list became a set or the reverse. Both are stored alike, so only the schema version changes.
     pub(super) retyped: bool,
     pub(super) obstacles: Vec<Obstacle>,
     pub(super) losses: Vec<Loss>,
@@ -36,7 +37,7 @@ pub(super) struct Obstacle {
     pub(super) remedy: Option<Remedy>,
 }
 
-/// A step that only the provider's author can decide on.
+/// A step that only the provider's author can choose.
 #[derive(Debug)]
 pub(super) enum Remedy {
     Drop(String),
@@ -50,7 +51,7 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
     let has = |attributes: &Attributes, path: &str| simulate::find(attributes, path).is_ok();
     let read = |resource: &Resource| resource.operations.read.as_ref().map(pairs::call);
     if read(old) == read(new) && old.import.len() == new.import.len() {
-        // What fills the same segment of the same path is the same value.
+        // Attributes that fill the same parameter of the same path hold the same value.
         for (from, to) in old.import.iter().zip(&new.import) {
             let is_nested = from.contains('.') || to.contains('.');
             if !is_nested && !has(&new.attributes, from) && !has(&stored, to) {
@@ -61,7 +62,7 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
     let done = derived.steps.len();
     derived.object(&stored, &new.attributes, "", "");
     for step in &derived.steps[done..] {
-        stored = simulate::after(&stored, step).unwrap_or(stored);
+        stored = simulate::apply_step(&stored, step).unwrap_or(stored);
     }
     let is_known = |name: &str| has(&stored, name) || new.from_provider.contains_key(name);
     for name in new
@@ -85,7 +86,8 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
 }
 
 impl Derived {
-    /// `at` is the path of the object in the new schema, `was` in the old; both end with a dot.
+    /// Derives the steps for an object's attributes. `at` is its path in the new schema, `was` in the old; both end
+    /// with a dot.
     fn object(&mut self, old: &Attributes, new: &Attributes, at: &str, was: &str) {
         if equivalence::attributes(old, new) {
             return;
@@ -167,7 +169,7 @@ impl Derived {
             from: format!("{at}{from}"),
             to: format!("{at}{to}"),
         };
-        if let Ok(moved) = simulate::after(object, &step("")) {
+        if let Ok(moved) = simulate::apply_step(object, &step("")) {
             *object = moved;
             self.steps.push(step(at));
         }
@@ -215,7 +217,7 @@ impl Derived {
         });
     }
 
-    /// Whether stored values of one type can become values of the other.
+    /// Derives the steps for a change of type. Returns whether stored values can be converted.
     fn kind(&mut self, old: &Kind, new: &Kind, at: &str, was: &str) -> bool {
         use Kind::{Boolean, Integer, Json, List, Map, Number, Object, Scalar, Set};
         let conversion: fn(String) -> Migration = match (old, new) {

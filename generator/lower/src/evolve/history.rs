@@ -1,7 +1,8 @@
-//! Gives each resource its version, upgrades and former names: stated, carried along and derived.
+//! Gives each resource its schema version, state upgrades and former names. They come from the mapping, from the lock
+//! (the previous `model.yaml`), and from comparing the two schemas.
 //!
-//! Upgrades are data that the runtime interprets. The mapping keys them by the version that they start from,
-//! as the plugin framework does.
+//! Upgrades are data that the runtime interprets. The mapping keys them by the version that they start from, as the
+//! plugin framework does.
 
 use super::advice::Advice;
 use super::derive::{Derived, derive};
@@ -37,7 +38,7 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         return;
     };
     if !lock.is_preview {
-        reused_names(previous, model, sink);
+        report_reused_names(previous, model, sink);
     }
     let kept = pairs::resources(previous, model).kept.into_iter();
     let formers: BTreeMap<_, _> = kept
@@ -82,26 +83,27 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
     }
 }
 
-/// Terraform finds a state by its type name, so stored ids would be used on other objects.
-fn reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
-    let made = |resource: &Resource| pairs::call(&resource.operations.create);
+/// Reports a type name that now belongs to another resource. Terraform finds a state by its type name, so stored ids
+/// would be used on other objects.
+fn report_reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
+    let create_of = |resource: &Resource| pairs::call(&resource.operations.create);
     for (name, old) in &previous.resources {
         let Some(new) = model
             .resources
             .get(name)
-            .filter(|new| made(new) != made(old))
+            .filter(|new| create_of(new) != create_of(old))
         else {
             continue;
         };
         if previous
             .resources
             .values()
-            .any(|other| made(other) == made(new))
+            .any(|other| create_of(other) == create_of(new))
         {
             let message = format!(
                 "`{name}` used to be the resource at `{}`, and is now the resource at `{}`",
-                made(old),
-                made(new)
+                create_of(old),
+                create_of(new)
             );
             let help = format!(
                 "existing states would point at the wrong objects: choose a name that was not in use; {AFRESH}"
@@ -111,6 +113,7 @@ fn reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
     }
 }
 
+/// Copies the mapping's import formats, identity, former names and upgrades into `resource`.
 fn state(resource: &mut Resource, own: &StateMapping, prefix: &str) {
     let state = &mut resource.state;
     state.import_formats.clone_from(&own.import);
@@ -152,9 +155,9 @@ fn upgrade(
     let steps: Vec<_> = fresh.flat_map(|(_, steps)| steps).collect();
     let mut stored = old.attributes.clone();
     for step in &steps {
-        match simulate::after(&stored, &step.value) {
+        match simulate::apply_step(&stored, &step.value) {
             Ok(next) => stored = next,
-            Err(why) => sink.push(misfit(step, "previous", &why)),
+            Err(why) => sink.push(mismatched_step(step, "previous", &why)),
         }
     }
     for step in steps {
@@ -163,11 +166,11 @@ fn upgrade(
             && simulate::find(&stored, to).is_ok()
             && let Err(why) = simulate::find(&new.attributes, to)
         {
-            sink.push(misfit(step, "new", &why));
+            sink.push(mismatched_step(step, "new", &why));
         }
     }
     let mut derived = derive(old, &stored, new);
-    // Where nothing could supply a value, writing the version down accepts that.
+    // Stating an upgrade for this version accepts the obstacles that no step could resolve.
     derived
         .obstacles
         .retain(|obstacle| !(is_stated && obstacle.remedy.is_none()));
@@ -220,7 +223,7 @@ fn upgrade(
     derived
 }
 
-fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
+fn mismatched_step(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
     Diagnostic::error(
         Code::UpgradeMisfit,
         format!("this state upgrade step does not match the resource's {schema} schema"),

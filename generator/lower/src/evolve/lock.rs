@@ -1,4 +1,4 @@
-//! The lock: the `model.yaml` that the previous run wrote.
+//! Finds and reads the *lock*: the `model.yaml` that the previous run wrote, which keeps names and schemas stable.
 //!
 //! It is the only record of names, schemas and upgrades, so no second file can disagree with it.
 
@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::thread::JoinHandle;
 
-/// The way out that messages about the lock offer, unless a newer `gen` wrote it.
+/// The help that errors about the lock end with, unless a newer `gen` wrote it.
 pub const AFRESH: &str =
     "if no state depends on the provider yet, pass `--no-lock` to ignore its previous `model.yaml`";
 
@@ -24,9 +24,9 @@ pub struct Lock {
     is_ignored: bool,
     version: Option<Version>,
     model: Arc<OnceLock<Option<Provider>>>,
-    /// The file that `model` was read from without its documentation, and then all of it.
+    /// The file's path, and the complete model. `model` lacks the documentation, which is read only on demand.
     whole: Arc<(OnceLock<PathBuf>, OnceLock<Option<Provider>>)>,
-    /// Whether a run may replace the file before a later one needs all of it.
+    /// Whether a run may overwrite the file before a later run needs the complete model.
     is_reused: bool,
     /// The types that inference decides again. An empty name stands for all.
     pub(crate) updates: Vec<String>,
@@ -44,7 +44,7 @@ struct ReadAhead {
 #[derive(Clone, Debug)]
 enum Place {
     Crate(PathBuf),
-    /// The crate is in this folder, under a name that follows from the provider's.
+    /// The crate is `terraform-provider-<name>` in this folder.
     Below(PathBuf),
     /// The file follows from the provider's source address.
     ByAddress(Finder),
@@ -74,12 +74,12 @@ impl Lock {
         }
     }
 
-    /// The same, only to see what would change.
+    /// Like [`Self::of`], for a preview: a state that cannot be upgraded is not an error.
     pub fn preview(model: Provider) -> Self {
         Self::of(model).previewed()
     }
 
-    /// This lock, only to see what would change.
+    /// This lock for a preview: a state that cannot be upgraded is not an error.
     #[must_use]
     pub fn previewed(self) -> Self {
         Self {
@@ -111,7 +111,7 @@ impl Lock {
         Self::by_name(move |address, _| find(address))
     }
 
-    /// The same by the source address and the provider's name.
+    /// Like [`Self::by_address`], but `find` also gets the provider's name.
     pub fn by_name(
         find: impl Fn(&str, &str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe + 'static,
     ) -> Self {
@@ -172,7 +172,7 @@ impl Lock {
         (ahead.path == path).then(|| ahead.model.join().ok()?)?
     }
 
-    /// Starts afresh, but by the rules that the crate was generated with.
+    /// Ignores the previous model, as `--no-lock` does, but keeps its mapping version.
     #[must_use]
     pub fn ignored(self) -> Self {
         Self {
@@ -190,7 +190,7 @@ impl Lock {
         }
     }
 
-    /// For several runs, of which the first replaces the file.
+    /// Reads the complete model at once, for several runs of which the first overwrites the file.
     #[must_use]
     pub fn reused(self) -> Self {
         Self {

@@ -1,4 +1,8 @@
-//! From one generation of a provider to the next: the lock, state upgrades, and what changed.
+//! Handles regeneration: compares the new model with the previous one.
+//!
+//! `lock` finds and reads the previous `model.yaml`. `history` and `derive` give resources their schema versions and
+//! state upgrades. `diff` lists the changes that users would notice, for `gen diff` and the `changelog`, and `offers`
+//! reports those that the lock holds back.
 
 mod advice;
 pub mod changelog;

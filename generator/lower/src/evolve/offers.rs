@@ -1,4 +1,5 @@
-//! What the lock holds back, and `--update` takes: breaking changes, and the arguments that would come with them.
+//! Prints notes about the changes that the lock (the previous `model.yaml`) holds back, and that `--update` would
+//! apply: breaking changes, and the new arguments that would come with them.
 
 use super::diff::{Change, Rule, diff};
 use crate::diagnostic::{Code, Diagnostic, Sink, brief, nearest};
@@ -6,11 +7,11 @@ use crate::lower::Inferred;
 use crate::model::{Presence, Provider};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One note for each type name.
+/// Reports one note for each type whose locked form differs from the `inferred` one.
 pub(crate) fn report(model: &Provider, inferred: Inferred, sink: &mut Sink) {
     let mut by_name: BTreeMap<String, Vec<Change>> = BTreeMap::new();
     let is_offered = |one: &Change| match one.rule {
-        // It changes only because of the others.
+        // A state upgrade only follows from the other changes.
         Rule::State => false,
         Rule::Presence if !one.breaking => is_read_only(model, one),
         Rule::Added => one.kind == "resource" && !one.attribute.is_empty(),
@@ -68,7 +69,7 @@ fn is_read_only(model: &Provider, change: &Change) -> bool {
     attribute.is_some_and(|one| one.presence == Presence::Computed)
 }
 
-/// From the kept types to the inferred ones.
+/// The changes from the locked types to the inferred ones.
 fn changes(model: &Provider, inferred: Inferred) -> Vec<Change> {
     fn pairs<T: Clone>(
         prefix: &str,

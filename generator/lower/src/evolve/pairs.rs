@@ -1,4 +1,4 @@
-//! Which type or attribute of the old model became which one of the new model.
+//! Matches each type or attribute of an old model to its counterpart in the new model, also across renames.
 
 use crate::infer;
 use crate::model::{Attribute, AttributeMap, Operation, Presence, Provider, Resource};
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 pub(super) type Named<'a, T> = (&'a str, &'a T);
 
-/// Old and new things, paired by one rule after the other. What no rule pairs is removed or added.
+/// Old and new items, matched by successive calls of [`Pairs::by`]. Those that stay unmatched are removed or added.
 pub(super) struct Pairs<'a, T> {
     pub(super) kept: Vec<(Named<'a, T>, Named<'a, T>)>,
     pub(super) removed: BTreeMap<&'a str, &'a T>,
@@ -52,7 +52,7 @@ impl<'a, T> Pairs<'a, T> {
     }
 }
 
-/// An operation, whatever its path parameters are called.
+/// An operation's method and path, without the names of its parameters.
 pub(super) fn call(operation: &Operation) -> String {
     format!(
         "{} {}",
@@ -84,7 +84,7 @@ pub(super) fn resources<'a>(old: &'a Provider, new: &'a Provider) -> Pairs<'a, R
         }
     }
     pairs = pairs.by(|_, one| {
-        // The forms of a split resource share their calls and differ in constants.
+        // The variants of a split resource share their operations and differ in constants.
         let constants = one
             .attributes
             .values()

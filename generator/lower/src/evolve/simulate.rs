@@ -1,10 +1,11 @@
-//! What a migration does to a schema, as the runtime does it to a state.
+//! Applies a state migration step to a schema, as the runtime applies it to a state. This checks that the steps lead
+//! from the old schema to the new one.
 
 use super::type_name;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Attributes, Kind, Migration};
 
-/// Starts the `wire` of an attribute that a step has moved.
+/// Prefix of the `wire` name of an attribute that a step has moved.
 pub(super) const MOVED: &str = "moved to ";
 
 /// The attribute at `path`.
@@ -28,7 +29,7 @@ fn missing(attributes: &AttributeMap, name: &str) -> String {
 }
 
 /// `attributes` after `step`, or why the step does not fit them.
-pub(super) fn after(attributes: &Attributes, step: &Migration) -> Result<Attributes, String> {
+pub(super) fn apply_step(attributes: &Attributes, step: &Migration) -> Result<Attributes, String> {
     if !step.is_well_formed() {
         return Err("it needs attribute paths, and cannot move a value out of a map".to_owned());
     }
@@ -53,7 +54,7 @@ pub(super) fn after(attributes: &Attributes, step: &Migration) -> Result<Attribu
         Migration::ToBoolean(_) => convert(kind, Kind::Boolean)?,
     }
     if let Migration::Move { to, .. } = step {
-        // From now on it is paired by its new name, not by the property that it once was.
+        // From now on the attribute is matched by its new name, not by its former API property.
         attribute.wire = format!("{MOVED}{to}");
     }
     if step.target().is_some() {
@@ -81,7 +82,11 @@ fn member<'a>(object: &'a mut AttributeMap, name: &str) -> Result<&'a mut Kind, 
     object.get_mut(name).map(|one| &mut one.kind).ok_or(absent)
 }
 
-fn single<'a>(object: &'a mut AttributeMap, name: &str) -> Result<&'a mut Attributes, String> {
+/// The attributes of `name`, which must be a single nested object.
+fn single_object<'a>(
+    object: &'a mut AttributeMap,
+    name: &str,
+) -> Result<&'a mut Attributes, String> {
     match member(object, name)? {
         Kind::Object(inner) => Ok(inner),
         _ => Err(format!(
@@ -93,7 +98,7 @@ fn single<'a>(object: &'a mut AttributeMap, name: &str) -> Result<&'a mut Attrib
 fn take(object: &mut AttributeMap, path: &[&str]) -> Result<Attribute, String> {
     match path {
         [name] => object.remove(*name).ok_or_else(|| missing(object, name)),
-        _ => take(single(object, path[0])?, &path[1..]),
+        _ => take(single_object(object, path[0])?, &path[1..]),
     }
 }
 
@@ -113,7 +118,7 @@ fn put(object: &mut AttributeMap, path: &[&str], attribute: Attribute) -> Result
             },
         );
     }
-    put(single(object, name)?, &path[1..], attribute)
+    put(single_object(object, name)?, &path[1..], attribute)
 }
 
 fn convert(kind: &mut Kind, to: Kind) -> Result<(), String> {

@@ -5,9 +5,12 @@ use crate::naming;
 use crate::openapi::{Api, Method, Shape};
 use std::collections::BTreeMap;
 
-/// The operations among `open` that only do something, with names, in order of names.
+/// The actions among the unused operations `open`, as sorted pairs of name and index. A name grows by one path word
+/// until it is unique.
 pub fn actions(api: &Api, open: Vec<usize>) -> Vec<(String, usize)> {
-    let verbs = open.into_iter().filter(|index| is_verb(api, *index));
+    let verbs = open
+        .into_iter()
+        .filter(|index| is_post_at_verb(api, *index));
     let spelled: Vec<(usize, Vec<String>)> = verbs
         .map(|index| (index, words(&api.operations[index].path)))
         .filter(|(_, words)| !words.is_empty())
@@ -42,13 +45,10 @@ pub fn actions(api: &Api, open: Vec<usize>) -> Vec<(String, usize)> {
     }
 }
 
-fn is_verb(api: &Api, index: usize) -> bool {
+fn is_post_at_verb(api: &Api, index: usize) -> bool {
     let operation = &api.operations[index];
-    let body = operation.body().and_then(|body| body.schema.as_ref());
-    let object = body.is_none_or(|schema| {
-        let shape = &super::flat(api, schema).shape;
-        matches!(shape, Shape::Object(_))
-    });
+    let object = super::flat_request(api, operation)
+        .is_none_or(|body| matches!(body.shape, Shape::Object(_)));
     let at_verb = !operation.path.trim_end_matches('/').ends_with('}');
     operation.method == Method::Post && at_verb && object
 }

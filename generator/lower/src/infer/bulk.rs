@@ -8,7 +8,7 @@ use crate::source::Position;
 /// Whether the operation takes or returns several objects.
 pub fn is_bulk(api: &Api, operation: &Operation) -> bool {
     let is_array = |schema: &Position| matches!(api.schema(schema).shape, Shape::Array(_));
-    let request = operation.body().and_then(|body| body.schema.as_ref());
+    let request = gen_search::field::request(operation);
     let words = ["bulk", "batch", "several", "multiple", "many"];
     request.into_iter().chain(operation.success()).any(is_array)
         || takes_only_keys(api, operation)
@@ -17,18 +17,15 @@ pub fn is_bulk(api: &Api, operation: &Operation) -> bool {
 
 /// Whether the request has nothing but one list of scalars: `{"usernames": ["a", "b"]}`.
 fn takes_only_keys(api: &Api, operation: &Operation) -> bool {
-    let request = operation.body().and_then(|body| body.schema.as_ref());
-    request.is_some_and(|request| match super::flat(api, request).properties() {
+    super::flat_request(api, operation).is_some_and(|request| match request.properties() {
         [only] => is_list_of_scalars(api, &api.schema(&only.schema)),
         _ => false,
     })
 }
 
-/// The same for a list of anything.
+/// Whether the request body has exactly one property, which is a list.
 pub fn takes_only_a_list(api: &Api, operation: &Operation) -> bool {
-    let request = operation.body().and_then(|body| body.schema.as_ref());
-    request.is_some_and(|request| {
-        matches!(super::flat(api, request).properties(), [only] if matches!(api.schema(&only.schema).shape, Shape::Array(_)))
+    super::flat_request(api, operation).is_some_and(|request| { matches!(request.properties(), [only] if matches!(api.schema(&only.schema).shape, Shape::Array(_)))
     })
 }
 
@@ -36,8 +33,8 @@ fn is_list_of_scalars(api: &Api, schema: &Schema) -> bool {
     matches!(&schema.shape, Shape::Array(Some(element)) if operations::is_single(&api.schema(element).shape))
 }
 
-/// Of a request with a variant for one object (`name`) and one for several (`names`): the former, and the
-/// name of that list.
+/// For a request with one variant for a single object (`name`) and one for several (`names`): the single variant, and
+/// the name of the list.
 pub fn single_variant(api: &Api, request: &Position) -> Option<(Position, String)> {
     let schema = api.schema(request);
     let Shape::Union(choice) = &schema.shape else {

@@ -1,9 +1,10 @@
-//! Proposals that can be created but are not what practitioners manage: events, jobs and second views of
-//! a resource. They get a doubt of low confidence, so the mapping has to list them.
+//! Holds back proposals that have a create but are unlikely to be Terraform resources: events, jobs, and second views
+//! of another resource. Such a *candidate* gets a low-confidence [`Doubt`], and is generated only if the mapping lists
+//! it.
 
 use super::evidence::rest_path;
 use super::paths::Paths;
-use super::request_fields::Taken;
+use super::request_fields::RequestFields;
 use super::{
     Form, Proposal, bulk, create, key, names, parameters, path, path_template, settings, wording,
 };
@@ -28,7 +29,7 @@ const OCCURRENCES: [&str; 12] = [
     "time",
     "vote",
 ];
-/// Nouns for work that is started and ends, but also for its definition, which has an update.
+/// Nouns for a job. The same noun may name a job's definition, which has an update and is a resource.
 const JOBS: [&str; 12] = [
     "analysis",
     "build",
@@ -44,19 +45,26 @@ const JOBS: [&str; 12] = [
     "task",
 ];
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
-const ESTABLISHED: usize = 8;
+const MANY_DELETES: usize = 8;
 
 struct Document<'a> {
     api: &'a Api,
     paths: &'a Paths<'a>,
     /// Proposals with a create, by the key of their path.
     creatable: BTreeMap<String, &'a Proposal>,
-    is_established: bool,
+    /// Whether at least [`MANY_DELETES`] resources have a delete.
+    has_many_deletes: bool,
     /// The folded names of the fields that the writes of other resources take; empty before mapping version 3.
     references: LazyCell<HashSet<String>, Box<dyn FnOnce() -> HashSet<String> + 'a>>,
 }
 
-pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal], follows_references: bool) {
+/// Adds a doubt to each proposal that should be only a candidate.
+pub fn hold_back(
+    api: &Api,
+    paths: &Paths<'_>,
+    proposals: &mut [Proposal],
+    follows_references: bool,
+) {
     let creatable = proposals.iter().filter(|one| one.create.is_some());
     let is_current = |index: usize| !api.operations[index].deprecated;
     let complete = creatable
@@ -69,7 +77,7 @@ pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal], follows_r
             true => references(api, proposals),
             false => HashSet::new(),
         })),
-        is_established: complete.count() >= ESTABLISHED,
+        has_many_deletes: complete.count() >= MANY_DELETES,
         creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
     };
     let doubts: Vec<_> = proposals.iter().map(|one| document.doubt(one)).collect();
@@ -79,14 +87,14 @@ pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal], follows_r
     }
 }
 
-/// The nouns of the ids that the writes of objects which can be changed take: `channel` for `audit_channel_ids`.
+/// The nouns whose ids appear in the writes of updatable or deletable resources: `channel` for `audit_channel_ids`.
 fn references(api: &Api, proposals: &[Proposal]) -> HashSet<String> {
     let managed = proposals
         .iter()
         .filter(|one| one.delete.or(one.update).is_some());
     let writes = managed.flat_map(|one| [one.create, one.update]).flatten();
     let mut nouns = HashSet::new();
-    for taken in writes.map(|index| Taken::of(api, index)) {
+    for taken in writes.map(|index| RequestFields::of(api, index)) {
         for words in taken.fields().iter().filter_map(|name| naming::words(name)) {
             if let [noun @ .., last] = &words[..]
                 && matches!(last.as_str(), "id" | "ids")
@@ -98,7 +106,7 @@ fn references(api: &Api, proposals: &[Proposal]) -> HashSet<String> {
     nouns
 }
 
-/// Whether the noun is that of something that happens.
+/// Whether `noun` names an event or a job.
 pub fn names_event(noun: &str) -> bool {
     let noun = noun.rsplit('_').next().unwrap_or_default();
     OCCURRENCES.contains(&noun) || JOBS.contains(&noun)
@@ -127,9 +135,9 @@ impl Document<'_> {
             ("create.alias", "addresses another resource by a second key")
         } else if proposal.form == Form::Item && self.adds_keys(proposal, index) {
             ("create.bulk", "adds several members at once")
-        } else if create.deprecated && self.is_established {
+        } else if create.deprecated && self.has_many_deletes {
             ("create.deprecated", "is deprecated")
-        } else if self.is_established {
+        } else if self.has_many_deletes {
             settings::doubt(self.api, self.paths, proposal, index)?
         } else {
             return None;
@@ -155,7 +163,7 @@ impl Document<'_> {
             names.any(|name| ["status", "state", "phase", "timestamp"].contains(&name.as_str()))
         };
         let is_final = proposal.update.is_none() && (proposal.delete.is_none() || has_progress());
-        let is_conversation = self.is_established && noun == "comment";
+        let is_conversation = self.has_many_deletes && noun == "comment";
         proposal.form == Form::Item
             && (is_conversation || OCCURRENCES.contains(&noun) || JOBS.contains(&noun) && is_final)
     }
@@ -168,18 +176,19 @@ impl Document<'_> {
         proposal.delete.is_none() && updates_others
     }
 
+    /// Whether the objects can be neither updated nor deleted, like log entries.
     fn is_record(&self, proposal: &Proposal) -> bool {
         let is_final = proposal.update.is_none() && proposal.delete.is_none();
         let item = self.paths.key(path(self.api, proposal));
         let is_written = [Method::Put, Method::Patch]
             .iter()
             .any(|method| self.paths.at(&item, *method).is_some());
-        // What other resources refer to is a part of the configuration, unless it is the history of a parent.
+        // An object that other resources refer to is configuration, unless it is nested below a parent.
         let is_referenced = || {
             let path = rest_path(self.api, proposal);
             parameters(&path).len() == 1 && self.references.contains(&names::noun_of(&path))
         };
-        self.is_established
+        self.has_many_deletes
             && is_final
             && !is_written
             && proposal.form == Form::Item
@@ -206,11 +215,13 @@ impl Document<'_> {
         let Some(update) = parent.and_then(|parent| parent.update) else {
             return false;
         };
-        let (whole, part) = (Taken::of(self.api, update), Taken::of(self.api, create));
+        let (whole, part) = (
+            RequestFields::of(self.api, update),
+            RequestFields::of(self.api, create),
+        );
         let is_named = |field: &String| naming::fold(field) == naming::fold(segment);
         let is_inside = |field: &String| {
-            let body = self.api.operations[update].body();
-            let body = body.and_then(|body| Some(super::flat(self.api, body.schema.as_ref()?)));
+            let body = super::flat_request(self.api, &self.api.operations[update]);
             let inner = body.and_then(|body| Some(self.api.schema(&body.property(field)?.schema)));
             inner.is_some_and(|inner| {
                 part.fields()
@@ -238,7 +249,7 @@ impl Document<'_> {
         !is_main(proposal) && self.creatable.values().any(|other| is_main(other))
     }
 
-    /// The create takes a list of members, of which the item's path has one.
+    /// Whether the create takes a list of members, while the item path addresses a single one.
     fn adds_keys(&self, proposal: &Proposal, create: usize) -> bool {
         let create = &self.api.operations[create];
         let returns_list = create

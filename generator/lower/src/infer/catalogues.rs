@@ -1,4 +1,5 @@
-//! Catalogues: collections that can only be read, and whose objects a configuration names, such as regions and sizes.
+//! Finds catalogues, which become data sources: read-only collections whose objects a configuration refers to by name,
+//! such as regions and sizes.
 
 use super::{
     Form, Proposal, candidates, elements, fixed_segments, flat, is_page_parameter, is_resource,
@@ -11,7 +12,7 @@ use crate::source::Position;
 use std::collections::HashMap;
 use tfsdk_conventions::id;
 
-/// Makes a list of a lone read that returns a collection in a wrapper, without pages.
+/// Turns a proposal with only a read into a list, if the read returns a wrapped collection.
 pub fn as_list(api: &Api, proposal: &mut Proposal) {
     let is_lone = proposal.form == Form::Singleton && proposal.operations().count() == 1;
     let is_list = |read: &usize| {
@@ -60,7 +61,7 @@ fn element(api: &Api, list: &Operation) -> Option<Position> {
     Some(api.schema(&element).position.clone())
 }
 
-/// Its path ends in a plural, and its objects are the same for every caller.
+/// Whether the path ends in a plural and the objects are the same for every caller.
 fn is_plain_collection(list: &Operation) -> bool {
     let last = fixed_segments(without_format(&list.path)).pop();
     let last = last.and_then(|segment| naming::attribute(segment).ok());
@@ -68,7 +69,7 @@ fn is_plain_collection(list: &Operation) -> bool {
         && !settings::is_personal(list, &list.path)
 }
 
-/// A parent that most of the `creates` have, such as an account, does not count as an argument.
+/// Whether `list` works without arguments. A parent that most `creates` share, such as an account, does not count.
 fn needs_no_argument(api: &Api, list: &Operation, creates: &[String]) -> bool {
     let path = key(&list.path);
     let is_shared = path.rfind("{}").is_none_or(|end| {
@@ -93,7 +94,7 @@ fn has_name(api: &Api, element: &Position, noun: &str) -> bool {
     unique_name(noun, |name| names.iter().any(|own| own == name)).is_some()
 }
 
-/// The attribute by which people would look an object up, among those that it `has`.
+/// The attribute by which users would look an object up. `has` tests whether the object has an attribute.
 pub fn unique_name(noun: &str, has: impl Fn(&str) -> bool) -> Option<String> {
     let own = format!("{noun}_name");
     // The `domain` of a domain is its name, but the `key` of a key is not.

@@ -1,13 +1,14 @@
-//! Scores the operations that may create an item, and doubts those that may do something else.
+//! Chooses the create operation of an item such as `/pets/{id}`: scores the POSTs and PUTs near its path, and records a
+//! doubt if the best one may do something else.
 
 use super::operations::{Around, Group, takes_list, takes_object};
-use super::request_fields::Taken;
+use super::request_fields::RequestFields;
 use super::safety::is_search;
 use super::score::{self, Scored};
-use super::wording::{self, CREATING, mentions, only_updates};
+use super::wording::{self, mentions, only_updates};
 use super::{Proposal, bulk, fixed_segments, key, names, parameters};
 use crate::model::{Confidence, Doubt, Fact, crosses_parents};
-use crate::naming;
+use crate::naming::{self, verbs};
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
@@ -25,7 +26,7 @@ const EVENTS: [&str; 9] = [
     "task",
 ];
 
-/// An item whose create is searched for.
+/// The context for finding one item's create.
 struct Search<'a> {
     api: &'a Api,
     item: &'a Group,
@@ -35,7 +36,7 @@ struct Search<'a> {
     object: BTreeSet<String>,
 }
 
-/// The candidates, best first.
+/// The possible creates of `item`, best first.
 pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     let read = item.get(&Method::Get).map(|read| &api.operations[*read]);
     let object = read.map(|read| returned(api, read, &read.path));
@@ -54,16 +55,16 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
         .around
         .post
         .filter(|post| !is_search(api, &api.operations[*post]));
-    let mut all = search.usual();
+    let mut all = search.with_object_body();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
         let because = "a request without a body that a DELETE reverses";
         return vec![Scored::new(index, Fact::Association.rule(), 4, because)];
     }
     if all.is_empty() {
-        all.extend(search.bodiless());
+        all.extend(search.bodiless_on_item());
     }
-    if let Some(read) = read.filter(|_| search.own(Method::Delete).is_some()) {
-        all.extend(search.bare_post());
+    if let Some(read) = read.filter(|_| search.on_item(Method::Delete).is_some()) {
+        all.extend(search.bodiless_on_collection());
         all.extend(search.elsewhere(read));
     }
     all.retain(|one| {
@@ -75,10 +76,10 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
             })
     });
     score::ranked(all.into_iter().map(|one| {
-        let id = api.operations[one.index].id.as_deref().unwrap_or_default();
+        let id = gen_search::words::id(&api.operations[one.index]);
         let same = search.returns_object(one.index);
         one.with(same, 2, "has the same response as the read")
-            .with(mentions(id, &CREATING), 2, "named as a create")
+            .with(mentions(id, verbs::CREATING), 2, "named as a create")
             .with(
                 replaces_bulk,
                 1,
@@ -88,7 +89,7 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
 }
 
 impl Search<'_> {
-    fn own(&self, method: Method) -> Option<usize> {
+    fn on_item(&self, method: Method) -> Option<usize> {
         self.item.get(&method).copied()
     }
 
@@ -101,12 +102,12 @@ impl Search<'_> {
     /// The POST and the PUT on the item that are described as creates.
     fn creating_on_item(&self) -> impl Iterator<Item = usize> {
         let post = self
-            .own(Method::Post)
+            .on_item(Method::Post)
             .filter(|_| self.around.below.is_none());
-        let both = post.into_iter().chain(self.own(Method::Put));
+        let both = post.into_iter().chain(self.on_item(Method::Put));
         both.filter(|index| {
             let operation = &self.api.operations[*index];
-            self.around.is_conventional && wording::creates(operation)
+            self.around.uses_v2_rules && wording::creates(operation)
         })
     }
 
@@ -118,13 +119,15 @@ impl Search<'_> {
         self.creating_on_item().next().is_some() && posts.peek().is_some() && posts.all(is_bulk)
     }
 
-    /// The requests with an object, on the collection or on the item.
-    fn usual(&self) -> Vec<Scored> {
+    /// Candidates with an object as their body, on the collection or on the item.
+    fn with_object_body(&self) -> Vec<Scored> {
         let (api, around) = (self.api, self.around);
         // Objects that are created many at once get their ids from the API: no PUT creates one.
         let in_bulk = around.post.is_some_and(|index| takes_list(api, index));
-        let put = self.own(Method::Put).filter(|_| !in_bulk);
-        let post = self.own(Method::Post).filter(|_| around.below.is_none());
+        let put = self.on_item(Method::Put).filter(|_| !in_bulk);
+        let post = self
+            .on_item(Method::Post)
+            .filter(|_| around.below.is_none());
         // `POST /plugins/{name}` writes another item, and is not the collection of `/plugins/{type}/{name}`.
         let is_collection = |index: &usize| {
             let last = |index: usize| api.operations[index].path.rsplit('/').next();
@@ -159,14 +162,15 @@ impl Search<'_> {
     }
 
     /// A create that takes only the name in its path; the update sets the rest.
-    fn bodiless(&self) -> Option<Scored> {
+    fn bodiless_on_item(&self) -> Option<Scored> {
         let is_bodiless = |index: &usize| self.api.operations[*index].request.is_none();
         let index = self.creating_on_item().find(is_bodiless)?;
         let because = "a request without a body on the item, described as a create";
         (!self.object.is_empty()).then(|| Scored::new(index, "create.bodiless", 6, because))
     }
 
-    fn bare_post(&self) -> Option<Scored> {
+    /// A POST without a body on the collection that returns the object.
+    fn bodiless_on_collection(&self) -> Option<Scored> {
         let is_bare = |post: &usize| {
             self.api.operations[*post].request.is_none() && self.returns_object(*post)
         };
@@ -186,7 +190,7 @@ impl Search<'_> {
         let others = around.elsewhere.iter().copied().filter(|index| {
             let other = &api.operations[*index];
             let is_bound =
-                can_bind(other, read) || around.is_conventional && is_below_parent(other, read);
+                can_bind(other, read) || around.uses_v2_rules && is_below_parent(other, read);
             around.post.is_none()
                 && is_bound
                 && takes_object(api, *index)
@@ -202,7 +206,7 @@ impl Search<'_> {
                 5,
                 "a path with the same noun",
             );
-            if !around.is_conventional {
+            if !around.uses_v2_rules {
                 return scored;
             }
             scored
@@ -221,18 +225,20 @@ impl Search<'_> {
         scored.collect()
     }
 
-    /// Whether a create, by its description, mostly takes what the read returns.
+    /// Whether the operation is described as a create, and most of its fields are in the read's response.
     fn takes_object_fields(&self, index: usize) -> bool {
         let create = &self.api.operations[index];
         let is_import = self.read.is_some_and(|read| imports_into(create, read));
-        if !self.around.is_conventional || !wording::creates(create) && !is_import {
+        if !self.around.uses_v2_rules || !wording::creates(create) && !is_import {
             return false;
         }
-        let taken = Taken::of(self.api, index);
+        let taken = RequestFields::of(self.api, index);
         let shared = taken.fields().intersection(&self.object).count();
         let has_own = [Method::Put, Method::Post].iter().any(|method| {
-            let own = self.own(*method).map(|own| &self.api.operations[own]);
-            own.is_some_and(wording::creates)
+            let on_item = self
+                .on_item(*method)
+                .map(|on_item| &self.api.operations[on_item]);
+            on_item.is_some_and(wording::creates)
         });
         !has_own && shared > 1 && shared * 2 >= taken.fields().len()
     }
@@ -242,8 +248,8 @@ impl Search<'_> {
 /// `/widgets/{id}`.
 fn is_below_parent(create: &Operation, read: &Operation) -> bool {
     let shared = super::shared_parameters(&create.path, &read.path);
-    let (own, known) = (parameters(&create.path), parameters(&read.path));
-    shared + 1 == known.len() && own.len() > shared
+    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
+    shared + 1 == known.len() && on_item.len() > shared
 }
 
 /// Whether the only parent of `create` is the first part of the item's key: `/orgs/{org}/repos` for
@@ -257,8 +263,8 @@ pub fn names_owner(create: &Operation, read: &Operation) -> bool {
         "scope",
         "account",
     ];
-    let (own, known) = (parameters(&create.path), parameters(&read.path));
-    matches!((&own[..], &known[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
+    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
+    matches!((&on_item[..], &known[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
         && key(&read.path).ends_with("/{}/{}")
         && !key(&create.path).ends_with("{}")
         && super::shared_parameters(&create.path, &read.path) == 0
@@ -288,17 +294,21 @@ fn is_plural_of(create: &Operation, read: &Operation) -> bool {
 
 /// `POST /models/import` beside `GET /models/{id}`.
 fn imports_into(create: &Operation, read: &Operation) -> bool {
-    let (own, item) = (key(&create.path), key(&read.path));
-    own.rsplit_once('/').is_some_and(|(collection, verb)| {
-        ["import", "register", "upload"].contains(&verb) && item == format!("{collection}/{{}}")
+    let (on_item, item) = (key(&create.path), key(&read.path));
+    on_item.rsplit_once('/').is_some_and(|(collection, verb)| {
+        verbs::IMPORT_SEGMENTS.contains(&verb) && item == format!("{collection}/{{}}")
     })
 }
 
 /// Whether each parameter of the create is either the read's at the same place or has a name of its own.
 fn can_bind(create: &Operation, read: &Operation) -> bool {
     let shared = super::shared_parameters(&create.path, &read.path);
-    let (own, known) = (parameters(&create.path), parameters(&read.path));
-    shared < known.len() && own.iter().skip(shared).all(|name| !known.contains(name))
+    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
+    shared < known.len()
+        && on_item
+            .iter()
+            .skip(shared)
+            .all(|name| !known.contains(name))
 }
 
 /// A request without a body that links two objects and can be undone.
@@ -317,7 +327,7 @@ fn association(api: &Api, item: &Group) -> Option<usize> {
         .filter(|index| !only_updates(&api.operations[*index]))
 }
 
-/// What speaks against the first of `ranked`.
+/// The doubt about the best create in `ranked`, if any.
 pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) -> Option<Doubt> {
     let best = ranked.first()?;
     let create = &api.operations[best.index];

@@ -1,4 +1,5 @@
-//! A credential that the document declares as a parameter of its operations, and not as a security scheme.
+//! Finds credentials that the document declares as ordinary parameters, such as an `X-Api-Key` header, and turns them
+//! into security schemes.
 
 use crate::naming;
 use crate::openapi::{Api, Location, Parameter, SecurityScheme};
@@ -17,7 +18,8 @@ const NAMES: [&str; 9] = [
     "secretkey",
 ];
 
-/// Makes a scheme of each credential that most operations have. As an argument, it could not be replaced once it is revoked.
+/// Turns each credential parameter that most operations have into a security scheme. As a resource argument, a revoked
+/// credential could not be replaced.
 pub(crate) fn make_schemes(api: &mut Api) {
     let mut counts = BTreeMap::<(&str, String), (usize, Parameter)>::new();
     for parameter in api.operations.iter().flat_map(|one| &one.parameters) {
@@ -74,7 +76,7 @@ pub(crate) fn make_schemes(api: &mut Api) {
     }
 }
 
-/// Its location, and its name in lower case.
+/// The location and lower-case name of `parameter`, if it is a credential.
 fn credential(parameter: &Parameter) -> Option<(&'static str, String)> {
     let location = match parameter.location {
         Location::Header => "header",

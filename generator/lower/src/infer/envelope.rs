@@ -1,4 +1,5 @@
-//! Objects around the object: `{"drink": {…}}`, `{"data": {…}, "errors": []}`.
+//! Finds envelopes: wrappers around the resource's object in a request or response, as in `{"drink": {…}}` and
+//! `{"data": {…}, "errors": []}`.
 
 use super::{Proposal, json_pointer};
 use crate::naming::fold;
@@ -7,28 +8,28 @@ use crate::source::{Pointer, Position, Tree};
 use tfsdk_conventions::envelope::{is_generic, is_metadata, is_report, is_short_report};
 use tfsdk_conventions::id;
 
-/// What the object inside an envelope is known by: its noun, and the schemas that calls name without
-/// an envelope.
+/// Clues for recognising the object inside an envelope: its noun, and the schemas that operations use for it without an
+/// envelope.
 #[derive(Clone, Debug, Default)]
 pub struct Inside<'a> {
     pub noun: &'a str,
-    kinds: Vec<Position>,
+    schemas: Vec<Position>,
 }
 
 impl<'a> From<&'a str> for Inside<'a> {
     fn from(noun: &'a str) -> Self {
         Self {
             noun,
-            kinds: Vec::new(),
+            schemas: Vec::new(),
         }
     }
 }
 
-/// What is known of a proposal's object: what a create takes, and what a list has elements of.
+/// The clues for a proposal's object, from the create's request and the list's elements.
 pub fn inside<'a>(api: &Api, proposal: &'a Proposal) -> Inside<'a> {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let sent = at(proposal.create).and_then(|create| create.body()?.schema.as_ref());
-    // What has but one property may be an envelope itself.
+    // A schema with one property may be an envelope itself.
     let sent = sent.map(|schema| super::flat(api, schema));
     let sent = sent.filter(|schema| schema.properties().len() > 1);
     let listed = at(proposal.list).and_then(|list| elements(api, list.success()?));
@@ -36,7 +37,7 @@ pub fn inside<'a>(api: &Api, proposal: &'a Proposal) -> Inside<'a> {
     let listed = listed.filter(|schema| schema.properties().len() > 1);
     Inside {
         noun: &proposal.noun,
-        kinds: sent
+        schemas: sent
             .into_iter()
             .chain(listed)
             .map(|schema| schema.position.clone())
@@ -44,7 +45,7 @@ pub fn inside<'a>(api: &Api, proposal: &'a Proposal) -> Inside<'a> {
     }
 }
 
-/// The property that holds the object in an answer, and its schema; the whole when there is none.
+/// The JSON Pointer to the object in a response, and its schema. Without an envelope, the pointer is empty.
 pub fn unwrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
     match &api.envelope {
         Some(Envelope::Undocumented(outer)) => {
@@ -55,7 +56,7 @@ pub fn unwrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Pos
     }
 }
 
-/// What a response has inside the envelope of all responses, and where.
+/// The pointer and schema of the payload inside the API-wide response envelope, if there is one.
 pub fn payload(api: &Api, schema: &Position) -> Option<(String, Position)> {
     match api.envelope.as_ref()? {
         Envelope::Undocumented(pointer) => Some((pointer.clone(), schema.clone())),
@@ -70,9 +71,9 @@ pub fn payload(api: &Api, schema: &Position) -> Option<(String, Position)> {
     }
 }
 
-/// As `unwrap`, of a part of a response.
+/// Like [`unwrap`], but ignores the API-wide envelope.
 pub fn unwrap_part(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
-    match envelope(api, schema, object, Beside::Reports) {
+    match wrapper_property(api, schema, object, Siblings::Reports) {
         Some((name, inner)) => (json_pointer::of(&[name]), inner),
         None => (String::new(), schema.clone()),
     }
@@ -80,36 +81,39 @@ pub fn unwrap_part(api: &Api, schema: &Position, object: &Inside<'_>) -> (String
 
 /// The property around the object in a request, and its schema.
 pub fn wrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
-    match envelope(api, schema, object, Beside::Nothing) {
+    match wrapper_property(api, schema, object, Siblings::Nothing) {
         Some((name, inner)) => (name, inner),
         None => (String::new(), schema.clone()),
     }
 }
 
-/// Whether a property or parameter says which properties an update changes.
+/// Whether `name` is an update mask, which lists the properties that an update changes.
 pub fn is_mask(name: &str) -> bool {
     fold(name) == "updatemask"
 }
 
-/// What an envelope may have beside the object and links, errors and such.
+/// Which properties an envelope may have besides the object and metadata such as links.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Beside {
+enum Siblings {
+    /// None: the rule for requests.
     Nothing,
+    /// Status reports such as `success` and `message`: the rule for responses.
     Reports,
 }
 
-fn envelope(
+/// The name and schema of the property that holds the object, if `schema` is an envelope.
+fn wrapper_property(
     api: &Api,
     schema: &Position,
     object: &Inside<'_>,
-    beside: Beside,
+    beside: Siblings,
 ) -> Option<(String, Position)> {
     let noun = object.noun;
     let outer = api.schema(schema);
     let Shape::Object(Object { properties, .. }) = &outer.shape else {
         return None;
     };
-    // A vendor's extension may mark the object that the envelope is around.
+    // A vendor extension may mark the wrapped object.
     let marks = |property: &&Property| {
         let inner = api.schema(&property.schema);
         let mark = inner.extensions.get("x-speakeasy-entity");
@@ -123,20 +127,21 @@ fn envelope(
     {
         return Some((marked.name.clone(), marked.schema.clone()));
     }
-    if let Some(payload) = beside_status_code(api, properties).filter(|_| beside == Beside::Reports)
+    if let Some(payload) =
+        beside_status_code(api, properties).filter(|_| beside == Siblings::Reports)
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
     let is_short = |name: &str| api.has_short_reports && is_short_report(name);
-    let reports = |name: &str| beside == Beside::Reports && (is_report(name) || is_short(name));
+    let reports = |name: &str| beside == Siblings::Reports && (is_report(name) || is_short(name));
     let is_the_object = |one: &Property| {
-        fold(&one.name) == fold(noun) && object.kinds.contains(&api.schema(&one.schema).position)
+        fold(&one.name) == fold(noun) && object.schemas.contains(&api.schema(&one.schema).position)
     };
     let mut main = properties.iter().filter(|property| {
         let name = property.name.as_str();
         match beside {
-            // Wrapping would leave it out of the request.
-            Beside::Nothing
+            // A required sibling rules out an envelope: wrapping would omit it from the request.
+            Siblings::Nothing
                 if property.required
                     && !is_mask(name)
                     && !api.schema(&property.schema).read_only =>
@@ -144,10 +149,10 @@ fn envelope(
                 return true;
             }
             // The version of the response's format.
-            Beside::Reports
+            Siblings::Reports
                 if name == "version"
                     && name != noun
-                    && !object.kinds.contains(&outer.position)
+                    && !object.schemas.contains(&outer.position)
                     && properties.iter().any(is_the_object) =>
             {
                 return false;
@@ -161,11 +166,11 @@ fn envelope(
     };
     let named = fold(&only.name) == fold(noun) || is_generic(&only.name);
     let inner = api.schema(&only.schema);
-    let known = object.kinds.contains(&inner.position);
-    // What a request takes may be a map or anything: a field then, that is called like the object.
+    let known = object.schemas.contains(&inner.position);
+    // In a request, a free-form map named like the object is an ordinary field.
     let is_object = match &inner.shape {
         Shape::Object(object) => {
-            beside == Beside::Reports || !object.properties.is_empty() || object.choice.is_some()
+            beside == Siblings::Reports || !object.properties.is_empty() || object.choice.is_some()
         }
         Shape::Union(_) => known,
         _ => false,
@@ -188,8 +193,8 @@ pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
         && has_id()
 }
 
-/// The object in an answer that has the status code of the call and only reports beside it. It may be
-/// called `metadata` there, which elsewhere stands beside the object.
+/// The payload of a response that otherwise has only a status code and reports. Here the payload may be called
+/// `metadata`.
 fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a Property> {
     let is_code = |property: &Property| fold(&property.name) == "statuscode";
     let mut others = properties.iter().filter(|property| {
@@ -204,8 +209,8 @@ fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a P
     (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
 }
 
-/// The property that may hold the object, by its name and type alone: the only one of its kind, or the
-/// only object in an answer.
+/// A property that may hold the object, by name and type alone: the only object with a fitting name, or else the only
+/// object.
 pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
     let outer = api.schema(schema);
     let objects = || {
@@ -223,14 +228,14 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
         .or_else(|| only(Box::new(objects().filter(|one| !beside(&one.name)))))
 }
 
-/// Where the array of a list's answer is, and the schema of its elements.
+/// The pointer to the array in a list response, and the schema of its elements.
 pub fn elements(api: &Api, schema: &Position) -> Option<(String, Position)> {
     let (outer, inner) = payload(api, schema).unwrap_or_else(|| (String::new(), schema.clone()));
     let (below, element) = elements_of_part(api, &inner)?;
     Some((outer + &below, element))
 }
 
-/// As `elements`, of a part of a response.
+/// Like [`elements`], but ignores the API-wide envelope.
 pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Position)> {
     let outer = api.schema(schema);
     match &outer.shape {
@@ -248,10 +253,11 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
             let main = arrays.iter().filter(|(name, _)| !is_metadata(name));
             match main.collect::<Vec<_>>().as_slice() {
                 [only] => pointer(only),
-                [] if is_lone(object, &arrays) => pointer(&arrays[0]),
+                [] if is_payload_named_like_metadata(object, &arrays) => pointer(&arrays[0]),
                 [] => {
                     // One level deeper: `{"result": {"beds": [...]}, "status": "ok"}`.
-                    let (name, inner) = envelope(api, schema, &"".into(), Beside::Reports)?;
+                    let (name, inner) =
+                        wrapper_property(api, schema, &"".into(), Siblings::Reports)?;
                     let inner = api.schema(&inner);
                     let mut arrays = inner.properties().iter().filter_map(|property| {
                         match &api.schema(&property.schema).shape {
@@ -264,7 +270,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
                     };
                     Some((format!("/{name}/{}", only.0), only.1))
                 }
-                // Beside the objects stand names or notes.
+                // Of several arrays, take the only array of objects; the others hold names or notes.
                 several => {
                     let mut several = several.iter().filter(|(_, element)| {
                         matches!(super::flat(api, element).shape, Shape::Object(_))
@@ -280,9 +286,9 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
     }
 }
 
-/// Whether the only array in an answer has a name that otherwise stands beside an object, and there is
-/// none that it stands beside.
-fn is_lone(object: &Object, arrays: &[(&String, Position)]) -> bool {
+/// Whether the only array has a metadata name such as `links`, but is the payload because the response has nothing
+/// else.
+fn is_payload_named_like_metadata(object: &Object, arrays: &[(&String, Position)]) -> bool {
     const LISTED: [&str; 3] = ["actions", "links", "messages"];
     let [(name, _)] = arrays else { return false };
     let known = |name: &str| is_metadata(name) || is_report(name);

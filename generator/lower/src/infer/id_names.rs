@@ -4,7 +4,7 @@ use crate::naming;
 use crate::openapi::Schema;
 use tfsdk_conventions::id;
 
-/// The attributes that may stand for the last parameter, best first.
+/// The attribute names that may fill an item's last path parameter, best first.
 pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     let name = naming::attribute(parameter).unwrap_or_default();
     let stripped = |name: &str| -> Vec<String> {
@@ -16,7 +16,7 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     };
     let mut candidates = vec![name.clone()];
     if let Some((id, other)) = name.split_once("_or_") {
-        // Either is accepted: the id stays when the other one is changed.
+        // For `id_or_slug`, prefer the id: it stays the same when the slug changes.
         candidates.push(id.to_owned());
         candidates.extend(stripped(id));
         candidates.extend(id.rsplit_once('_').map(|(_, tail)| tail.to_owned()));
@@ -38,8 +38,8 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     candidates
 }
 
-/// The property of an element that has the value of `parameter`: `user_id` is the `user_id` or the `id` of
-/// the element. Another one would find nothing, and what is not found counts as gone.
+/// The property of a list element that matches `parameter`: `user_id` matches `user_id` or `id`. The match is strict,
+/// because an object that is not found in the list counts as deleted.
 pub fn in_element(element: &Schema, parameter: &str) -> Option<String> {
     let name = naming::attribute(parameter).ok()?;
     if name.contains("_or_") {

@@ -1,10 +1,10 @@
-//! Updates that take commands: a JSON Patch under whatever media type.
+//! Recognises updates whose body is a JSON Patch (a list of `op` and `path` commands), whatever their media type.
 
 use super::flat;
 use crate::openapi::{Api, Operation, Schema, Shape};
 
-/// The property of the body that has the commands, if `update` takes such; empty when the body is
-/// their list. `shared` says whether a create takes a property, which no list of commands is.
+/// The body property that holds the patch commands; empty if the body itself is the list. `shared` tests whether the
+/// create takes a property too, which rules out a patch.
 pub fn commands(api: &Api, update: &Operation, shared: impl Fn(&str) -> bool) -> Option<String> {
     if update.commands().is_some() {
         return Some(String::new());

@@ -1,4 +1,4 @@
-//! JSON Pointers and property paths into the values that a schema describes.
+//! Looks up schemas and properties by JSON Pointer or property path.
 
 use crate::openapi::Additional;
 use crate::openapi::{Api, Property, Schema, Shape};
@@ -36,7 +36,7 @@ pub fn member(api: &Api, schema: &Position, name: &str) -> Option<Position> {
     outer.property(name).map(|found| found.schema.clone())
 }
 
-/// What could have been meant by `name`: what its parent has, else what the whole has.
+/// Spelling suggestions for the pointer `name`: the properties of its parent, or else those of the root.
 pub fn suggestions(api: &Api, schema: &Position, name: &str) -> Vec<String> {
     let parent = name.rsplit_once('/').map_or("", |(parent, _)| parent);
     match schema_at(api, schema, parent) {
@@ -57,9 +57,7 @@ pub use crate::source::property_path::steps;
 
 /// The JSON Pointer with these segments.
 pub fn of(path: &[impl AsRef<str>]) -> String {
-    path.iter()
-        .fold(Pointer::root(), |above, name| above.child(name.as_ref()))
-        .to_string()
+    Pointer::of(path).to_string()
 }
 
 /// The property at `path`, required if everything on the way is.

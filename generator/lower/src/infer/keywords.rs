@@ -4,7 +4,7 @@ use crate::openapi::{Additional, Api, Choice, Schema, Shape};
 use crate::source::{Position, Tree};
 use std::rc::Rc;
 
-/// The choice of a side.
+/// The `oneOf` or `anyOf` that an object has besides its own properties.
 pub fn choice(schema: &Schema) -> Option<&Choice> {
     match &schema.shape {
         Shape::Object(object) => object.choice.as_deref(),
@@ -12,7 +12,7 @@ pub fn choice(schema: &Schema) -> Option<&Choice> {
     }
 }
 
-/// The values of an object that has any members.
+/// The schema of `additionalProperties`.
 pub fn map_value(api: &Api, schema: &Rc<Schema>) -> Option<Rc<Schema>> {
     match &schema.shape {
         Shape::Object(object) => match &object.additional {
@@ -23,7 +23,7 @@ pub fn map_value(api: &Api, schema: &Rc<Schema>) -> Option<Rc<Schema>> {
     }
 }
 
-/// The values that the document lists, as texts.
+/// The scalar `enum` values, as strings.
 pub fn enum_values(api: &Api, schema: &Position) -> Vec<String> {
     let schema = api.schema(schema);
     let values = schema.values.iter().filter_map(|value| match value {

@@ -1,5 +1,5 @@
-//! What a call that signs in says of itself: what its body calls the user's name and password, and where
-//! its answer has the token.
+//! Infers from a login operation's schemas where the request has the user name and password, and where the response has
+//! the token.
 
 use super::json_pointer;
 use crate::infer;
@@ -28,27 +28,26 @@ const TOKENS: [&str; 8] = [
     "idToken",
 ];
 
-/// The names in the body, where they are others than the usual ones and leave no doubt.
+/// The request's property names, if they are unambiguous and differ from `username` and `password`.
 pub fn names(api: &Api, call: &Operation) -> Option<Names> {
-    let body = call.body()?.schema.as_ref()?;
-    let body = infer::flat(api, body);
+    let body = infer::flat_request(api, call)?;
     let names = Names {
-        username: only(&body, &USERNAMES)?,
-        password: only(&body, &PASSWORDS)?,
+        username: unambiguous_property(&body, &USERNAMES)?,
+        password: unambiguous_property(&body, &PASSWORDS)?,
     };
     let usual = names.username == USERNAMES[0] && names.password == PASSWORDS[0];
     (!usual).then_some(names)
 }
 
-/// Where the answer has the token, unless that is where OAuth 2 has it.
+/// The pointer to the token in the response, unless it is OAuth 2's `access_token`.
 pub fn token(api: &Api, call: &Operation) -> Option<String> {
     let answer = infer::flat(api, call.success()?);
-    let name = only(&answer, &TOKENS)?;
+    let name = unambiguous_property(&answer, &TOKENS)?;
     (name != TOKENS[0]).then(|| json_pointer::normalize(&name))
 }
 
-/// The first of the names, or else the only one that the schema has.
-fn only(schema: &Schema, names: &[&str]) -> Option<String> {
+/// The first of `names` if the schema has it, or else the only one of them that it has.
+fn unambiguous_property(schema: &Schema, names: &[&str]) -> Option<String> {
     let mut found = names.iter().filter(|name| schema.property(name).is_some());
     let name = found.next()?;
     (*name == names[0] || found.next().is_none()).then(|| (*name).to_owned())

@@ -1,15 +1,15 @@
-//! Waits for an operation object, where the document shows how to poll it and which states end it.
-//! The runtime follows `Operation-Location` without being told.
+//! Infers a wait for a write that returns a task object, such as `{"action": {"id": 7}}`, if the document shows how to
+//! poll the task and which states end it. The runtime follows an `Operation-Location` header without a declaration.
 
 use super::keywords;
 use crate::model::{Sign, Wait};
 use crate::openapi::{Api, Method, Operation, Schema};
 use tfsdk_conventions::status::{TASK_NOUNS, is_documented_failure, is_succeeded};
 
-/// `blank` with what polls the operation that `call` starts, and the reason.
+/// Fills `blank` with how to poll the task that `call` starts, and returns the reason too.
 pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
-    // Beside an id, a `job` is a property of the object and not the work on it.
+    // If the response has its own id, a `job` is a property of the object, not a task.
     let noun = TASK_NOUNS
         .iter()
         .find(|noun| response.property(noun).is_some())
@@ -21,7 +21,7 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
         let fits = one.method == Method::Get
             && !item.contains('/')
             && collection.ends_with(&format!("/{noun}s"));
-        // Of `/actions` and `/servers/actions`, only the first is above every call.
+        // Of `/actions` and `/servers/actions`, only the first serves every operation.
         let base = collection.rsplit_once('/')?.0;
         (fits && call.path.starts_with(base) && !call.path.starts_with(collection))
             .then_some((one, collection))
@@ -43,7 +43,7 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
     Some((with_states(api, &polled, &envelope, blank)?, because))
 }
 
-/// `blank` with the states that `polled` documents, if one of them means success.
+/// Fills `blank` with the states that `polled` documents, if one of them means success.
 pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wait) -> Option<Wait> {
     let status = polled.property("status").or(polled.property("state"))?;
     let states = keywords::enum_values(api, &status.schema);

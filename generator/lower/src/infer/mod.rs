@@ -1,7 +1,15 @@
-//! Guesses from the document alone: resources and their operations, envelopes, ids, pagination and waits.
+//! Infers from the OpenAPI document alone: resources and their operations, envelopes, ids, pagination and waits.
 //!
-//! Nothing here reads the mapping, builds an attribute or reports a diagnostic. [`crate::lower`] weighs these
-//! guesses against the mapping, vendor extensions and the previous model.
+//! The result is a list of [`Proposal`]s. Nothing here reads the mapping, builds an attribute or reports a diagnostic:
+//! [`crate::lower`] weighs the proposals against the mapping, vendor extensions and the previous model.
+//!
+//! Operations are grouped in up to three passes, and released mapping versions depend on each:
+//!
+//! 1. `paths`, `operations` and `create` go by the shape of REST paths.
+//! 2. `evidence` joins the remaining operations to a create that yields their inputs (version 3).
+//! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources (version 4).
+//!
+//! Then `candidates` holds back unlikely resources, `names` names the types, and `safety` removes harmful operations.
 
 mod actions;
 pub(crate) mod bulk;
@@ -57,13 +65,14 @@ pub use safety::changes_existing;
 pub(crate) use slashes::keep_slashes;
 
 pub use unions::flat;
+use unions::{body_fields, flat_request};
 pub use version::{pin_versions, with_version_of};
 
 use crate::model::{Doubt, Fact, Reason};
 use crate::openapi::{Api, Method};
 use std::collections::HashSet;
 
-/// One kind of object and the operations on it, as indexes into [`Api::operations`].
+/// A possible resource or data source: one kind of object and its operations, as indexes into [`Api::operations`].
 #[derive(Clone, Debug, Default)]
 pub struct Proposal {
     /// The type name without the provider's prefix.
@@ -105,16 +114,20 @@ pub enum Form {
     Singleton,
 }
 
-/// The rules that only newer providers follow, because they change which types there are.
+/// The rules that later mapping versions enable. They change which types a provider has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Conventions {
+    /// Version 2: more path conventions for finding operations.
     pub operations: bool,
+    /// Version 2: shorter type names.
     pub names: bool,
+    /// Version 2: hold back events, jobs and duplicate views.
     pub candidates: bool,
+    /// Version 3: run the `evidence` pass.
     pub evidence: bool,
 }
 
-/// The operations of which types are proposed.
+/// The operations that inference may use: all but those that the mapping withholds.
 pub(crate) fn proposable(api: &Api) -> &[crate::openapi::Operation] {
     &api.operations[..api.operations.len() - api.withheld]
 }
@@ -125,7 +138,7 @@ pub fn propose(api: &Api) -> Vec<Proposal> {
     propose_by(api, Conventions::default())
 }
 
-/// The same with further `conventions`.
+/// All proposals under `conventions`, sorted by name.
 pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     let paths = paths::Paths::of(api, conventions.operations);
     let mut proposals = group(api, &paths);
@@ -139,9 +152,9 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
         proposal.at = selector(api, proposal);
     }
     whole_set::separate(api, &mut proposals);
-    everywhere(api, &mut proposals);
+    mark_lists_across_parents(api, &mut proposals);
     if conventions.candidates {
-        candidates::doubt(api, &paths, &mut proposals, conventions.evidence);
+        candidates::hold_back(api, &paths, &mut proposals, conventions.evidence);
     }
     names::assign(api, &mut proposals, conventions.names);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
@@ -157,7 +170,7 @@ pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> 
             proposal.at = selector(api, proposal);
         }
         let mut named = all.clone();
-        candidates::doubt(api, &paths::Paths::of(api, true), &mut named, false);
+        candidates::hold_back(api, &paths::Paths::of(api, true), &mut named, false);
         names::assign(api, &mut named, true);
         let pairs = all.iter_mut().zip(named);
         for (proposal, named) in pairs.filter(|(one, _)| one.is(Fact::Assembled)) {
@@ -167,14 +180,14 @@ pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> 
     all
 }
 
-/// Whether it has a create and a way to its object, and nothing holds it back.
+/// Whether `proposal` has a create, a way to address its object, and no doubt that holds it back.
 pub(crate) fn is_resource(proposal: &Proposal) -> bool {
     let is_reached =
         proposal.read.or(proposal.delete).is_some() || proposal.list.and(proposal.update).is_some();
     proposal.create.is_some() && is_reached && !candidates::is_candidate(proposal)
 }
 
-/// Names and doubts the proposals with the `added` creates, which take their operations from what is no resource.
+/// Names and checks the proposals whose creates are in `added`, and drops the non-resources whose operations they took.
 pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], provider: &str) {
     let is_added = |one: &Proposal| one.create.is_some_and(|create| added.contains(&create));
     let claimed: HashSet<usize> = proposals
@@ -194,7 +207,7 @@ pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], p
         .iter_mut()
         .filter(|one| is_added(one))
         .for_each(|one| one.at = selector(api, one));
-    candidates::doubt(api, &paths::Paths::of(api, true), &mut named, true);
+    candidates::hold_back(api, &paths::Paths::of(api, true), &mut named, true);
     names::assign(api, &mut named, true);
     polish(api, &mut named, provider);
     proposals.retain(|one| !is_added(one));
@@ -207,7 +220,7 @@ pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], p
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
 }
 
-/// The path by which a mapping selects it. Without a REST path, only that of the create is its own.
+/// The path by which a mapping entry selects `proposal`. Without a REST path, only the create's path is unique to it.
 fn selector(api: &Api, proposal: &Proposal) -> String {
     match proposal.create.filter(|_| proposal.is(Fact::Assembled)) {
         Some(create) => api.operations[create].path.clone(),
@@ -215,7 +228,7 @@ fn selector(api: &Api, proposal: &Proposal) -> String {
     }
 }
 
-/// Items with their collections, then singletons and what can only be read.
+/// Groups operations by path: items with their collections, then singletons and read-only collections.
 fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
     let mut proposals = Vec::new();
     let mut collections = HashSet::new();
@@ -236,29 +249,29 @@ fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
     let used: HashSet<usize> = proposals.iter().flat_map(Proposal::operations).collect();
     let listed: HashSet<usize> = proposals.iter().filter_map(|one| one.list).collect();
     for (key, group) in &paths.by_key {
-        let is_in = |known: &HashSet<usize>| group.values().any(|index| known.contains(index));
+        let uses_any = |known: &HashSet<usize>| group.values().any(|index| known.contains(index));
         let is_written = |method| group.get(&method).is_some_and(|one| used.contains(one));
-        let may_be_set = paths.is_conventional && !key.ends_with("/{}") && !is_written(Method::Put);
+        let may_be_set = paths.uses_v2_rules && !key.ends_with("/{}") && !is_written(Method::Put);
         if let Some(set) = may_be_set.then(|| whole_set::propose(api, group)).flatten() {
             proposals.push(set);
-            if !collections.contains(key.as_str()) && !is_in(&listed) {
+            if !collections.contains(key.as_str()) && !uses_any(&listed) {
                 proposals.extend(operations::collection_only(api, group));
             }
             continue;
         }
-        if key.ends_with("/{}") || collections.contains(key.as_str()) || is_in(&listed) {
+        if key.ends_with("/{}") || collections.contains(key.as_str()) || uses_any(&listed) {
             continue;
         }
         let has_items = paths.below(key).is_some();
-        let singleton = operations::singleton(api, group, has_items).filter(|_| !is_in(&used));
+        let singleton = operations::singleton(api, group, has_items).filter(|_| !uses_any(&used));
         proposals.extend(singleton.or_else(|| operations::collection_only(api, group)));
     }
     proposals
 }
 
-/// A path that lists what another one lists within one parent: the objects of all parents, which
-/// are no kind of their own.
-fn everywhere(api: &Api, proposals: &mut [Proposal]) {
+/// Marks lists such as `GET /comments` beside `GET /issues/{id}/comments`: they return the objects of all parents,
+/// which are not a separate type.
+fn mark_lists_across_parents(api: &Api, proposals: &mut [Proposal]) {
     let of = |index: usize| {
         let operation = &api.operations[index];
         let (_, element) = elements(api, operation.success()?)?;
@@ -285,7 +298,7 @@ fn everywhere(api: &Api, proposals: &mut [Proposal]) {
     }
 }
 
-/// The rule for lists of what nothing else knows.
+/// The rule name for a data source that has only a list.
 const LISTS_ONLY: &str = "data_source.list_only";
 
 /// The path that names an object: the item's, or the collection's.

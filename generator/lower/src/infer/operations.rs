@@ -1,7 +1,8 @@
-//! Chooses the operations of a group by score.
+//! Builds a [`Proposal`] from the operations at one REST path, choosing the read, update, delete and list by score. The
+//! path is an item (`/pets/{id}`), a singleton (`/settings`) or a read-only collection.
 
 use super::evidence::fields::is_same_key;
-use super::request_fields::Taken;
+use super::request_fields::RequestFields;
 use super::score::{self, Scored};
 use super::{Form, Proposal, create, reason, safety, wording};
 use crate::model::Reason;
@@ -11,19 +12,19 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The operations of one path.
 pub type Group = BTreeMap<Method, usize>;
 
-/// What stands around an item's path.
+/// The operations near an item's path, as indexes.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
     /// Whether [`super::Conventions::operations`] applies.
-    pub is_conventional: bool,
+    pub uses_v2_rules: bool,
     /// The POST of the collection.
     pub post: Option<usize>,
     /// The GET of the collection.
     pub list: Option<usize>,
     /// Operations at other paths with the same noun.
     pub elsewhere: &'a [usize],
-    /// Further items: the last parameter is a parent's key then, and what a POST there makes lives
-    /// one level deeper.
+    /// The items below this one. If there are any, the last parameter is a parent's key, and a POST on this path
+    /// creates a child.
     pub below: Option<&'a Group>,
     /// A POST at `…/create`, beside the items.
     pub create_verb: Option<usize>,
@@ -33,18 +34,18 @@ pub struct Around<'a> {
     pub delete_verb: Option<usize>,
 }
 
-/// Whether a path that ends in a parameter, with items below it, is nothing but their collection.
+/// Whether a path that ends in a parameter and has items below it is only their collection.
 pub fn is_collection(api: &Api, group: &Group) -> bool {
     let of_one = [Method::Put, Method::Patch, Method::Delete];
     let lists = |index: &usize| {
-        let answer = api.operations[*index].success();
-        answer.is_some_and(|answer| super::elements(api, answer).is_some())
+        let response = api.operations[*index].success();
+        response.is_some_and(|response| super::elements(api, response).is_some())
     };
     !of_one.iter().any(|method| group.contains_key(method))
         && group.get(&Method::Get).is_none_or(lists)
 }
 
-/// The operations on one of many: those of its path and those of the collection above.
+/// The proposal for an item path, from its own operations and those of its collection.
 pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
     let own = |method| item.get(&method).copied();
     let path = &api.operations[*item.values().next()?].path;
@@ -91,7 +92,7 @@ pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
     Some(proposal)
 }
 
-/// An operation if it exists, with its rule, its points and what they are for.
+/// A candidate: the operation if it exists, its rule, its points, and the reason for them.
 type Row = (Option<usize>, &'static str, i32, &'static str);
 
 fn best(api: &Api, rows: &[Row], reasons: &mut Vec<Reason>) -> Option<usize> {
@@ -100,13 +101,14 @@ fn best(api: &Api, rows: &[Row], reasons: &mut Vec<Reason>) -> Option<usize> {
     score::winner(api, &score::ranked(rows.iter().filter_map(scored)), reasons)
 }
 
-/// One of its kind: an object that is read and written at the same fixed path.
+/// The proposal for a singleton: an object that is read and written at the same fixed path.
 pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> {
     let own = |method| group.get(&method).copied();
-    let read = own(Method::Get).filter(|read| answers_object(api, *read))?;
+    let read = own(Method::Get).filter(|read| returns_object(api, *read))?;
     let [post, put, patch] = [Method::Post, Method::Put, Method::Patch]
         .map(|method| own(method).filter(|index| takes_object(api, *index)));
-    let adds = own(Method::Post).is_some() && !post.is_some_and(|post| echoes(api, read, post));
+    let adds = own(Method::Post).is_some()
+        && !post.is_some_and(|post| returns_posted_fields(api, read, post));
     if adds || has_items && lists_objects(api, read) {
         return None;
     }
@@ -114,7 +116,7 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
         "singleton",
         "one object is read and written at a fixed path",
     )];
-    // What cannot be deleted exists already, so a POST is only the last way to write it.
+    // A singleton without a DELETE always exists, so a POST is the least likely way to write it.
     let posted = if own(Method::Delete).is_some() { 10 } else { 4 };
     let writes = |rule, posted| {
         [
@@ -148,29 +150,29 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
 }
 
 /// Whether the read returns most of what the POST takes, which neither a list nor a search does.
-fn echoes(api: &Api, read: usize, post: usize) -> bool {
+fn returns_posted_fields(api: &Api, read: usize, post: usize) -> bool {
     let operation = &api.operations[read];
     let returned = create::returned(api, operation, &operation.path);
-    let taken = Taken::of(api, post);
+    let taken = RequestFields::of(api, post);
     let shared = taken.fields().intersection(&returned).count();
     let mut parameters = operation.parameters.iter();
     let is_search =
         parameters.any(|one| one.location == Location::Query && taken.fields().contains(&one.name));
-    let is_list = shared == 1 && (lists_objects(api, read) || lists_values(api, read));
+    let is_list = shared == 1 && (lists_objects(api, read) || lists_scalars(api, read));
     shared * 2 > taken.fields().len()
         && !is_search
         && !is_list
         && super::paging(api, operation).is_none()
 }
 
-/// A path that can only be read: good for a data source.
+/// The proposal for a path that can only be read, which may become a data source.
 pub fn collection_only(api: &Api, group: &Group) -> Option<Proposal> {
     let read = *group.get(&Method::Get)?;
-    // What has pages is a list, whatever stands around it.
-    let lists_values = lists_values(api, read);
-    let is_list = (lists_values || lists_objects(api, read))
+    // A paginated response is a list, whatever else it contains.
+    let lists_scalars = lists_scalars(api, read);
+    let is_list = (lists_scalars || lists_objects(api, read))
         && super::paging(api, &api.operations[read]).is_some();
-    let (read, list, form, reason) = if answers_object(api, read) && !is_list {
+    let (read, list, form, reason) = if returns_object(api, read) && !is_list {
         let reason = reason("data_source.get", "the path can only be read");
         (Some(read), None, Form::Singleton, reason)
     } else if lists_objects(api, read) {
@@ -179,7 +181,7 @@ pub fn collection_only(api: &Api, group: &Group) -> Option<Proposal> {
             "the path lists objects, and no operation reads a single one",
         );
         (None, Some(read), Form::Item, reason)
-    } else if lists_values {
+    } else if lists_scalars {
         let reason = reason(super::LISTS_ONLY, "the path lists scalars");
         (None, Some(read), Form::Item, reason)
     } else {
@@ -194,7 +196,7 @@ pub fn collection_only(api: &Api, group: &Group) -> Option<Proposal> {
     })
 }
 
-/// PATCH or PUT, whichever covers more of what a create takes; PATCH when they are even.
+/// Chooses the update that accepts most of the create's fields. PATCH wins a tie with PUT.
 fn update(
     api: &Api,
     item: &Group,
@@ -202,8 +204,8 @@ fn update(
     create: usize,
     reasons: &mut Vec<Reason>,
 ) -> Option<usize> {
-    let made = Taken::of(api, create);
-    let wanted = made.fields();
+    let created = RequestFields::of(api, create);
+    let wanted = created.fields();
     let noun = super::names::noun_of(&api.operations[*item.values().next()?].path);
     let own = |method| item.get(&method).copied();
     let rows = [
@@ -217,22 +219,24 @@ fn update(
         let covered = match takes_commands(api, index, wanted) {
             // A JSON Patch can change every field.
             true => wanted.len(),
-            false => takes_object(api, index).then(|| Taken::of(api, index).shares(&made))?,
+            false => {
+                takes_object(api, index).then(|| RequestFields::of(api, index).shares(&created))?
+            }
         };
         let because = format!(
             "{because} with {covered} of the create's {} fields",
             wanted.len()
         );
-        // It replaces the object, so removed fields go, which a PATCH of unknown semantics may keep.
+        // An upsert replaces the object, so it clears removed fields, which a PATCH of unknown semantics may keep.
         let operation = &api.operations[index];
-        let upserts = around.is_conventional
+        let upserts = around.uses_v2_rules
             && index == create
             && operation.method == Method::Post
             && wording::upserts(operation);
         let scored = Scored::new(index, "update.covers_create", points, &because);
         // The path has the key, so a body is no better for repeating it.
         let keys = super::parameters(&operation.path);
-        let taken = Taken::of(api, index);
+        let taken = RequestFields::of(api, index);
         let lacks_key = |name: &&String| {
             !taken.fields().contains(*name) && keys.iter().any(|key| is_same_key(key, name, &noun))
         };
@@ -246,7 +250,7 @@ fn update(
         ))
     });
     let mut rows: Vec<_> = rows.collect();
-    // It stays a runner-up where it cannot win.
+    // An operation that only creates is dropped if it would win, and otherwise listed as a runner-up.
     let only_creates = |one: &Scored| safety::only_creates(&api.operations[one.index], true);
     let best = rows
         .iter()
@@ -264,7 +268,9 @@ fn update(
         let operation = &api.operations[ranked[0].index];
         let body = api.schema(operation.body()?.schema.as_ref()?);
         // A POST with an empty object is as likely an action.
-        if operation.method == Method::Post || made.may_be_wrapped() || !api.takes_any_object(&body)
+        if operation.method == Method::Post
+            || created.may_be_wrapped()
+            || !api.takes_any_object(&body)
         {
             return None;
         }
@@ -280,36 +286,34 @@ fn takes_commands(api: &Api, index: usize, wanted: &BTreeSet<String>) -> bool {
 
 /// Whether the request body is an object.
 pub fn takes_object(api: &Api, index: usize) -> bool {
-    let body = api.operations[index].body();
-    body.and_then(|body| body.schema.as_ref())
-        .is_some_and(|schema| matches!(super::flat(api, schema).shape, Shape::Object(_)))
+    super::flat_request(api, &api.operations[index])
+        .is_some_and(|body| matches!(body.shape, Shape::Object(_)))
 }
 
 pub fn takes_list(api: &Api, index: usize) -> bool {
-    let body = api.operations[index].body();
-    body.and_then(|body| body.schema.as_ref())
+    gen_search::field::request(&api.operations[index])
         .is_some_and(|schema| matches!(api.schema(schema).shape, Shape::Array(_)))
 }
 
-fn answers_object(api: &Api, index: usize) -> bool {
+fn returns_object(api: &Api, index: usize) -> bool {
     api.operations[index]
         .success()
         .is_some_and(|schema| matches!(super::flat(api, schema).shape, Shape::Object(_)))
 }
 
 fn lists_objects(api: &Api, index: usize) -> bool {
-    let answer = api.operations[index].success();
-    let element = answer.and_then(|answer| super::elements(api, answer));
+    let response = api.operations[index].success();
+    let element = response.and_then(|response| super::elements(api, response));
     element.is_some_and(|(_, element)| matches!(super::flat(api, &element).shape, Shape::Object(_)))
 }
 
-fn lists_values(api: &Api, index: usize) -> bool {
-    let answer = api.operations[index].success();
-    let element = answer.and_then(|answer| super::elements(api, answer));
+fn lists_scalars(api: &Api, index: usize) -> bool {
+    let response = api.operations[index].success();
+    let element = response.and_then(|response| super::elements(api, response));
     element.is_some_and(|(_, element)| is_single(&super::flat(api, &element).shape))
 }
 
-/// Whether it is a text, a number or a boolean.
+/// Whether `shape` is a scalar: a string, a number or a boolean.
 pub fn is_single(shape: &Shape) -> bool {
     matches!(
         shape,

@@ -1,4 +1,5 @@
-//! How a list goes on after its first page, by names of parameters and the shape of the answer.
+//! Infers how a list operation is paginated (cursor, page number, offset, next URL or `Link` header) from the names of
+//! its query parameters and response properties.
 
 use crate::model::{Pages, Paging, Reason, Size};
 use crate::naming::fold;
@@ -7,7 +8,7 @@ use crate::source::{Position, Tree};
 use std::rc::Rc;
 use tfsdk_conventions::folds_to;
 
-// Names without case and marks, best first.
+// All names are folded (lower case, no separators), best first.
 const CURSORS: &[&str] = &[
     "cursor",
     "pagecursor",
@@ -55,9 +56,9 @@ const SIZES: &[&str] = &[
     "count",
     "top",
 ];
-/// These turn a list round or are told beside the others.
-const OTHERS: &[&str] = &["before", "pagebefore", "endingbefore", "previous"];
-/// Too common to mean pages unless something else says that there are some.
+/// Parameters for paging backwards.
+const BACKWARDS: &[&str] = &["before", "pagebefore", "endingbefore", "previous"];
+/// Names so common that they count only beside another pagination parameter.
 const COMMON: &[&str] = &["size", "top", "count", "start", "next", "skip", "marker"];
 
 /// A position and its page sizes, whose names or types are too vague to count alone.
@@ -72,7 +73,7 @@ const PAIRS: &[(&str, &[&str])] = &[
     ("p", &["ps"]),
 ];
 
-/// Cursors in answers.
+/// Response properties with the next cursor.
 const NEXT_CURSORS: &[&str] = &[
     "nextcursor",
     "nextpagetoken",
@@ -88,7 +89,7 @@ const NEXT_CURSORS: &[&str] = &[
     "nextpage",
     "nextoffset",
 ];
-/// Addresses in answers.
+/// Response properties with the next page's URL.
 const NEXT_URLS: &[&str] = &[
     "next",
     "nexturl",
@@ -109,7 +110,7 @@ const TOTALS: &[&str] = &[
     "totalrecords",
     "totalentries",
 ];
-/// Objects in which they stand.
+/// Response objects that may contain the pagination properties.
 const HOLDERS: &[&str] = &[
     "meta",
     "metadata",
@@ -123,15 +124,15 @@ const HOLDERS: &[&str] = &[
     "cursors",
     "cursor",
 ];
-/// How deep.
+/// How many levels of `HOLDERS` are searched.
 const DEPTH: usize = 3;
 
-/// The longest page that is asked for: longer ones take servers too long.
-const LONGEST: u64 = 250;
-/// Where a length must be given and the document says none.
-const USUAL: u64 = 100;
+/// The largest page size to request: larger pages take servers too long.
+const MAX_PAGE_SIZE: u64 = 250;
+/// The page size where one is required and the document gives none.
+const DEFAULT_PAGE_SIZE: u64 = 100;
 
-/// Whether a parameter turns pages, so that nobody configures it.
+/// Whether `parameter` is a pagination parameter, which users do not configure.
 pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter) -> bool {
     if parameter.location != Location::Query {
         return false;
@@ -141,7 +142,7 @@ pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter
     let schema = parameter.schema.as_ref().map(|schema| api.schema(schema));
     let is_time = schema.is_some_and(|schema| schema.format.starts_with("date"));
     if is_time
-        || ![CURSORS, NUMBERS, OFFSETS, SIZES, OTHERS]
+        || ![CURSORS, NUMBERS, OFFSETS, SIZES, BACKWARDS]
             .iter()
             .any(|names| listed(names))
     {
@@ -155,24 +156,24 @@ pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter
     !listed(COMMON) || others()
 }
 
-/// How the list of `operation` goes on, where the document leaves no doubt.
+/// The pagination of `operation`, if the document is unambiguous.
 pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
     if operation.method != Method::Get {
         return None;
     }
-    let answer = operation.success()?;
-    let mut known = Known {
+    let response = operation.success()?;
+    let mut list = ListOperation {
         api,
         operation,
-        answer,
+        response,
     };
-    let (pages, rule, because) = known.pages()?;
+    let (pages, rule, because) = list.pages()?;
     let counts = matches!(pages, Pages::PageNumber { .. } | Pages::Offset { .. });
     let paging = Paging {
-        size: known.size(counts),
-        more: known.more().unwrap_or_default(),
+        size: list.size(counts),
+        more: list.more().unwrap_or_default(),
         total: match counts {
-            true => known.property(TOTALS, is_number).unwrap_or_default(),
+            true => list.property(TOTALS, is_number).unwrap_or_default(),
             false => String::new(),
         },
         ..Paging::of(pages)
@@ -183,22 +184,22 @@ pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
 
 /// Pagination by one of the `PAIRS`, for a list in which [`paging`] finds none.
 pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
-    let answer = operation
+    let response = operation
         .success()
         .filter(|_| operation.method == Method::Get)?;
-    let known = Known {
+    let list = ListOperation {
         api,
         operation,
-        answer,
+        response,
     };
     let (parameter, size) = PAIRS
         .iter()
-        .find_map(|(position, sizes)| known.pair(position, sizes))?;
+        .find_map(|(position, sizes)| list.pair(position, sizes))?;
     let because = format!("`{parameter}` and `{size}` select a page");
     let (rule, pages) = if matches!(fold(&parameter).as_str(), "page" | "p") {
-        let first = known.first(&parameter)?;
+        let first = list.first(&parameter)?;
         ("page_number", Pages::PageNumber { parameter, first })
-    } else if known.start(&parameter).unwrap_or(0) == 0 {
+    } else if list.start(&parameter).unwrap_or(0) == 0 {
         (
             "offset",
             Pages::Offset {
@@ -211,27 +212,29 @@ pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reaso
     };
     let usual = Size {
         parameter: size.clone(),
-        length: USUAL,
+        length: DEFAULT_PAGE_SIZE,
     };
     let paging = Paging {
-        size: Some(known.size_by(size, true).unwrap_or(usual)),
-        more: known.more().unwrap_or_default(),
-        total: known.property(TOTALS, is_number).unwrap_or_default(),
+        size: Some(list.size_by(size, true).unwrap_or(usual)),
+        more: list.more().unwrap_or_default(),
+        total: list.property(TOTALS, is_number).unwrap_or_default(),
         ..Paging::of(pages)
     };
     let rule = format!("pagination.{rule}");
     Some((paging, Reason { rule, because }))
 }
 
-struct Known<'a> {
+/// A list operation and the schema of its response.
+struct ListOperation<'a> {
     api: &'a Api,
     operation: &'a Operation,
-    answer: &'a Position,
+    response: &'a Position,
 }
 
-impl Known<'_> {
+impl ListOperation<'_> {
+    /// The pagination style, with its rule name and explanation.
     fn pages(&mut self) -> Option<(Pages, &'static str, String)> {
-        if let Some(pointer) = self.property(NEXT_URLS, |schema| is_address(self.api, schema)) {
+        if let Some(pointer) = self.property(NEXT_URLS, |schema| is_url(self.api, schema)) {
             let because = format!("the response has the next page's URL at `{pointer}`");
             return Some((Pages::NextUrl(pointer), "next_url", because));
         }
@@ -294,7 +297,7 @@ impl Known<'_> {
             Some(1) if fold(&offset) == "startindex" && self.size(true).is_some() => {
                 (1, "is the 1-based index of the page's first object")
             }
-            // Where counting begins at 1, the offset may be none.
+            // With another start value, the parameter may not be an offset.
             Some(_) => return None,
         };
         let because = format!("`{offset}` {because}");
@@ -341,11 +344,11 @@ impl Known<'_> {
 
     fn schema(&self, parameter: &str) -> Option<Rc<Schema>> {
         let mut parameters = self.operation.parameters.iter();
-        let found = parameters.find(|known| known.name == parameter);
+        let found = parameters.find(|list| list.name == parameter);
         found?.schema.as_ref().map(|schema| self.api.schema(schema))
     }
 
-    /// Where counting begins, as far as the document says.
+    /// The parameter's first value: its default, or else its minimum.
     fn start(&self, parameter: &str) -> Option<u64> {
         let schema = self.schema(parameter)?;
         let default = match &schema.default {
@@ -355,7 +358,7 @@ impl Known<'_> {
         default.or_else(|| schema.minimum.as_deref()?.parse().ok())
     }
 
-    /// The number of the first page; nothing where the document contradicts itself.
+    /// The number of the first page; `None` if the document gives a start above 1.
     fn first(&self, parameter: &str) -> Option<u64> {
         Some(self.start(parameter).unwrap_or(1)).filter(|first| *first <= 1)
     }
@@ -375,15 +378,15 @@ impl Known<'_> {
             _ => None,
         });
         let mut parameters = self.operation.parameters.iter();
-        let required = parameters.any(|known| known.name == parameter && known.required);
+        let required = parameters.any(|list| list.name == parameter && list.required);
         let length = match (most, default) {
-            (Some(most), default) => Some(most.min(LONGEST.max(default.unwrap_or(0)))),
-            // Said aloud, so that a shorter page is known to be the last one.
+            (Some(most), default) => Some(most.min(MAX_PAGE_SIZE.max(default.unwrap_or(0)))),
+            // Send the default explicitly, so that a shorter page is known to be the last.
             (None, Some(default)) => counts.then_some(default),
             (None, None) => None,
         };
         let length = length
-            .or(required.then_some(USUAL))
+            .or(required.then_some(DEFAULT_PAGE_SIZE))
             .filter(|length| *length > 0)?;
         Some(Size { parameter, length })
     }
@@ -392,20 +395,20 @@ impl Known<'_> {
         self.property(MORE, |schema| schema.shape == Shape::Boolean)
     }
 
-    /// The property that tells objects apart.
+    /// The pointer to the id of a list element.
     fn id(&self) -> Option<String> {
-        let (_, element) = super::elements(self.api, self.answer)?;
+        let (_, element) = super::elements(self.api, self.response)?;
         let element = super::flat(self.api, &element);
         element.property("id").map(|_| "/id".to_owned())
     }
 
-    /// JSON pointer to the first property with one of these names, the highest one.
+    /// JSON Pointer to the shallowest response property with one of these names.
     fn property(&self, names: &[&str], fits: impl Fn(&Schema) -> bool) -> Option<String> {
-        below(self.api, self.answer, names, &fits, DEPTH)
+        find_property(self.api, self.response, names, &fits, DEPTH)
     }
 }
 
-fn below(
+fn find_property(
     api: &Api,
     schema: &Position,
     names: &[&str],
@@ -427,7 +430,7 @@ fn below(
     }
     HOLDERS.iter().find_map(|holder| {
         let holder = properties.iter().find(|one| folds_to(&one.name, holder))?;
-        let inside = below(api, &holder.schema, names, fits, depth - 1)?;
+        let inside = find_property(api, &holder.schema, names, fits, depth - 1)?;
         Some(pointer(&holder.name) + &inside)
     })
 }
@@ -443,9 +446,8 @@ fn is_cursor(schema: &Schema) -> bool {
     )
 }
 
-/// Whether a property is the address of a page: by its format, an example, a telling word, or as a
-/// link object.
-fn is_address(api: &Api, schema: &Schema) -> bool {
+/// Whether a property is a page's URL, judging by its format, example or description, or by an `href` inside it.
+fn is_url(api: &Api, schema: &Schema) -> bool {
     if let Some(href) = schema.property("href") {
         return api.schema(&href.schema).shape == Shape::String;
     }
@@ -461,8 +463,8 @@ fn is_address(api: &Api, schema: &Schema) -> bool {
         .iter()
         .any(|start| example.starts_with(start));
     let words = schema.description.to_ascii_lowercase();
-    let told = words
+    let is_described = words
         .split(|character: char| !character.is_alphanumeric())
         .any(|word| matches!(word, "url" | "uri" | "link" | "href"));
-    schema.format.starts_with("uri") || schema.format == "url" || shown || told
+    schema.format.starts_with("uri") || schema.format == "url" || shown || is_described
 }

@@ -1,17 +1,18 @@
-//! Paths without what does not matter: names of parameters, trailing slashes, variant suffixes.
+//! Parses and compares path templates such as `/pets/{id}`, ignoring parameter names, trailing slashes and `#variant`
+//! suffixes.
 
 use crate::openapi::catch_all;
 use std::borrow::Cow;
 use tfsdk_conventions::id;
 
-/// The path with its parameters blanked, so that `/a/{id}/` and `/a/{a_id}` are one.
+/// The path with its parameters blanked, so that `/a/{id}/` and `/a/{a_id}` have the same key.
 pub fn key(path: &str) -> String {
     let path = path.split('#').next().unwrap_or(path);
     path.trim_end_matches('/')
         .split('/')
         .map(|segment| match segment.split_once('}') {
             _ if is_parameter(segment) => Cow::Borrowed("{}"),
-            // One object and a verb.
+            // A custom method, as in `{id}:stir`.
             Some((_, verb)) if segment.starts_with('{') && verb.starts_with([':', '.']) => {
                 Cow::Owned(format!("{{}}{verb}"))
             }
@@ -43,7 +44,7 @@ pub fn fixed_segments(path: &str) -> Vec<&str> {
         .collect()
 }
 
-/// How many parameters two paths have before they part.
+/// The number of parameters in the common prefix of two paths.
 pub fn shared_parameters(one: &str, other: &str) -> usize {
     let (one, other) = (key(one), key(other));
     let shared = one

@@ -1,22 +1,23 @@
-//! The operations of a document by path, and what stands around the path of an item.
+//! Groups a document's operations by path, and finds the operations near an item's path: its collection, action paths
+//! such as `…/delete`, and creates elsewhere. A *key* is a path with blanked parameters: `/pets/{}`.
 
 use super::operations::{self, Around, Group};
 use super::path_template::{self, fragment, without_format};
 use super::{key, names};
-use crate::naming;
+use crate::naming::{self, verbs};
 use crate::openapi::{Api, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// More strays of one noun than this say nothing about any item.
-const MOST_STRAYS: usize = 8;
+/// A noun with more stray creates than this is too general to match an item.
+const MAX_STRAYS: usize = 8;
 
 pub struct Paths<'a> {
     api: &'a Api,
     pub by_key: BTreeMap<String, Group>,
-    /// Operations that may create something and are no POST above items, by noun.
+    /// Possible creates other than a POST on a collection with items, by noun.
     strays: BTreeMap<String, Vec<usize>>,
-    pub is_conventional: bool,
+    pub uses_v2_rules: bool,
     /// Keys with a format suffix, and the keys without it that stand for them.
     stems: BTreeMap<String, String>,
     /// The operations whose paths have a fragment, by key.
@@ -24,16 +25,16 @@ pub struct Paths<'a> {
 }
 
 impl<'a> Paths<'a> {
-    pub fn of(api: &'a Api, is_conventional: bool) -> Self {
+    pub fn of(api: &'a Api, uses_v2_rules: bool) -> Self {
         let mut paths = Self {
             api,
             by_key: BTreeMap::new(),
             strays: BTreeMap::new(),
-            is_conventional,
+            uses_v2_rules,
             stems: BTreeMap::new(),
             fragments: BTreeMap::new(),
         };
-        if is_conventional {
+        if uses_v2_rules {
             paths.stems = stems(api);
         }
         paths.group();
@@ -51,7 +52,7 @@ impl<'a> Paths<'a> {
         let api = self.api;
         for (index, operation) in super::proposable(api).iter().enumerate() {
             let key = self.key(&operation.path);
-            if self.is_conventional && fragment(&operation.path).is_some() {
+            if self.uses_v2_rules && fragment(&operation.path).is_some() {
                 self.fragments.entry(key.clone()).or_default().push(index);
             }
             let group = self.by_key.entry(key).or_default();
@@ -78,24 +79,23 @@ impl<'a> Paths<'a> {
                 true => Method::Put,
                 false => Method::Post,
             };
-            let mut verbs = ["/import", "/register", "/upload"].into_iter();
-            let collection = verbs.find_map(|verb| key.strip_suffix(verb)).unwrap_or(key);
+            let import = key
+                .rsplit_once('/')
+                .filter(|(_, last)| verbs::IMPORT_SEGMENTS.contains(last));
+            let collection = import.map_or(key.as_str(), |(collection, _)| collection);
             if let Some(index) = group.get(&method) {
                 let mut noun = names::noun_of(collection);
                 // `POST /servers/{id}/actions/create_image`
-                if let Some(object) = noun
-                    .strip_prefix("create_")
-                    .filter(|_| self.is_conventional)
-                {
+                if let Some(object) = noun.strip_prefix("create_").filter(|_| self.uses_v2_rules) {
                     noun = object.to_owned();
                 }
                 strays.entry(noun).or_default().push(*index);
             }
         }
-        strays.retain(|_, all| all.len() <= MOST_STRAYS);
+        strays.retain(|_, all| all.len() <= MAX_STRAYS);
     }
 
-    /// The item with what stands around it; one for each `#fragment` that has a create and a read of its own.
+    /// The item's operations and those near it, once for each `#fragment` that has its own create and read.
     pub fn variants(&self, key: &str, item: &Group) -> Vec<(Group, Around<'_>)> {
         let around = self.around(key);
         let above = key.strip_suffix("/{}").unwrap_or(key);
@@ -142,7 +142,7 @@ impl<'a> Paths<'a> {
                 .filter(|_| group.contains_key(&Method::Get))?;
             path_template::above_key_segment(&self.api.operations[*delete].path)
         };
-        let collection = collection_of(self.by_key.get(key).filter(|_| self.is_conventional)?)?;
+        let collection = collection_of(self.by_key.get(key).filter(|_| self.uses_v2_rules)?)?;
         let prefix = format!("{collection}/");
         let siblings = self.by_key.range(prefix.clone()..);
         let siblings = siblings.take_while(|(other, _)| other.starts_with(&prefix));
@@ -177,7 +177,7 @@ impl<'a> Paths<'a> {
         let outer = outer.or(keyed.as_deref());
         let of_collection = |method| self.at(above, method).or_else(|| self.at(outer?, method));
         Around {
-            is_conventional: self.is_conventional,
+            uses_v2_rules: self.uses_v2_rules,
             post: of_collection(Method::Post),
             list: of_collection(Method::Get),
             below: self.below(key),
@@ -185,9 +185,9 @@ impl<'a> Paths<'a> {
                 .strays
                 .get(&names::noun_of(key))
                 .map_or(&[], Vec::as_slice),
-            create_verb: self.verb(above, &["create", "new", "add"]),
-            update_verb: self.verb(key, &["update", "edit"]),
-            delete_verb: self.verb(key, &["delete", "remove"]),
+            create_verb: self.verb(above, verbs::CREATE_SEGMENTS),
+            update_verb: self.verb(key, verbs::UPDATE_SEGMENTS),
+            delete_verb: self.verb(key, verbs::DELETE_SEGMENTS),
         }
     }
 
@@ -195,6 +195,7 @@ impl<'a> Paths<'a> {
         self.by_key.get(key)?.get(&method).copied()
     }
 
+    /// The POST at `key` followed by one of `verbs`, as in `/pets/{}/delete` or `/pets/{}:delete`.
     fn verb(&self, key: &str, verbs: &[&str]) -> Option<usize> {
         let mut keys = verbs
             .iter()

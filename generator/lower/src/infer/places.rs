@@ -1,4 +1,5 @@
-//! The objects in a response, ranked by how many of the request's fields each has.
+//! Finds where a response may hold the resource's object: ranks the nested objects by how many of the request's fields
+//! each has.
 
 use super::{flat, json_pointer, keywords};
 use crate::naming::fold;
@@ -9,9 +10,9 @@ use std::collections::BTreeSet;
 use tfsdk_conventions::id;
 
 /// Levels of envelopes around an object.
-const DEEPEST: usize = 3;
+const MAX_DEPTH: usize = 3;
 /// An inner object with more properties is data, and no further envelope.
-const WIDEST: usize = 8;
+const MAX_ENVELOPE_PROPERTIES: usize = 8;
 
 /// An object in a response.
 #[derive(Clone, Debug)]
@@ -72,13 +73,13 @@ pub fn below(api: &Api, root: &Place, sent: &BTreeSet<String>) -> Vec<Place> {
 
 fn collect(api: &Api, outer: &Place, sent: &BTreeSet<String>, found: &mut Vec<Place>) {
     let schema = flat(api, &outer.schema);
-    let is_wide = !outer.steps.is_empty() && schema.properties().len() > WIDEST;
-    if outer.steps.len() == DEEPEST || is_wide {
+    let is_wide = !outer.steps.is_empty() && schema.properties().len() > MAX_ENVELOPE_PROPERTIES;
+    if outer.steps.len() == MAX_DEPTH || is_wide {
         return;
     }
     let inner: Vec<(&str, &Position)> = match &schema.shape {
         Shape::Array(Some(element)) if !outer.is_element() => vec![("0", element)],
-        // What is inside a field belongs to that field.
+        // Do not look inside a property that the request sends.
         _ => (schema.properties().iter())
             .filter(|one| !sent.contains(&fold(&one.name)))
             .map(|one| (one.name.as_str(), &one.schema))

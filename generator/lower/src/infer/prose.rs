@@ -1,4 +1,5 @@
-//! What a property's description says of its value.
+//! Recognises English phrases in a property's description that say that the value is read-only, immutable, unordered,
+//! generated or defaulted.
 
 fn mentions(description: &str, phrases: &[&str]) -> bool {
     let text = description.to_ascii_lowercase().replace('\n', " ");

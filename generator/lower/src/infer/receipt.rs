@@ -1,4 +1,5 @@
-//! Responses that are only the receipt of a task, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
+//! Infers a wait for a write whose response is only a receipt for a task, such as `{"taskId": 7}` beside `GET
+//! /tasks/{taskId}`.
 
 use super::key;
 use super::long_running;
@@ -7,7 +8,7 @@ use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 use tfsdk_conventions::{id, status::TASK_NOUNS};
 
-/// `blank` with what polls the task of `call`, and the reason. `object` is what a read returns.
+/// Fills `blank` with how to poll the task of `call`, and returns the reason too. `object` is the read's schema.
 pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
     let (id, poll) = TASK_NOUNS.iter().find_map(|noun| {

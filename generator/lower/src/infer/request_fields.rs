@@ -1,54 +1,38 @@
-//! Which fields a request takes: what an update has in common with a create.
+//! Collects the field names of a request body, to compare an update with a create.
 
-use crate::openapi::{Api, Shape};
+use crate::openapi::{Api, Schema, Shape};
 use std::collections::BTreeSet;
 
-/// The names of what a body has.
-#[derive(Debug, Default)]
-pub struct Taken {
+/// The property names of a request body.
+#[derive(Debug)]
+pub struct RequestFields {
     whole: BTreeSet<String>,
-    /// What is in the only property, where that is an object which may be an envelope.
+    /// The properties of the body's only property, if that is an object and so may be an envelope.
     inside: Option<BTreeSet<String>>,
     /// The fields of the elements, where the body is a batch: `{items: [{…}]}`.
     batched: BTreeSet<String>,
 }
 
-impl Taken {
+impl RequestFields {
     pub fn of(api: &Api, index: usize) -> Self {
-        let body = api.operations[index].body();
-        let Some(schema) = body.and_then(|body| body.schema.as_ref()) else {
-            return Self::default();
+        let mut fields = super::body_fields(api, &api.operations[index]);
+        fields.retain(|one| !super::is_mask(one.name()));
+        let names = |object: &Schema| {
+            BTreeSet::from_iter(object.properties().iter().map(|one| one.name.clone()))
         };
-        let schema = super::flat(api, schema);
-        let main = schema.properties().iter();
-        let main: Vec<_> = main.filter(|one| !super::is_mask(&one.name)).collect();
-        let inside = match main.as_slice() {
-            [only] => match &api.schema(&only.schema).shape {
-                // A map has keys of its own, and is no envelope.
-                Shape::Object(object) if !object.properties.is_empty() => {
-                    let inside = object.properties.iter();
-                    Some(inside.map(|property| property.name.clone()).collect())
-                }
-                _ => None,
-            },
-            _ => None,
-        };
-        let mut batched = BTreeSet::new();
-        if let [only] = &main[..]
-            && only.name == "items"
-            && let Shape::Array(Some(element)) = &api.schema(&only.schema).shape
-        {
-            batched.extend(
-                api.schema(element)
-                    .properties()
-                    .iter()
-                    .map(|one| one.name.clone()),
-            );
+        let (mut inside, mut batched) = (None, BTreeSet::new());
+        if let [only] = &fields[..] {
+            let schema = only.schema(api);
+            // A map has no declared properties, and is not an envelope.
+            inside = Some(names(&schema)).filter(|names| !names.is_empty());
+            if let ("items", Shape::Array(Some(element))) = (only.name(), &schema.shape) {
+                batched = names(&api.schema(element));
+            }
         }
         Self {
-            batched,
-            whole: main.into_iter().map(|one| one.name.clone()).collect(),
+            whole: fields.iter().map(|one| one.name().to_owned()).collect(),
             inside,
+            batched,
         }
     }
 

@@ -1,4 +1,5 @@
-//! Where responses have the object, when a plain envelope does not explain them.
+//! Locates the resource's object in responses that a plain envelope does not explain: pages, batches, and undocumented
+//! responses.
 
 use super::{json_pointer, keywords};
 use crate::openapi::{Api, Operation, Property, Schema, Shape};
@@ -25,10 +26,10 @@ pub fn of_write(
     if let Some(inner) = outer.properties().iter().find(is_object) {
         return json_pointer::normalize(&inner.name);
     }
-    let of_forms = keywords::choice(read)
+    let of_variants = keywords::choice(read)
         .into_iter()
         .flat_map(|choice| &choice.properties);
-    let known: Vec<_> = read.properties().iter().chain(of_forms).collect();
+    let known: Vec<_> = read.properties().iter().chain(of_variants).collect();
     let shared = |schema: &Position| {
         let schema = api.schema(schema);
         known
@@ -36,13 +37,13 @@ pub fn of_write(
             .filter(|one| schema.property(&one.name).is_some())
             .count()
     };
-    let is_text = |name: &str| {
+    let is_string = |name: &str| {
         known
             .iter()
             .any(|one| one.name == name && api.schema(&one.schema).shape == Shape::String)
     };
     infer::possible(api, response, object.noun)
-        .filter(|inner| is_text(&inner.name) && shared(&inner.schema) > 2 * shared(response))
+        .filter(|inner| is_string(&inner.name) && shared(&inner.schema) > 2 * shared(response))
         .map_or(found, |inner| json_pointer::normalize(&inner.name))
 }
 
@@ -67,8 +68,8 @@ pub fn batch(api: &Api, body: &Position, object: &Position) -> Option<String> {
     (element.position == object.position && object.property(&only.name).is_none()).then_some(first)
 }
 
-/// Whether `answer` is the envelope in which `read` has the object at `pointer`, without the object.
-/// Its `status` or `type` is then that of the call, whatever attributes are called so.
+/// Whether `answer` is the read's envelope without the object at `pointer`. Its `status` or `type` then describes the
+/// request, even if attributes have those names.
 pub fn is_empty_envelope(api: &Api, answer: &Position, read: &Operation, pointer: &str) -> bool {
     let Some(envelope) = read.success().filter(|_| !pointer.is_empty()) else {
         return false;
@@ -95,8 +96,8 @@ pub fn named_array(api: &Api, list: &Operation, response: &Position) -> Option<(
     }
 }
 
-/// The schema that stands in for a read's response of which the document says nothing: the create's
-/// response if that repeats some of the request, otherwise the request.
+/// The schema to assume for a read whose response is undocumented: the create's response if that repeats some of the
+/// request, otherwise the request.
 pub fn assumed<'a>(api: &Api, create: &'a Operation, read: &Operation) -> Option<&'a Position> {
     let is_described =
         read.success().is_some() || read.whole_answer().is_some() || read.unsupported().is_some();

@@ -1,10 +1,11 @@
-//! Operations that link two objects or open a session.
+//! Recognises associations, which link two objects, and operations that open a session.
 
 use super::Proposal;
 use crate::openapi::{self, Api, Operation, Shape};
 use crate::{infer, naming};
 
-/// Whether a proposal is an association: made and deleted, without anything to send or to be read.
+/// Whether a proposal is an association: created and deleted at one path, with no request body, no object to read and
+/// no update.
 pub fn is_association(api: &Api, proposal: &Proposal) -> bool {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let (Some(create), Some(delete)) = (at(proposal.create), at(proposal.delete)) else {
@@ -17,8 +18,8 @@ pub fn is_association(api: &Api, proposal: &Proposal) -> bool {
     same && !sends && !reads.is_some_and(is_object) && at(proposal.update).is_none()
 }
 
-/// What is obtained for a while. `rotate_token` and its like change what others use, so no other word may
-/// stand before these.
+/// Nouns for temporary credentials. They must match the whole segment: `rotate_token` changes a credential that others
+/// use.
 const NOUNS: [&str; 7] = [
     "access_token",
     "auth_token",

@@ -1,10 +1,11 @@
-//! Operations that compete for one step of a resource's life, and the record of why one won.
+//! Scores the operations that compete for one role in a resource (create, read, update or delete), and records why the
+//! winner won.
 
 use crate::model::{Fact, Reason};
 use crate::openapi::Api;
 use std::cmp::Reverse;
 
-/// An operation and the points that it has for one step.
+/// An operation with its points, and an explanation of each term.
 #[derive(Clone, Debug)]
 pub struct Scored {
     pub index: usize,
@@ -39,10 +40,7 @@ impl Scored {
 
 /// The best first. Equal scores keep their order.
 pub fn ranked(all: impl IntoIterator<Item = Scored>) -> Vec<Scored> {
-    best_first(Vec::from_iter(all))
-}
-
-fn best_first(mut all: Vec<Scored>) -> Vec<Scored> {
+    let mut all = Vec::from_iter(all);
     all.sort_by_key(|one| Reverse(one.points));
     all
 }

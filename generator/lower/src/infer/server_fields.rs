@@ -1,10 +1,10 @@
-//! Names that tell when a server sets a value.
+//! Recognises properties that the server sets, by their names: `created_at`, `etag`, `resource_version`.
 
 use crate::model::Kind;
 use crate::openapi::Schema;
 use tfsdk_conventions::id;
 
-/// Names of what a server sets once.
+/// Whether the server sets a property of this name once, at creation.
 pub fn is_stable(name: &str) -> bool {
     const STABLE: [&str; 12] = [
         "created",
@@ -23,8 +23,8 @@ pub fn is_stable(name: &str) -> bool {
     STABLE.contains(&name) || id::ASSIGNED.contains(&name) || name == "guid"
 }
 
-/// Names of what a server sets with each change. Where other things are called so as well, the value has
-/// to be a time.
+/// Whether the server sets this property on every change. An ambiguous name such as `updated` must have the format
+/// `date-time`.
 pub fn is_touched(name: &str, schema: &Schema, kind: &Kind) -> bool {
     const CERTAIN: [&str; 12] = [
         "updated_at",
@@ -107,7 +107,7 @@ pub fn is_free_text(name: &str) -> bool {
         .is_some_and(|noun| NOUNS.contains(&noun))
 }
 
-/// The folded names of a property that has the version which an update is meant for.
+/// Folded names of properties that carry the version that an update applies to.
 const VERSIONS: [&str; 8] = [
     "concurrencytoken",
     "etag",

@@ -1,14 +1,15 @@
-//! Settings and links that can be written, but that the author of a large provider would not offer as resources.
+//! Recognises writable settings and links that a large provider would not offer as resources, such as personal
+//! preferences and single switches. `candidates` holds them back.
 
 use super::paths::Paths;
-use super::request_fields::Taken;
+use super::request_fields::RequestFields;
 use super::{Form, Proposal, is_single, names, path, wording};
 use crate::model::Fact;
 use crate::naming::fold;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
 
-/// The rule of the doubt, and how it describes the create.
+/// If the proposal is such a setting: the rule name of the doubt, and a phrase that describes the create.
 pub fn doubt(
     api: &Api,
     paths: &Paths<'_>,
@@ -62,7 +63,8 @@ pub fn doubt(
     }
 }
 
-/// `/user/blocks/{name}`, `/profile`, or a subscription to notifications.
+/// Whether the path belongs to the authenticated user: `/user/blocks/{name}`, `/profile`, or a subscription to
+/// notifications.
 pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
     let mut segments = path.split('/').take_while(|one| !one.contains('{'));
     let own = segments.find(|one| ["user", "me", "profile"].contains(one));
@@ -73,9 +75,7 @@ pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
 }
 
 fn takes_one_scalar(api: &Api, create: &Operation) -> bool {
-    let request = create.body().and_then(|body| body.schema.as_ref());
-    request.is_some_and(|request| {
-        matches!(super::flat(api, request).properties(), [only] if is_single(&super::flat(api, &only.schema).shape))
+    super::flat_request(api, create).is_some_and(|request| { matches!(request.properties(), [only] if is_single(&super::flat(api, &only.schema).shape))
     })
 }
 
@@ -108,7 +108,7 @@ fn is_command(api: &Api, proposal: &Proposal, create: usize) -> bool {
                 .map(|one| fold(&one.name)),
         );
     }
-    let taken = Taken::of(api, create);
+    let taken = RequestFields::of(api, create);
     let unread = taken
         .fields()
         .iter()

@@ -1,9 +1,9 @@
-//! Path parameters that are paths themselves, such as the `app/db` of `/secrets/{path}`.
+//! Finds path parameters whose values contain slashes, such as `app/db` in `/secrets/{path}`.
 
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Parameter, Written};
 
-/// Keeps the slashes in their values, unless the document asks for one encoded segment.
+/// Marks those parameters to be sent with unescaped slashes, unless their description asks for encoding.
 pub fn keep_slashes(api: &mut Api) {
     let parameters = api
         .operations

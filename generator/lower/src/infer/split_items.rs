@@ -1,7 +1,8 @@
-//! Objects whose operations are not all at the path of their item.
+//! Completes resources whose operations are spread over several paths, such as a read at `/users/{id}` and a delete at
+//! `/admin/users/{id}`. It applies from mapping version 2.
 
 use super::paths::Paths;
-use super::request_fields::Taken;
+use super::request_fields::RequestFields;
 use super::{Form, Proposal, create, names, parameters, path, reason, takes_object, wording};
 use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method};
@@ -47,7 +48,7 @@ fn read_elsewhere(api: &Api, proposals: &mut Vec<Proposal>) {
     let mut pairs = BTreeMap::new();
     for (index, writer) in items().filter(|(_, one)| one.read.is_none() && one.delete.is_some()) {
         let mut namesakes = readers.get(&kind(writer)).into_iter().flatten();
-        let reader = namesakes.find(|reader| reads(api, &proposals[**reader], writer));
+        let reader = namesakes.find(|reader| returns_objects_of(api, &proposals[**reader], writer));
         if let Some(reader) = reader {
             pairs.entry(*reader).or_insert(index);
         }
@@ -69,7 +70,7 @@ fn read_elsewhere(api: &Api, proposals: &mut Vec<Proposal>) {
 }
 
 /// Whether `reader` returns the objects of `writer`, by the same parameters.
-fn reads(api: &Api, reader: &Proposal, writer: &Proposal) -> bool {
+fn returns_objects_of(api: &Api, reader: &Proposal, writer: &Proposal) -> bool {
     let (Some(read), Some(create)) = (reader.read, writer.create) else {
         return false;
     };
@@ -116,12 +117,12 @@ fn write_under_prefix(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, cre
     if proposal.update.is_none() {
         let writes = [Method::Patch, Method::Put].map(|method| group.get(&method).copied());
         let mut writes = writes.into_iter().flatten();
-        let update = writes.find(|index| !shared(api, *index, create).is_empty());
+        let update = writes.find(|index| !shared_fields(api, *index, create).is_empty());
         proposal.update = adopt("update.elsewhere", update);
     }
 }
 
-/// Updates at `…/{id}/tune` an object that has no update, or whose POST only creates.
+/// Uses a write at a subpath such as `…/{id}/tune` as the update, if the object has none or its POST only creates.
 fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: usize) {
     let repeats_create =
         proposal.update == Some(create) && wording::only_creates(&api.operations[create]);
@@ -138,7 +139,7 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     // One shared name may be chance, and a part that the create takes as a whole is another object.
     let Some(update) = writes
         .flatten()
-        .find(|index| shared(api, *index, create).len() > 1)
+        .find(|index| shared_fields(api, *index, create).len() > 1)
     else {
         return;
     };
@@ -151,9 +152,9 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
 }
 
 /// The fields that both requests take.
-fn shared(api: &Api, update: usize, create: usize) -> BTreeSet<String> {
+fn shared_fields(api: &Api, update: usize, create: usize) -> BTreeSet<String> {
     if !takes_object(api, update) {
         return BTreeSet::new();
     }
-    Taken::of(api, update).fields() & Taken::of(api, create).fields()
+    RequestFields::of(api, update).fields() & RequestFields::of(api, create).fields()
 }

@@ -1,11 +1,12 @@
-//! Bodies that may have one of several forms, as one object that has the properties of all.
+//! Flattens a body that is a `oneOf` or `anyOf` of objects into one object schema.
 
-use crate::openapi::{Additional, Api, Choice, Object, Property, Schema, Shape};
+use crate::openapi::{Additional, Api, Choice, Object, Operation, Property, Schema, Shape};
 use crate::source::Position;
+use gen_search::field::{self, Field};
 use std::rc::Rc;
 
-/// The schema of a body. Of a union of objects it is one object: it has what all members have and
-/// mean alike, and beside that one of several forms.
+/// The schema at `position`. A union of objects becomes one object with the properties that all variants share; the
+/// others remain in its `choice`.
 pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
     let schema = api.schema(position);
     let (own, choice) = match &schema.shape {
@@ -47,7 +48,18 @@ pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
     })
 }
 
-/// What all forms have and mean alike.
+/// The [`flat`] schema of the request body.
+pub(super) fn flat_request(api: &Api, operation: &Operation) -> Option<Rc<Schema>> {
+    field::request(operation).map(|body| flat(api, body))
+}
+
+/// The top-level properties of the request body, with its variants flattened.
+pub(super) fn body_fields(api: &Api, operation: &Operation) -> Vec<Field> {
+    let body = Field::body(operation).zip(flat_request(api, operation));
+    body.map_or_else(Vec::new, |(body, object)| body.properties(&object))
+}
+
+/// The properties that every variant has, with the same type and constraints.
 fn shared(api: &Api, choice: &Choice) -> Vec<Property> {
     let members: Vec<Rc<Schema>> = choice
         .branches
@@ -86,7 +98,7 @@ fn shared(api: &Api, choice: &Choice) -> Vec<Property> {
         .collect()
 }
 
-/// Whether two schemas take the same values, as far as an attribute tells.
+/// Whether two schemas would give the same attribute type and validators.
 fn alike(one: &Schema, other: &Schema) -> bool {
     one.position == other.position
         || (std::mem::discriminant(&one.shape) == std::mem::discriminant(&other.shape)

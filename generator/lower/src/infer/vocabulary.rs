@@ -1,8 +1,10 @@
-//! How the document itself calls its objects: in schema names, operation ids, summaries and tags.
+//! Collects the document's own terms for its objects from schema names, operation ids, summaries and tags. `names` uses
+//! them to spell type names.
 
 use super::{Proposal, path};
-use crate::naming;
+use crate::naming::{self, is_listed};
 use crate::openapi::Api;
+use gen_search::words::{local_id, singulars};
 use std::collections::BTreeMap;
 
 const ABBREVIATIONS: [(&str, &str); 2] = [("org", "organization"), ("repo", "repository")];
@@ -13,10 +15,6 @@ const COMPOUNDS: &str = "allowlist blacklist database dataset endpoint hostname 
 const FILLERS: &str = "a add all an and api attach by create delete detail dto existing fetch find for from full \
     get id in info item list model namespaced new of on one or patch post put read register remove rep replace \
     request response retrieve schema set single specific the to update upsert view with write your";
-
-fn is_in(list: &str, word: &str) -> bool {
-    list.split_whitespace().any(|one| one == word)
-}
 
 /// The compounds in the names of the document's schemas: `configmap` is `config_map`. Also the abbreviations
 /// that its summaries write out.
@@ -30,7 +28,7 @@ impl Vocabulary {
             let words = singulars(&name);
             let runs = (2..=5).flat_map(|length| words.windows(length));
             for run in runs.filter(|run| run.last().is_some_and(|last| last.len() > 2)) {
-                if !is_in(COMPOUNDS, &run.concat()) {
+                if !is_listed(&run.concat(), COMPOUNDS) {
                     compounds.entry(run.concat()).or_insert(run.join("_"));
                 }
             }
@@ -67,7 +65,7 @@ fn qualified_schema_name(api: &Api, proposal: &Proposal) -> Option<String> {
 }
 
 /// Whether the name of the object's schema or the summary of its create has a word of `module`, or both are missing.
-pub fn may_speak_of(api: &Api, proposal: &Proposal, module: &str) -> bool {
+pub fn may_mention(api: &Api, proposal: &Proposal, module: &str) -> bool {
     let summary = proposal
         .create
         .map(|create| &api.operations[create].summary);
@@ -84,16 +82,11 @@ pub fn may_speak_of(api: &Api, proposal: &Proposal, module: &str) -> bool {
             .any(|word| said.contains(&naming::singular(word)))
 }
 
-fn singulars(text: &str) -> Vec<String> {
-    let words = naming::words(text).unwrap_or_default();
-    words.iter().map(|word| naming::singular(word)).collect()
-}
-
 fn has_run(source: &[String], phrase: &[&str]) -> bool {
     source.windows(phrase.len().max(1)).any(|run| run == phrase)
 }
 
-/// What the document says of one object, as singular words.
+/// The words, in the singular, of one object's schema name and of its create's summary, id and tag.
 #[derive(Default)]
 pub struct Evidence {
     schema: Vec<String>,
@@ -105,15 +98,10 @@ pub struct Evidence {
 impl Evidence {
     pub fn of(api: &Api, proposal: &Proposal, create: usize) -> Self {
         let create = &api.operations[create];
-        // What precedes a slash or a dot is a namespace.
-        let id = create
-            .id
-            .as_deref()
-            .and_then(|id| id.rsplit(['/', '.']).next());
         Self {
             schema: singulars(&schema_name(api, proposal).unwrap_or_default()),
             summary: singulars(&create.summary),
-            id: singulars(id.unwrap_or_default()),
+            id: singulars(local_id(create)),
             tag: singulars(create.tags.first().map_or("", String::as_str)),
         }
     }
@@ -142,14 +130,14 @@ impl Evidence {
             |run: &&[String]| run.iter().all(|word| word.len() > 2) && run.concat() == compound;
         let run = runs
             .find(is_split)
-            .filter(|_| !is_in(COMPOUNDS, compound))?;
+            .filter(|_| !is_listed(compound, COMPOUNDS))?;
         Some(run.join("_"))
     }
 
     /// The name of the schema and the tag, without the fillers around them.
     pub fn terms(&self) -> impl Iterator<Item = Vec<&str>> {
         [&self.schema, &self.tag].into_iter().filter_map(|source| {
-            let is_own = |word: &String| !is_in(FILLERS, word);
+            let is_own = |word: &String| !is_listed(word, FILLERS);
             let term =
                 &source[source.iter().position(is_own)?..=source.iter().rposition(is_own)?];
             term.iter()
@@ -165,9 +153,7 @@ impl Evidence {
 
     /// Takes the name of the request's schema where the response's has none.
     pub fn or_request(mut self, api: &Api, create: usize) -> Self {
-        let body = api.operations[create]
-            .body()
-            .and_then(|body| body.schema.as_ref());
+        let body = gen_search::field::request(&api.operations[create]);
         if let Some(name) = body
             .filter(|_| self.schema.is_empty())
             .and_then(|body| api.schema(body).name())
@@ -219,7 +205,7 @@ impl Evidence {
         let pairs = self.summary.windows(2).chain(self.schema.windows(2));
         let mut pairs = pairs.filter(is_agreed);
         let found = pairs.find(|pair| match pair {
-            [before, own] if own == noun => is_new(&before) && !is_in(FILLERS, before),
+            [before, own] if own == noun => is_new(&before) && !is_listed(before, FILLERS),
             // Only where the phrase is the whole name of the schema, which has no suffix such as `Request` then.
             [own, after] if own == noun => {
                 is_new(&after) && self.schema.starts_with(pair) && has(&self.summary, pair)

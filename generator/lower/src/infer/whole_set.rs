@@ -1,18 +1,14 @@
-//! A set of other objects that one `PUT` of their ids replaces, and that a `GET` at the same path lists.
+//! Recognises a resource that manages a whole set of links: one `PUT` of ids replaces the set, and a `GET` at the same
+//! path lists it, as in `/repos/{id}/topics`.
 
 use super::operations::Group;
 use super::{Form, Proposal, bulk, takes_object, wording};
 use crate::model::{Confidence, Doubt, Fact};
-use crate::naming;
+use crate::naming::{self, verbs};
 use crate::openapi::{Api, Method, Operation, Shape};
 use tfsdk_conventions::id;
 
-/// Verbs of a request that takes ids and does not replace the set.
-const OTHER_VERBS: [&str; 10] = [
-    "add", "archive", "batch", "bulk", "delete", "move", "order", "remove", "reorder", "sort",
-];
-
-/// Where the ids are.
+/// Where the request and the response have the ids.
 pub struct Ids {
     /// The only property of the request.
     pub sent: String,
@@ -30,7 +26,10 @@ pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
         takes_object(api, *post) && !bulk::takes_only_a_list(api, &api.operations[*post])
     };
     if group.get(&Method::Post).is_some_and(creates)
-        || wording::mentions(&wording::title(&api.operations[write]), &OTHER_VERBS)
+        || wording::mentions(
+            &wording::title(&api.operations[write]),
+            verbs::NOT_REPLACING,
+        )
     {
         return None;
     }
@@ -54,7 +53,7 @@ pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
 }
 
 pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
-    let request = super::flat(api, write.body()?.schema.as_ref()?);
+    let request = super::flat_request(api, write)?;
     let [only] = request.properties() else {
         return None;
     };
@@ -81,7 +80,8 @@ pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
     })
 }
 
-/// Gives an association that shares the path of a whole set the path of its items, so that `at` selects one of them.
+/// Where an association and a whole set have the same `at`, moves the association's to its item path, so that a mapping
+/// entry can select either.
 pub fn separate(api: &Api, proposals: &mut [Proposal]) {
     let sets = proposals.iter().filter(|one| one.is(Fact::WholeSet));
     let taken: std::collections::BTreeSet<String> = sets.map(|one| super::key(&one.at)).collect();

@@ -1,13 +1,14 @@
-//! Reads a lock quickly: as a stream, and without the documentation that makes up most of it.
+//! Reads the previous run's `model.yaml` (the lock) quickly: as a stream, skipping the documentation that makes up most
+//! of it.
 
 use super::{Faults, nesting};
 use crate::diagnostic::Sink;
 use crate::model::Provider;
 use std::path::Path;
 
-/// Of a field in `resources.NAME`.
+/// The depth of a field in `resources.NAME`.
 const RESOURCE_DEPTH: usize = 3;
-/// Of a field in `resources.NAME.attributes.NAME`.
+/// The depth of a field in `resources.NAME.attributes.NAME`.
 const ROOT_ATTRIBUTE_DEPTH: usize = 5;
 
 /// What [`read`](super::read) returns, without descriptions, examples and explanations.
@@ -20,7 +21,7 @@ pub fn baseline(path: &Path) -> Option<Provider> {
             return matches!(field, "description" | "pages" | "candidates" | "skipped");
         }
         match field.as_bytes() {
-            // Lowering needs the facts of a resource, and the report of changes how the API spells its values.
+            // Keep these reasons: lowering needs a resource's facts, and `gen diff` an attribute's wire encoding.
             b"reasons" => !(in_resources && matches!(depth, RESOURCE_DEPTH | ROOT_ATTRIBUTE_DEPTH)),
             b"example" => owner == "Attribute",
             b"description" | b"doubts" => true,
@@ -29,7 +30,7 @@ pub fn baseline(path: &Path) -> Option<Provider> {
     })
 }
 
-/// The same with the documentation.
+/// Like [`baseline`], but with the documentation.
 pub(crate) fn whole(path: &Path) -> Option<Provider> {
     streamed(path, &mut |_, _, _| false)
 }

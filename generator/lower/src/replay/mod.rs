@@ -1,4 +1,5 @@
-//! Reads a `model.yaml` back. Anyone may have edited it, so nothing in it is trusted.
+//! Reads and validates a `model.yaml`, for `--model` and for the lock. Anyone may have edited the file, so nothing in
+//! it is trusted.
 
 mod baseline;
 mod nesting;
@@ -14,11 +15,11 @@ use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
 use crate::naming;
 use crate::source::{self, Pointer, Position, Sources};
 
-/// A model to compare with: well formed, finite, and with legal names of types and attributes.
-/// Rules beyond that may have been different when it was written.
+/// Reads a model for comparison: it must be well formed and finite, with legal type and attribute names. Other rules
+/// may have differed when it was written.
 ///
 /// # Errors
-/// What is wrong is in the sink.
+/// The diagnostics are in `sink`.
 pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
     check_format(sources, number, sink)?;
     let file = sources.file(number);
@@ -69,10 +70,10 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
     Err(Stopped)
 }
 
-/// A model to generate from: it also passes every check that a model made of a document does.
+/// Reads a model for generation: it must also pass every check of a freshly lowered model.
 ///
 /// # Errors
-/// What is wrong is in the sink.
+/// The diagnostics are in `sink`.
 pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
     let model = read(sources, number, sink)?;
     let mut faults = Faults { file: number, sink };
@@ -83,7 +84,7 @@ pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Prov
     sink.stop_if_errors().map(|()| model)
 }
 
-/// Where errors about one model file go.
+/// Reports errors at positions in one model file.
 struct Faults<'a> {
     file: usize,
     sink: &'a mut Sink,

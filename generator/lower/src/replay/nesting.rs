@@ -1,14 +1,15 @@
-//! Before shared objects are linked: they exist, form no cycle, and do not expand without bound.
+//! Validates the nesting of a stored `model.yaml` before its references to shared objects are resolved: the objects
+//! must exist, form no cycle, and not expand without bound.
 
 use super::{Faults, entry};
 use crate::model::{AttributeMap, Attributes, Kind, Provider};
 use crate::source::Pointer;
 use std::collections::HashMap;
 
-/// Levels of objects and collections.
-const DEEPEST: usize = 64;
-/// Attributes of one type, and of all types, with shared objects written out.
-const MOST: (usize, usize) = (100_000, 10_000_000);
+/// The most levels of objects and collections.
+const MAX_DEPTH: usize = 64;
+/// The most attributes of one type, and of all types, with shared objects expanded.
+const MAX_ATTRIBUTES: (usize, usize) = (100_000, 10_000_000);
 
 #[derive(Clone, Copy, Default)]
 struct Extent {
@@ -16,7 +17,8 @@ struct Extent {
     depth: usize,
 }
 
-/// The attributes of all types, with their places. Those that only name a resource are left out.
+/// The top-level attributes of all types, with their pointers in the file. A data source that reuses a resource's
+/// attributes is left out.
 pub(super) fn roots(model: &Provider) -> Vec<(Pointer, &AttributeMap)> {
     let mut all: Vec<(Pointer, &AttributeMap)> = Vec::new();
     for (name, one) in &model.resources {
@@ -129,7 +131,7 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
     for (at, attributes) in roots(model).into_iter().chain(sources) {
         let own = walk.members(attributes, &at, 0).attributes;
         total = total.saturating_add(own);
-        if own > MOST.0 || total > MOST.1 {
+        if own > MAX_ATTRIBUTES.0 || total > MAX_ATTRIBUTES.1 {
             let message = "the model has too many attributes once shared objects are expanded";
             return walk
                 .faults
@@ -168,12 +170,12 @@ impl Walk<'_, '_> {
             let levels = place.segments().count() - at.segments().count() - 1;
             let below = depth + levels;
             let inner = match object.shared() {
-                _ if below > DEEPEST => Extent::default(),
+                _ if below > MAX_DEPTH => Extent::default(),
                 Some(name) => self.shared(name, &place, below),
                 None => self.members(object, &place, below),
             };
-            if below + inner.depth > DEEPEST {
-                let message = format!("attributes are nested more than {DEEPEST} levels deep");
+            if below + inner.depth > MAX_DEPTH {
+                let message = format!("attributes are nested more than {MAX_DEPTH} levels deep");
                 self.faults
                     .add(&place, message, "give the inner ones `kind: json`");
                 continue;

@@ -1,4 +1,5 @@
-//! Names that reading the mapping and lowering vouch for, and that a model file could get wrong.
+//! Validates the names in a stored `model.yaml`: every attribute, server, credential and hook that it refers to must
+//! exist. Lowering guarantees this, but an edited file may break it.
 
 use super::{Faults, entry, values};
 use crate::model::{AttributeMap, Authentication, Body, Kind, Operation, Provider, Resource, Sign};
@@ -17,8 +18,8 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
     for (name, one) in &model.data_sources {
         let at = entry("data_sources", name);
         let lists = one.search.iter().map(|search| &search.list);
-        calls(model, lists.chain([&one.read]), &at, faults);
-        provided(model, &one.from_provider, &one.arguments, &at, faults);
+        check_operations(model, lists.chain([&one.read]), &at, faults);
+        check_from_provider(model, &one.from_provider, &one.arguments, &at, faults);
         for name in one.search.iter().flat_map(|search| &search.by) {
             attribute(name, &one.arguments, &at.child("search"), faults);
         }
@@ -38,18 +39,18 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
     }
     for (name, one) in &model.actions {
         let at = entry("actions", name);
-        calls(model, [&one.call], &at, faults);
-        provided(model, &one.from_provider, &one.arguments, &at, faults);
+        check_operations(model, [&one.call], &at, faults);
+        check_from_provider(model, &one.from_provider, &one.arguments, &at, faults);
     }
     for (name, one) in &model.ephemeral {
         let at = entry("ephemeral", name);
-        calls(
+        check_operations(
             model,
             one.renew.iter().chain(&one.close).chain([&one.open]),
             &at,
             faults,
         );
-        provided(model, &one.from_provider, &one.attributes, &at, faults);
+        check_from_provider(model, &one.from_provider, &one.attributes, &at, faults);
     }
 }
 
@@ -138,13 +139,13 @@ fn resource(model: &Provider, resource: &Resource, at: &Pointer, faults: &mut Fa
         &resource.find,
     ];
     let others = all.then.iter().map(|then| &then.call).chain([&all.create]);
-    calls(
+    check_operations(
         model,
         optional.into_iter().flatten().chain(others),
         at,
         faults,
     );
-    provided(model, &resource.from_provider, attributes, at, faults);
+    check_from_provider(model, &resource.from_provider, attributes, at, faults);
     let hooks = at.child("hooks");
     for (index, hook) in resource.hooks.iter().enumerate() {
         match hook.split_once('.') {
@@ -175,7 +176,6 @@ fn resource(model: &Provider, resource: &Resource, at: &Pointer, faults: &mut Fa
     }
 }
 
-/// `path` must lead to an attribute, or into one that has no declared members.
 /// Like [`attribute`], but also inside collections, and every step must exist.
 fn nested_attribute(address: &str, attributes: &AttributeMap, at: &Pointer, faults: &mut Faults) {
     let mut object = Some(attributes);
@@ -191,6 +191,7 @@ fn nested_attribute(address: &str, attributes: &AttributeMap, at: &Pointer, faul
     }
 }
 
+/// Checks that `path` leads to an attribute, or into one that has no declared members.
 fn attribute(path: &str, attributes: &AttributeMap, at: &Pointer, faults: &mut Faults) {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     faults.among(at, "attribute", name, attributes.keys());
@@ -201,7 +202,7 @@ fn attribute(path: &str, attributes: &AttributeMap, at: &Pointer, faults: &mut F
     }
 }
 
-fn provided(
+fn check_from_provider(
     model: &Provider,
     pairs: &BTreeMap<String, String>,
     attributes: &AttributeMap,
@@ -215,7 +216,7 @@ fn provided(
     }
 }
 
-fn calls<'a>(
+fn check_operations<'a>(
     model: &Provider,
     all: impl IntoIterator<Item = &'a Operation>,
     at: &Pointer,

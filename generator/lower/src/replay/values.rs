@@ -1,4 +1,5 @@
-//! Literals and validators: what the model keeps as text must be a number, JSON or a pattern.
+//! Validates the literals and validators of a stored `model.yaml`: numbers, JSON and patterns are stored as strings,
+//! which must parse.
 
 use super::nesting::{object_in, roots};
 use super::{Faults, entry};

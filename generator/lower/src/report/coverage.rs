@@ -1,4 +1,5 @@
-//! How much of a document the provider covers.
+//! Builds the report of `gen coverage`: which operations of the document the provider uses, and why it does not use the
+//! others.
 
 mod text;
 mod types;

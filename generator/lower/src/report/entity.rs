@@ -1,4 +1,5 @@
-//! Resources, data sources, actions and ephemeral resources, seen alike.
+//! One view, [`Entity`], of resources, data sources, actions and ephemeral resources, so that reports can treat them
+//! alike.
 
 use crate::model::{Attribute, AttributeMap, Confidence, Doubt, Operation, Provider, Reason};
 use serde::Serialize;
@@ -13,7 +14,7 @@ pub enum Mode {
 }
 
 impl Mode {
-    /// What stands before the type name in an address of Terraform.
+    /// The prefix of the type name in a Terraform address.
     pub fn prefix(self) -> &'static str {
         match self {
             Self::Resource => "",
@@ -125,12 +126,12 @@ impl<'a> Entity<'a> {
     }
 }
 
-/// An attribute in its place.
+/// An attribute with its name.
 #[derive(Clone, Copy, Debug)]
 pub struct Member<'a> {
     pub name: &'a str,
     pub attribute: &'a Attribute,
-    /// A data source shares attributes with its resource, and computes them all.
+    /// Whether it is a data source's result, which is computed even if the resource with the same attributes is not.
     pub is_result: bool,
 }
 

@@ -1,4 +1,5 @@
-//! The chain of decisions behind a resource or an attribute.
+//! Builds the output of `gen explain`: the rules that shaped a type or an attribute, where their evidence is, and the
+//! mapping lines that would override them.
 
 mod attribute;
 mod origin;
@@ -21,7 +22,7 @@ pub struct Explanation {
     pub summary: String,
     /// The keys of the mapping below which the `change` lines go.
     pub under: Vec<String>,
-    /// The line that the entry needs too, because it is one line now or does not exist.
+    /// A line that the mapping entry needs as well, because it is in its one-line form or does not exist yet.
     pub beside: Option<String>,
     pub decisions: Vec<Decision>,
     /// The attributes directly below the subject.
@@ -34,7 +35,7 @@ pub struct Decision {
     pub because: String,
     pub document: Vec<Location>,
     pub mapping: Option<Location>,
-    /// Lines of the mapping, each of which decides otherwise. Capital words are placeholders.
+    /// Mapping lines, each of which overrides the decision. Words in capitals are placeholders.
     pub change: Vec<String>,
 }
 
@@ -53,7 +54,7 @@ pub struct Location {
     pub file: String,
     pub line: usize,
     pub column: usize,
-    /// What stands there: `create request`.
+    /// What the document has there: `create request`.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub role: String,
     #[serde(skip)]
@@ -71,7 +72,7 @@ impl Location {
     }
 }
 
-/// The provider has nothing of that name.
+/// The error for a subject that the provider does not have.
 #[derive(Debug)]
 pub struct Unknown {
     pub message: String,
@@ -189,7 +190,7 @@ fn chain<'a>(entity: &Entity<'a>, path: &str) -> Result<Vec<Member<'a>>, Unknown
     Ok(chain)
 }
 
-/// All at once: finding a line parses the file again.
+/// Fills in file, line and column of all locations at once, because each lookup parses the file again.
 fn locate(sources: &Sources, decisions: &mut [Decision]) {
     let locations = decisions
         .iter_mut()

@@ -1,4 +1,4 @@
-//! What became of a document, and why: the data behind `gen explain` and `gen coverage`.
+//! Relates a model to the document and the mapping that it was built from, for `gen explain` and `gen coverage`.
 
 mod coverage;
 mod entity;
@@ -14,7 +14,7 @@ use crate::model::{self, Provider};
 use crate::openapi::{self, Api};
 use std::collections::BTreeMap;
 
-/// The model together with what it was made of.
+/// A model together with its inputs.
 #[derive(Debug)]
 pub struct Analysis {
     pub api: Api,
@@ -48,7 +48,7 @@ impl Analysis {
         all.into_iter().map(entry).collect()
     }
 
-    /// Several where paths differ only in a `#variant` suffix.
+    /// The indexes of the document's operations for `call`; several if their paths differ only in a `#variant` suffix.
     fn indexes(&self, call: &model::Operation) -> &[usize] {
         let found = self.operations.get(&(call.method, call.path.clone()));
         found.map_or(&[], Vec::as_slice)
@@ -108,7 +108,7 @@ impl Analysis {
     }
 }
 
-/// Text of a document on one line that cannot steer a terminal.
+/// `text` on one line, with control characters escaped.
 pub fn one_line(text: &str) -> String {
     harmless(&text.split_whitespace().collect::<Vec<_>>().join(" "))
 }

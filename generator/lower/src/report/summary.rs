@@ -1,4 +1,5 @@
-//! An attribute in a few words. Defaults and examples are left out: they may be secrets.
+//! Summarises an attribute for reports: `string, required, forces replacement`. Defaults and examples are left out,
+//! because they may be secrets.
 
 use super::entity::Member;
 use crate::model::{Kind, PlanRule, Presence, Returned};

@@ -1,18 +1,18 @@
-//! Text of documents in messages: on one line, and no longer than a reader needs.
+//! Shortens the text that diagnostics quote from documents, and keeps it on one line.
 
 /// Quoted text of more characters is shortened.
 const LONGEST: usize = 120;
 const START: usize = 50;
 const END: usize = 30;
 
-/// A message whose quotes, between backticks, are short, and that has no line breaks.
+/// `message` without line breaks, and with the middle of long backtick-quoted parts elided.
 pub fn brief(message: &str) -> String {
     let mut brief = String::with_capacity(message.len().min(1_000));
     for (index, part) in message.split('`').enumerate() {
         if index > 0 {
             brief.push('`');
         }
-        // A quoted text may hold backticks itself: our own words are never that long.
+        // Quoted text may contain backticks itself, so very long unquoted parts are shortened too.
         let longest = if index % 2 == 1 { LONGEST } else { 4 * LONGEST };
         if part.chars().nth(longest).is_none() {
             brief.push_str(part);

@@ -27,11 +27,11 @@ codes! {
     Syntax = "G101",
     NotOpenApi = "G102",
     UnresolvedReference = "G103",
-    /// It leads to another machine.
+    /// A `$ref` to a URL.
     RemoteReference = "G104",
     Malformed = "G105",
     Conflict = "G106",
-    /// It leads out of the document's folder.
+    /// A `$ref` that leaves the document's folder.
     ReferenceOutside = "G107",
     /// `allOf` that contains its own schema.
     Circle = "G108",
@@ -39,12 +39,12 @@ codes! {
     Overlay = "G109",
     /// The target of an overlay's action that selects nothing.
     OverlayUnmatched = "G110",
-    /// What a document says, and nothing here reads: listed extensions, additions of 3.2.
+    /// Parts of a document that the generator ignores: listed extensions, additions of OpenAPI 3.2.
     Unread = "G111",
     MappingKey = "G200",
     MappingValue = "G201",
     MappingUnmatched = "G202",
-    /// Two words of a mapping that cannot both be meant.
+    /// Two mapping keys that contradict each other.
     MappingContradiction = "G203",
     /// A file that the mapping names is missing, outside its folder, or repeats another.
     MappingFile = "G204",
@@ -67,11 +67,11 @@ codes! {
     LikelySecret = "G307",
     /// An example, default or listed value that does not have the format beside it.
     FormatContradicted = "G308",
-    /// An object that may be inside a property of the answer.
+    /// A response that may wrap the object in a property.
     Envelope = "G309",
     /// An association that nothing reads.
     NoRead = "G310",
-    /// An object of which nothing tells how to find it again.
+    /// A resource whose id has no known source.
     IdUntold = "G311",
     ModelInvariant = "G400",
     /// A model file that is malformed, or refers to what it does not have.

@@ -1,16 +1,16 @@
-//! Many messages on one screen: the worst and the most different of them, and counts of the rest.
+//! Fits many diagnostics on one screen: prints the most severe and varied ones, and counts the rest.
 
 use super::{Code, Diagnostic, Severity, Style, locate_all, render};
 use crate::source::Sources;
 use std::collections::BTreeMap;
 
-/// Messages that are looked at for one screen: more do not fit.
+/// No more diagnostics than this fit on a screen.
 const MOST: usize = 24;
 
-/// As many messages as fit into `lines`, at least one, and what the others are: empty for none.
+/// The rendered diagnostics that fit into `lines` (at least one), and a count of the rest, which is empty if all fit.
 ///
-/// Errors go before warnings, and the first message of each code before others of that code. They
-/// are printed in their own order.
+/// Errors are chosen before warnings, and the first message of each code before others of that code. They are printed
+/// in their original order.
 pub fn digest(
     all: &[Diagnostic],
     sources: &Sources,

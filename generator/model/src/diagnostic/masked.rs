@@ -1,10 +1,10 @@
-//! Logins and keys in addresses, which messages do not repeat.
+//! Masks credentials in URLs, so that diagnostics do not print them.
 
 use std::borrow::Cow;
 use std::ops::Range;
 use tfsdk_conventions::secret::is_conceivable;
 
-/// The text with stars over what is secret in its addresses; as long as before.
+/// `text` with asterisks over the login and secret query values of each URL. The length in bytes is unchanged.
 pub(super) fn masked(text: &str) -> Cow<'_, str> {
     let mut secret: Vec<Range<usize>> = Vec::new();
     for (start, _) in text.match_indices("://") {

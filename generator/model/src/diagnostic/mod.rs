@@ -1,4 +1,5 @@
-//! What is wrong with the user's input: a code, a place, words, and what to do.
+//! Errors, warnings and notes about the user's input. A [`Diagnostic`] has a code, a message, source locations and a
+//! help line; a [`Sink`] collects them.
 
 mod brief;
 mod code;
@@ -18,7 +19,7 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;
 
-/// Whether the run can go on.
+/// Only an error stops the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     Error,
@@ -30,11 +31,11 @@ pub enum Severity {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Target {
     Node(Position, Place),
-    /// Bytes of a file, where nodes do not say it: it could not be parsed, or a key is repeated.
+    /// A byte range of a file, where no node can be named: the file could not be parsed, or a key is repeated.
     Bytes(usize, Range<usize>),
 }
 
-/// A place and what there is to say of it.
+/// A source location with its annotation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
     pub target: Target,
@@ -50,7 +51,7 @@ pub struct Diagnostic {
     /// The first is the place that the message is about.
     pub labels: Vec<Label>,
     pub help: Option<String>,
-    /// All that it is about, as `name.attribute`, for reports: labels show only the first few.
+    /// Every `name.attribute` that the message concerns, for reports: labels show only the first few.
     pub subjects: Vec<String>,
 }
 
@@ -110,7 +111,7 @@ impl Diagnostic {
         self
     }
 
-    /// What to type.
+    /// Adds the help line, which gives the fix.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
@@ -122,7 +123,7 @@ impl Diagnostic {
 #[derive(Debug, Default)]
 pub struct Sink {
     diagnostics: Vec<Diagnostic>,
-    /// The numbers of messages with one digest.
+    /// The indexes of the diagnostics by their hash, to find duplicates.
     known: HashMap<u64, Vec<usize>>,
 }
 
@@ -131,7 +132,7 @@ pub struct Sink {
 pub struct Stopped;
 
 impl Sink {
-    /// Adds a message unless the same one is there; what helps may differ.
+    /// Adds a diagnostic, unless one with the same code, message and labels exists.
     pub fn push(&mut self, diagnostic: Diagnostic) {
         let same = |known: &Diagnostic| {
             known.code == diagnostic.code
@@ -164,10 +165,10 @@ impl Sink {
             .any(|diagnostic| diagnostic.severity == Severity::Error)
     }
 
-    /// Stands between phases.
+    /// Ends the pipeline between phases if there are errors.
     ///
     /// # Errors
-    /// When any message so far is an error.
+    /// When any diagnostic so far is an error.
     pub fn stop_if_errors(&self) -> Result<(), Stopped> {
         match self.has_errors() {
             true => Err(Stopped),

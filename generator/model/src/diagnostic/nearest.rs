@@ -1,7 +1,7 @@
-//! What somebody may have meant who wrote a name that there is not.
+//! Finds the known name closest to a misspelt one, for "did you mean" suggestions.
 
-/// Where nothing is as like as that, nothing is proposed.
-const LIKE: f64 = 0.8;
+/// The similarity that [`surely`] requires.
+const MIN_SIMILARITY: f64 = 0.8;
 
 /// The known name that is most like `value`, if any is close. Case counts least.
 pub fn nearest<T: AsRef<str>>(known: impl IntoIterator<Item = T>, value: &str) -> Option<T> {
@@ -12,10 +12,10 @@ pub fn nearest<T: AsRef<str>>(known: impl IntoIterator<Item = T>, value: &str) -
     best(close, value, strsim::normalized_damerau_levenshtein).map(|(_, name)| name)
 }
 
-/// The same, where it is as good as certain.
+/// Like [`nearest`], but only a very similar name counts.
 pub fn surely<T: AsRef<str>>(known: impl IntoIterator<Item = T>, value: &str) -> Option<T> {
     let found = best(known, value, strsim::jaro_winkler);
-    found.and_then(|(likeness, name)| (likeness > LIKE).then_some(name))
+    found.and_then(|(likeness, name)| (likeness > MIN_SIMILARITY).then_some(name))
 }
 
 /// One is a misspelling or an abbreviation of the other, or a part of it in whole words.
@@ -36,7 +36,7 @@ fn words(name: &str) -> Vec<&str> {
     all.filter(|word| !word.is_empty()).collect()
 }
 
-/// Of several that are alike, the one that is spelled like `value` too, or the last.
+/// The most similar name, ignoring case. Ties go to the closer case, and then to the last.
 fn best<T: AsRef<str>>(
     known: impl IntoIterator<Item = T>,
     value: &str,

@@ -1,4 +1,5 @@
-//! Messages as text with carets, or as JSON. Text from documents is made harmless first.
+//! Renders diagnostics as text with source excerpts, or as JSON. Credentials are masked, and in text, control
+//! characters from documents are escaped.
 
 use super::masked::masked;
 use super::{Diagnostic, Severity, Target, brief};
@@ -13,7 +14,7 @@ pub enum Style {
     Coloured,
 }
 
-/// Finds the places of all messages at once, which a large document would make slow one by one.
+/// Locates the labels of all diagnostics at once; one by one is slow in a large document.
 pub fn locate_all(diagnostics: &[Diagnostic], sources: &Sources) {
     let targets = diagnostics
         .iter()
@@ -32,12 +33,12 @@ pub fn render(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Strin
         Severity::Warning => Level::WARNING,
         Severity::Note => Level::NOTE,
     };
-    let message = words(&diagnostic.message);
-    let help = diagnostic.help.as_deref().map(words);
+    let message = printable(&diagnostic.message);
+    let help = diagnostic.help.as_deref().map(printable);
     let mut places: Vec<(usize, Range<usize>, String)> = Vec::new();
     for label in &diagnostic.labels {
         let (file, range) = range(&label.target, sources);
-        places.push((file, range, words(&label.text)));
+        places.push((file, range, printable(&label.text)));
     }
     let files: Vec<_> = places
         .iter()
@@ -120,7 +121,7 @@ pub fn to_json(diagnostic: &Diagnostic, sources: &Sources) -> serde_json::Value 
     })
 }
 
-fn words(text: &str) -> String {
+fn printable(text: &str) -> String {
     harmless(&brief(&masked(text)))
 }
 
@@ -159,7 +160,7 @@ pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     (line, column)
 }
 
-/// Characters that steer a terminal, or hide what they stand beside, spelled out.
+/// `text` with control and invisible characters escaped, so that it cannot manipulate a terminal.
 pub fn harmless(text: &str) -> String {
     let mut harmless = String::with_capacity(text.len());
     for character in text.chars() {
@@ -172,7 +173,7 @@ pub fn harmless(text: &str) -> String {
     harmless
 }
 
-/// A line of a document, with such characters spelled out, and where `span` is in it then.
+/// A source line with those characters escaped, and the new position of `span` in it.
 fn shown(line: &str, span: Range<usize>) -> (String, Range<usize>) {
     let line = masked(line);
     let spelled = |text: &str| match text.contains(is_invisible) {

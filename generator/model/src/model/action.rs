@@ -1,4 +1,4 @@
-//! Calls that leave no object behind, and what is had for one run only.
+//! The model of Terraform actions and ephemeral resources, neither of which has state.
 
 use super::{Attributes, Operation, Reason, Wait};
 use serde::{Deserialize, Serialize};
@@ -12,19 +12,18 @@ pub struct Action {
     pub description: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub deprecated: String,
-    /// What the practitioner gives.
     pub arguments: Attributes,
     pub call: Operation,
-    /// Attributes that may be left out, with the provider's attribute that stands in for each.
+    /// Optional attributes, each with the provider attribute that supplies its default.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub from_provider: BTreeMap<String, String>,
-    /// Operations that are waited for.
+    /// The tasks to poll after the request.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waits: Vec<Wait>,
-    /// How long it may take by default, in seconds. The attribute `timeouts` has it then.
+    /// The default timeout in seconds. If set, the action has a `timeouts` attribute.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u64>,
-    /// Places in the answer that the practitioner is told.
+    /// Response properties that are printed to the user.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tells: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -39,10 +38,10 @@ pub struct Ephemeral {
     pub description: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub deprecated: String,
-    /// What is given, and what is answered.
+    /// Its arguments and results.
     pub attributes: Attributes,
     pub open: Operation,
-    /// Attributes that may be left out, with the provider's attribute that stands in for each.
+    /// Optional attributes, each with the provider attribute that supplies its default.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub from_provider: BTreeMap<String, String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -55,7 +54,7 @@ pub struct Ephemeral {
     pub reasons: Vec<Reason>,
 }
 
-/// The attribute that tells the end.
+/// The attribute that gives the expiry time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Expires {

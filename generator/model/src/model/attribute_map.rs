@@ -1,4 +1,4 @@
-//! Attributes by name, sorted, in one piece of memory: most objects have few, and the nodes of a tree
+//! A map of attributes by name, stored as a sorted vector: most objects have few attributes, so the nodes of a B-tree
 //! would be mostly empty.
 
 use super::Attribute;

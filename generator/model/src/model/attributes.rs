@@ -1,4 +1,5 @@
-//! The attributes of one object. Places that have the same ones share them.
+//! The attributes of one object, behind a copy-on-write pointer so that equal objects share memory. In `model.yaml`
+//! they are either written inline or replaced by the name of a shared object.
 
 use super::{Attribute, AttributeMap, Reasons};
 use serde::de::value::MapAccessDeserializer;
@@ -9,17 +10,17 @@ use std::fmt;
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
-/// Attributes by name. Read like a map; changing those of one place leaves the others alone.
+/// Attributes by name. Dereferences to a map; changing it does not affect others that share it.
 #[derive(Clone, Debug, Default)]
 pub struct Attributes {
     all: Arc<AttributeMap>,
     name: Option<Arc<str>>,
-    spelled: Spelled,
+    storage: Storage,
 }
 
-/// Where the model spells attributes out.
+/// Where `model.yaml` lists the attributes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Spelled {
+enum Storage {
     #[default]
     Here,
     /// In the provider's `objects`, or in a resource, under the name.
@@ -27,7 +28,7 @@ enum Spelled {
 }
 
 impl Attributes {
-    /// The same, with the name that the document has for such an object.
+    /// Sets the document's schema name for the object.
     pub fn called(mut self, name: Option<&str>) -> Self {
         self.name = name.map(Arc::from);
         self
@@ -38,40 +39,40 @@ impl Attributes {
         self.name.as_deref()
     }
 
-    /// The name under which the model has them, unless they are spelled out here.
+    /// The name of the shared object or resource that lists these attributes; `None` if they are inline.
     pub fn shared(&self) -> Option<&str> {
-        match self.spelled {
-            Spelled::Here => None,
-            Spelled::Elsewhere => self.name.as_deref(),
+        match self.storage {
+            Storage::Here => None,
+            Storage::Elsewhere => self.name.as_deref(),
         }
     }
 
-    /// The same attributes, spelled out elsewhere under `name`.
+    /// The same attributes, serialized as a reference to `name`.
     pub(super) fn under(&self, name: &str) -> Self {
         Self {
             all: Arc::clone(&self.all),
             name: Some(name.into()),
-            spelled: Spelled::Elsewhere,
+            storage: Storage::Elsewhere,
         }
     }
 
-    /// The same attributes, spelled out here.
+    /// The same attributes, serialized inline.
     pub(super) fn here(&self) -> Self {
         Self {
             all: Arc::clone(&self.all),
             name: None,
-            spelled: Spelled::Here,
+            storage: Storage::Here,
         }
     }
 
-    /// Lets this place have the attributes of another.
+    /// Shares the memory of `other`, which must be equal.
     pub(super) fn take_from(&mut self, other: &Self) {
         self.all = Arc::clone(&other.all);
     }
 
-    /// Gives back room that was reserved and is not needed, and has `reasons` once.
+    /// Frees unused capacity, and shares equal lists of reasons through `reasons`.
     pub(super) fn fit(&mut self, reasons: &mut HashSet<Reasons>) {
-        // What others have too was fitted before.
+        // Attributes that are already shared were compacted before.
         let Some(all) = Arc::get_mut(&mut self.all) else {
             return;
         };
@@ -83,7 +84,7 @@ impl Attributes {
         }
     }
 
-    /// Equal for places that share their attributes.
+    /// An address that is equal for values that share their memory.
     pub fn identity(&self) -> usize {
         Arc::as_ptr(&self.all) as usize
     }
@@ -105,7 +106,7 @@ impl Deref for Attributes {
 
 impl DerefMut for Attributes {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        self.spelled = Spelled::Here;
+        self.storage = Storage::Here;
         Arc::make_mut(&mut self.all)
     }
 }

@@ -1,9 +1,10 @@
-//! Ways to authenticate.
+//! The model of a provider's authentication schemes: API keys, bearer tokens, basic authentication, and tokens that are
+//! fetched first.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// One way to authenticate, known by its first attribute.
+/// One authentication scheme, identified by its first attribute in the provider block.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "snake_case", tag = "scheme")]
 pub enum Authentication {
@@ -14,7 +15,7 @@ pub enum Authentication {
         location: KeyLocation,
         /// The header, query parameter or cookie.
         name: String,
-        /// What stands before the key in the header.
+        /// The text before the key in the header.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         prefix: String,
     },
@@ -28,7 +29,7 @@ pub enum Authentication {
         password: String,
         password_environment: String,
     },
-    /// A token that is got before it is sent.
+    /// A token that the provider fetches first.
     Granted(Box<Grant>),
 }
 
@@ -87,7 +88,7 @@ impl Source {
     }
 }
 
-/// An attribute of the provider block, and what stands in for it.
+/// An attribute of the provider block, and the environment variable that supplies its default.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Source {
@@ -95,7 +96,7 @@ pub struct Source {
     pub environment: String,
 }
 
-/// How a token is got.
+/// How a token is obtained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Flow {
@@ -107,7 +108,7 @@ pub enum Flow {
     File,
 }
 
-/// A token that is got before it is sent.
+/// The settings for fetching a token.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Grant {
@@ -120,10 +121,10 @@ pub struct Grant {
     /// The client, where it may be given beside a user or a refresh token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub client: Option<Client>,
-    /// The attribute that says where tokens are asked for.
+    /// The attribute that sets the token URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<Source>,
-    /// Where that is otherwise; of a login, the path of the call.
+    /// The default token URL; for a login, the path of its operation.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub default_address: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -133,16 +134,16 @@ pub struct Grant {
     pub fields: BTreeMap<String, String>,
     #[serde(default, skip_serializing_if = "super::is_false")]
     pub client_in_body: bool,
-    /// What a login calls the user's name and the password, when it has other names for them.
+    /// The login's property names, if they are not `username` and `password`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub names: Option<Names>,
     /// Whether a login takes a form.
     #[serde(default, skip_serializing_if = "super::is_false")]
     pub form: bool,
-    /// JSON pointer to the token in the answer, when it is not `access_token`.
+    /// JSON Pointer to the token in the response, if it is not `access_token`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub token: Option<String>,
-    /// Where the token travels, when it is no bearer token.
+    /// Where the token is sent, if not as a bearer token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub placement: Option<Placement>,
 }
@@ -155,7 +156,7 @@ pub struct Client {
     pub secret: Source,
 }
 
-/// What the body of a login calls things.
+/// The property names in a login's request body.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Names {
@@ -163,18 +164,18 @@ pub struct Names {
     pub password: String,
 }
 
-/// Where a key or token travels.
+/// Where a key or token is sent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Placement {
     pub location: KeyLocation,
     pub name: String,
-    /// What stands before it in a header.
+    /// The text before it in a header.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub prefix: String,
 }
 
-/// Where an API key travels.
+/// Where an API key is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum KeyLocation {

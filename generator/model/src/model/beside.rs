@@ -1,4 +1,5 @@
-//! The old provider that serves the types which this one lacks.
+//! The model of an old provider that runs beside the generated one during a migration, and serves the types that this
+//! one lacks.
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +17,7 @@ pub struct Beside {
     /// The addresses of all its types, also of those that are taken over: `acme_pet`, `data.acme_pet`.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub types: BTreeSet<String>,
-    /// What releases pack, by Terraform's `OS_ARCH`.
+    /// The old provider's executables that a release packages, by Terraform's `OS_ARCH`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub platforms: BTreeMap<String, PinnedFile>,
     /// A path, like those of `platforms`. Empty if the licence lies beside each executable.

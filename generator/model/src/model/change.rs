@@ -1,4 +1,5 @@
-//! Changes that an update cannot make, of an attribute that it can change otherwise.
+//! Conditional replacement: the kinds of change that force a new object, for an attribute that is otherwise updated in
+//! place.
 
 use super::AttributeMap;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,5 @@
-//! How sure inference is of a resource.
+//! How sure inference is of a resource. Each uncertain guess is a [`Doubt`], and the gravest one sets the
+//! [`Confidence`].
 
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +15,7 @@ pub enum Confidence {
 }
 
 impl Confidence {
-    /// What remains after the gravest of `doubts`.
+    /// The confidence of a resource with these `doubts`.
     pub fn despite(doubts: &[Doubt]) -> Self {
         let levels = doubts.iter().map(|doubt| doubt.confidence);
         levels.min().unwrap_or(Self::High)
@@ -37,7 +38,7 @@ pub struct Doubt {
     /// A stable name: `update.tie`.
     pub rule: String,
     pub because: String,
-    /// The most that a resource with this doubt can have.
+    /// The highest confidence that a resource with this doubt can have.
     pub confidence: Confidence,
     /// Lines of the resource's mapping entry, each of which settles it: `on_destroy: forget`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -1,19 +1,19 @@
-//! How the provider talks to the API.
+//! The provider's HTTP settings: TLS, extra headers, retries, timeouts and rate limits.
 
 use super::Source;
 use serde::{Deserialize, Serialize};
 
-/// What a provider block may say of connections, and what is so for all.
+/// The connection attributes of the provider block, and the fixed connection settings.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Connection {
-    /// Certificates of further authorities.
+    /// Additional CA certificates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub authority: Option<Source>,
-    /// A certificate that proves who calls.
+    /// A client certificate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<Source>,
-    /// Its key.
+    /// The client certificate's private key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate_key: Option<Source>,
     /// Whether the API's certificate is not checked.
@@ -22,7 +22,7 @@ pub struct Connection {
     /// Headers that are added to each request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub extra_headers: Option<Source>,
-    /// Answers after which a request is repeated; empty for the usual ones.
+    /// The status codes after which a request is retried; empty for the defaults.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub retry_codes: Vec<u16>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -30,10 +30,10 @@ pub struct Connection {
     /// In seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<u32>,
-    /// How many calls may begin in how many seconds.
+    /// How many requests may start in how many seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rate_limit: Option<(u32, u32)>,
-    /// How many calls are made at the same time.
+    /// The most concurrent requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub concurrency: Option<u32>,
 }

@@ -1,4 +1,4 @@
-//! What the provider's author writes by hand, beside what is generated.
+//! Names the resources, data sources and functions that the provider's author writes by hand.
 
 use serde::{Deserialize, Serialize};
 

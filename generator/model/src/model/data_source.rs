@@ -1,4 +1,4 @@
-//! Data sources: what can be looked up.
+//! The model of a data source.
 
 use super::{AttributeMap, Attributes, Operation, Reason, Search};
 use serde::{Deserialize, Serialize};
@@ -11,21 +11,21 @@ pub struct DataSource {
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
     pub lookup: Lookup,
-    /// What the practitioner gives: path parameters (required) and query parameters (optional).
+    /// Path parameters (required) and query parameters (optional).
     pub arguments: AttributeMap,
     /// The attributes of the object, or of each element; or the name of the resource that has them.
     pub attributes: Attributes,
     pub read: Operation,
-    /// Attributes that may be left out, with the provider's attribute that stands in for each.
+    /// Optional attributes, each with the provider attribute that supplies its default.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub from_provider: BTreeMap<String, String>,
-    /// Finds the object where what addresses it is not given.
+    /// Finds the object in a list when its id is not given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub search: Option<Search>,
-    /// What shows that an object was deleted, so that it is not found.
+    /// The marker of a soft-deleted object, which counts as not found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soft_delete: Option<super::SoftDelete>,
-    /// The resource whose hooks step in here, too; empty for none.
+    /// The resource whose hooks also run for this data source; empty for none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hooks_of: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -33,7 +33,7 @@ pub struct DataSource {
 }
 
 impl DataSource {
-    /// What each element is, in a list of single values.
+    /// The attribute for each element, if the data source lists scalars.
     pub fn single_value(&self) -> Option<&super::Attribute> {
         self.attributes
             .values()

@@ -1,4 +1,4 @@
-//! What destroying means, and how an API says that an object is gone.
+//! What `terraform destroy` does to a resource's object, and how the API shows that an object is gone.
 
 use super::{Argument, Body, Literal, Method, Resource, mentioned};
 use serde::{Deserialize, Serialize};
@@ -13,13 +13,13 @@ pub enum OnDestroy {
     Delete,
     /// Terraform forgets the object, with a warning.
     Forget,
-    /// It is refused.
+    /// The destroy fails.
     Error,
     /// The object stays and gets these values, by attribute.
     Reset(BTreeMap<String, Literal>),
 }
 
-/// An answer that says that an object does not exist.
+/// A response that means that the object does not exist.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Gone {
@@ -29,19 +29,19 @@ pub struct Gone {
     pub body: String,
 }
 
-/// What an object shows that was deleted and can still be read.
+/// The marker of an object that was deleted but can still be read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SoftDelete {
     /// In the model, a JSON pointer into the object; in the mapping, the name of an attribute.
     pub field: String,
-    /// The values that mean so; none when any value does.
+    /// The values that mean deleted; empty if any value does.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<String>,
 }
 
 impl Resource {
-    /// Whether the delete names less than the read does, as one of a whole collection would.
+    /// Whether the delete lacks the key that the read has, so that it may delete a whole collection.
     pub fn deletes_others(&self) -> bool {
         let (Some(read), Some(delete)) = (&self.operations.read, &self.operations.delete) else {
             return false;

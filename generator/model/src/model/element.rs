@@ -1,4 +1,4 @@
-//! Objects that are elements of another one.
+//! The model of a resource whose object is one element of a list inside a parent object.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Element {
-    /// The parent in the answer that reads it; empty for the whole.
+    /// The parent object in the read's response; empty for the whole response.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub parent: String,
     /// The list in the parent.

@@ -20,7 +20,7 @@ pub struct Extensions {
     /// The hook's arguments of the provider block, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub arguments: BTreeMap<String, HookArgument>,
-    /// What the document says of how a credential is written, by its attribute.
+    /// The document's description of a credential's format, by its attribute.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub formats: BTreeMap<String, String>,
     /// The resource types whose attribute at this dotted address takes the entries of the provider's `default_NAME`.

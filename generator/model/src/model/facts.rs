@@ -1,7 +1,8 @@
-//! The decisions of lowering that later passes depend on.
+//! Facts: the decisions of lowering that later passes depend on, as in `attribute.is(Fact::ServerOwned)`.
 //!
-//! `model.yaml` stores each as a [`Reason`], and this is the only code that decodes one, so a model that is read back
-//! has the same facts as one that was just lowered. Elsewhere, the strings of a reason are only printed.
+//! `model.yaml` stores each as a [`Reason`], a rule name with an explanation. This is the only code that decodes one,
+//! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
+//! only printed.
 
 use super::{Attribute, Doubt, NEEDED, Reason};
 
@@ -116,7 +117,7 @@ facts! {
     UpdateByEvidence = "update.evidence",
     DeleteByEvidence = "delete.evidence",
     ListByEvidence = "list.evidence",
-    /// The schemas have shown its structure. The explanation is the mapping entry that states it.
+    /// The simulated search found the resource's operations. The explanation is the mapping entry that states them.
     Paired = "operations.paired",
     /// No operation reads or lists the object.
     Unread = "create.unread",
@@ -212,7 +213,7 @@ impl super::Provider {
 }
 
 impl Reason {
-    /// The entry of which it makes its resource a variant.
+    /// The name of the split mapping entry, if this reason marks its resource as a variant.
     pub fn split_entry(&self) -> Option<&str> {
         self.names().last().filter(|_| self.is(Fact::SplitVariant))
     }

@@ -1,32 +1,32 @@
-//! How it is told which object is meant.
+//! How a create learns the new object's id, and what it does if the object exists already.
 
 use serde::{Deserialize, Serialize};
 
-/// Where the answer to a create tells the id of what was made.
+/// Where the create's response has the new object's id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Told {
-    /// In this header: the id alone, or an address that ends with it.
+    /// In this header: the id alone, or a URL that ends with it.
     Header(String),
-    /// At this JSON pointer in the whole answer.
+    /// At this JSON Pointer in the whole response.
     Answer(String),
 }
 
-/// What happens when there is an object already where one is to be made.
+/// What a create does if the object exists already.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OnConflict {
-    /// What the API makes of it.
+    /// The API's response decides.
     #[default]
     AsAnswered,
-    /// It is changed to what was to be made, and managed.
+    /// The existing object is updated and managed.
     Adopt,
     /// It is left alone, with an error.
     Error,
 }
 
 impl OnConflict {
-    /// Whether it need not be said.
+    /// Whether it is the default, which `model.yaml` omits.
     pub fn is_default(&self) -> bool {
         *self == OnConflict::AsAnswered
     }

@@ -1,4 +1,5 @@
-//! How Terraform sees a resource, where that differs from its attributes.
+//! How a resource is presented to Terraform where that differs from its plain attributes: as blocks, with derived
+//! attributes, or with the states of a hand-written predecessor.
 
 use super::{AttributeMap, Kind, Resource};
 use serde::{Deserialize, Serialize};

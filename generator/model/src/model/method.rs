@@ -1,4 +1,4 @@
-//! The methods of HTTP that calls use.
+//! HTTP methods.
 
 use serde::{Deserialize, Serialize};
 

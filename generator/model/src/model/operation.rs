@@ -1,10 +1,10 @@
-//! A call of the API.
+//! The model of one HTTP operation: how to build its request from attributes, and how to read its response.
 
 use super::{Argument, Body, Gone, IfMatch, Mask, Method, Paging, Part, Told, Whole, is_false};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// One call of the API.
+/// One HTTP operation of the API.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Operation {
@@ -25,13 +25,13 @@ pub struct Operation {
     /// The property around the object in the request body.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub wraps: String,
-    /// JSON pointer to the object (or to the array) in the answer.
+    /// JSON Pointer to the object (or to the array) in the response.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub unwraps: String,
     /// The media type of the request body, when it is not `application/json`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub media_type: String,
-    /// Whether a form names what is nested with brackets.
+    /// Whether a form body names nested values with brackets: `a[b]=c`.
     #[serde(default, skip_serializing_if = "is_false")]
     pub brackets: bool,
     /// Parts of a multipart form that are files or state their media type, by property.
@@ -40,40 +40,40 @@ pub struct Operation {
     /// The attribute that is the whole request body.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub content: Option<Whole>,
-    /// The attribute that is the whole answer.
+    /// The attribute that is the whole response body.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answers: Option<Whole>,
-    /// How a list goes on after its first page, as far as that is known.
+    /// The pagination of a list, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paging: Option<Paging>,
-    /// What tells which element of the answered list is the object: property → attribute.
+    /// Selects the object among the elements of a list response: property → attribute.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub among: BTreeMap<String, String>,
-    /// The answer is a map: the property of an element that has an entry's value; empty for all of it.
+    /// Set if the response is a map: the element property that gets each entry's value; empty for the whole element.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entries: Option<String>,
-    /// Where the answer tells the id, when that is no attribute's place.
+    /// Where the response has the id, if not in an attribute's property.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub told: Option<Told>,
-    /// The attribute of the provider that says where the call goes; empty for `endpoint`.
+    /// The provider attribute with the base URL; empty for `endpoint`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub server: String,
     /// Whether no credentials are sent.
     #[serde(default, skip_serializing_if = "is_false")]
     pub anonymous: bool,
-    /// Other ways to authenticate than most calls have; empty for those.
+    /// The operation's own authentication requirements; empty for the provider's.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub signing: Vec<Vec<String>>,
-    /// Answers that say that the object does not exist, where 404 and 410 alone do not.
+    /// Responses that mean that the object does not exist, besides 404 and 410.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gone: Vec<Gone>,
-    /// Where an update says which properties change.
+    /// The update mask, which lists the changed properties.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mask: Option<Mask>,
-    /// Whether it names the version of the object that it is meant for.
+    /// How the request sends the object's version, for optimistic locking.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub if_match: Option<IfMatch>,
-    /// The header with a key by which the API recognises a repetition.
+    /// The header for an idempotency key.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub idempotency_key: String,
     /// Attributes that a partial body has although they do not change. For a `GET` of `then`, those that it returns.

@@ -1,4 +1,5 @@
-//! What a registry page has besides the schema: the author's additions, and what lowering has found in the document.
+//! The content of a type's Terraform Registry page besides its schema: the author's additions, and terms that lowering
+//! found in the document.
 
 use super::{Attribute, BYTES, Fact, Reason, Resource};
 use serde::{Deserialize, Serialize};

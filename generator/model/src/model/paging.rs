@@ -1,4 +1,4 @@
-//! How a list goes on after its first page.
+//! The model of a list operation's pagination.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 #[serde(deny_unknown_fields)]
 pub struct Paging {
     pub pages: Pages,
-    /// What is asked for a page.
+    /// The page size to request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size: Option<Size>,
-    /// JSON pointer to what is true while there is more.
+    /// JSON Pointer to a boolean that is true while there are more pages.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub more: String,
     /// JSON pointer to the number of elements on all pages.
@@ -21,11 +21,11 @@ pub struct Paging {
     pub most: Option<u64>,
 }
 
-/// Where the next page is. Parameters are of the query, or places in the body: `body:/page/cursor`.
+/// How to request the next page. A parameter is a query parameter, or a body property: `body:/page/cursor`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Pages {
-    /// `parameter` takes what the answer has at the pointer `next`, or in a header (`header:X-Next`).
+    /// `parameter` takes the response's value at the pointer `next`, or in a header (`header:X-Next`).
     Cursor {
         parameter: String,
         next: String,
@@ -46,12 +46,12 @@ pub enum Pages {
         first: u64,
     },
     LinkHeader,
-    /// JSON pointer to the address.
+    /// JSON Pointer to the next page's URL.
     NextUrl(String),
     OnePage,
 }
 
-/// The query parameter that says how long pages are to be.
+/// The page size parameter, and the size to request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Size {
@@ -60,7 +60,7 @@ pub struct Size {
 }
 
 impl Pages {
-    /// The query parameter that turns them.
+    /// The parameter that selects a page.
     pub fn parameter(&self) -> Option<&str> {
         match self {
             Pages::Cursor { parameter, .. }
@@ -88,7 +88,7 @@ impl Paging {
         }
     }
 
-    /// Whether the query parameter `name` is one that turns the pages.
+    /// Whether `name` is a pagination parameter.
     pub fn uses(&self, name: &str) -> bool {
         self.pages.parameter() == Some(name)
             || self

@@ -1,4 +1,4 @@
-//! What fills queries, headers, cookies, parts of forms and whole bodies.
+//! The model of the values in queries, headers, cookies, form parts and raw bodies, and how each is serialised.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 pub enum Argument {
     Attribute(String),
-    /// An attribute that is not written as one text for each value.
+    /// An attribute with a serialisation style other than the default.
     Styled {
         attribute: String,
         style: Style,
@@ -47,7 +47,7 @@ impl Argument {
     }
 }
 
-/// How a value is written where it is more than one text.
+/// How a list, an object or a string is serialised in a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Style {
@@ -66,7 +66,7 @@ pub enum Style {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Part {
-    /// Its attribute has base 64.
+    /// A file with this media type. Its attribute holds base64.
     File(String),
     Typed(String),
     /// An array in one field, with this between its elements.
@@ -78,7 +78,7 @@ pub enum Part {
 #[serde(rename_all = "snake_case")]
 pub enum Whole {
     Text(String),
-    /// The attribute has base 64.
+    /// The attribute holds base64.
     Bytes(String),
 }
 

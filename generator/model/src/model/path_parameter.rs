@@ -1,8 +1,8 @@
-//! Parts of paths that the provider block may give for all.
+//! Path parameters, such as `{account_id}`, that the provider block may set for all resources.
 
 use serde::{Deserialize, Serialize};
 
-/// A part of paths that is given once in the provider block.
+/// A path parameter that is set once in the provider block.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PathParameter {

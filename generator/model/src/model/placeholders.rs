@@ -1,4 +1,4 @@
-//! The attributes that an operation refers to.
+//! Lists and renames the attributes that an operation refers to in its path, parameters and body template.
 
 use super::{Argument, Body, Method, Operation, Told, Whole};
 use tfsdk_conventions::placeholder;
@@ -12,7 +12,7 @@ impl Operation {
         }
     }
 
-    /// The attributes whose values its path, query, headers, cookies and spelled-out body have.
+    /// The attributes used in the path, query, headers, cookies and an explicit body.
     pub fn inputs(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.body {
             Body::Only(names) => &names[..],
@@ -46,7 +46,7 @@ impl Operation {
         }
     }
 
-    /// Replaces each dotted address of an attribute in it.
+    /// Replaces each dotted attribute path in the operation by `renamed`.
     pub fn rename_attributes(&mut self, renamed: &dyn Fn(&str) -> String) {
         let rename = |name: &mut String| *name = renamed(name);
         self.path_parameters.values_mut().for_each(rename);

@@ -1,4 +1,5 @@
-//! Why an attribute is as it is. Thousands of attributes are as they are for the same few reasons.
+//! Reasons record which rule made each decision about an attribute or a type; `gen explain` prints them. Thousands of
+//! attributes have the same few, so their lists are shared.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::HashSet;
@@ -8,7 +9,7 @@ use std::sync::{Arc, LazyLock};
 /// The rule of an optional attribute that some request requires.
 pub const NEEDED: &str = "request.needs";
 
-/// Why something is as it is.
+/// One applied rule, with its explanation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Reason {
@@ -18,12 +19,12 @@ pub struct Reason {
     pub because: String,
 }
 
-/// Reasons, read like a list; changing those of one attribute leaves the others alone.
+/// A copy-on-write list of reasons.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reasons(Arc<Vec<Reason>>);
 
 impl Reasons {
-    /// Lets the attribute have those that another one has already, when they are the same.
+    /// Shares the memory of an equal list in `known`, or adds this one.
     pub(super) fn share(&mut self, known: &mut HashSet<Self>) {
         match known.get(self) {
             Some(same) => self.0 = Arc::clone(&same.0),

@@ -1,4 +1,4 @@
-//! Which resources are refreshed from their list.
+//! Decides which resources can be refreshed from one shared list request, instead of one read for each object.
 
 use super::{Fact, IfMatch, Method, Operation, Provider, Resource};
 
@@ -12,7 +12,8 @@ impl Provider {
 }
 
 impl Resource {
-    /// The list, if a `list` block can state its parents. A nested one, such as `metadata.namespace`, it cannot.
+    /// The list operation, if a `list` block can supply its parents. It cannot supply a nested one, such as
+    /// `metadata.namespace`.
     pub fn queryable_list(&self) -> Option<&Operation> {
         let list = self.operations.list.as_ref()?;
         let mut parents = list.path_parameters.values();

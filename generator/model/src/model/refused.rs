@@ -1,9 +1,9 @@
-//! Values held against a check: those that the mapping or a document gives an attribute.
+//! Checks a literal from the mapping or the document, such as a default, against a validator at generation time.
 
 use super::{Literal, Validator};
 
 impl Validator {
-    /// What the check wants of a value of an attribute, where this one does not have it.
+    /// The requirement that `value` violates, in words; `None` if it passes or cannot be checked.
     pub fn refuses(&self, value: &Literal) -> Option<String> {
         match (value, self) {
             (Literal::String(text) | Literal::Number(text), Validator::OneOf(values))
@@ -43,7 +43,7 @@ impl Validator {
             }
             (Literal::Number(digits), Validator::MultipleOf(divisor)) => {
                 let times = number(digits)? / number(divisor)?;
-                // Decimals are rounded here; only what is clearly none is called so.
+                // Floating point rounds, so only a clear miss counts.
                 let off = (times - times.round()).abs() > 1e-6 * times.abs().max(1.0);
                 off.then(|| Some(format!("it must be a multiple of {divisor}")))?
             }
@@ -66,7 +66,7 @@ impl Validator {
     }
 }
 
-/// Of a list or map in JSON.
+/// The number of elements of a JSON list or map.
 fn size(text: &str) -> Option<u64> {
     let size = match serde_json::from_str(text).ok()? {
         serde_json::Value::Array(elements) => elements.len(),

@@ -1,4 +1,4 @@
-//! What the removal of an argument from the configuration restores.
+//! The value that an optional argument returns to when it is removed from the configuration.
 
 use super::{Attribute, Clear, Literal, PlanRule, Presence, Sent};
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ pub enum Reset {
     Empty,
     /// Whatever the server has when the argument is not sent.
     Server,
-    /// The same for a nullable property, which is sent as null.
+    /// Like `Server`, for a nullable property, which is sent as null.
     Null,
     /// The default that the document states.
     To(Box<Literal>),

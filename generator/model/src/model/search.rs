@@ -1,4 +1,4 @@
-//! How a data source finds one object by something else than what addresses it.
+//! How a data source finds one object by a name or another argument instead of its id.
 
 use super::Operation;
 use serde::{Deserialize, Serialize};
@@ -8,6 +8,6 @@ use serde::{Deserialize, Serialize};
 #[serde(deny_unknown_fields)]
 pub struct Search {
     pub list: Operation,
-    /// The arguments of which one is given, besides those that address the object.
+    /// The arguments to search by, of which the user sets one.
     pub by: Vec<String>,
 }

@@ -1,8 +1,8 @@
-//! Where the API is.
+//! The model of the API's base URLs and their variables.
 
 use serde::{Deserialize, Serialize};
 
-/// Where calls go.
+/// The API's main base URL.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Endpoint {
@@ -12,25 +12,25 @@ pub struct Endpoint {
     pub environment: String,
 }
 
-/// A part of addresses that is chosen in the provider block.
+/// A server URL variable that the provider block sets.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Variable {
     pub environment: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub default: Option<String>,
-    /// Those that are possible; empty for any.
+    /// The allowed values; empty for any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<String>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
 }
 
-/// Where some calls go instead of the `endpoint`.
+/// A base URL that some operations use instead of the `endpoint`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Server {
-    /// An address, or a path on the host of the `endpoint`.
+    /// A URL, or a path on the host of the `endpoint`.
     pub default: String,
     pub environment: String,
 }

@@ -1,8 +1,8 @@
-//! Objects that stand in several places are spelled out once, under a name of their own.
+//! Deduplicates nested objects, so that the model and the generated code have each repeated object once, under a name.
 //!
-//! Objects with equal attributes are one. With two uses or more it goes to [`Provider::objects`]; a data source
-//! that has a resource's attributes is no further use. [`Attributes`] reads like a map either way, so only
-//! serialization, [`Provider::link`] and the view see the difference.
+//! Objects with equal attributes share memory. One with two or more uses goes to [`Provider::objects`]; a data source
+//! that reuses a resource's attributes is not a further use. [`Attributes`] reads like a map either way, so only
+//! serialization, [`Provider::link`] and `gen-emit` see the difference.
 
 mod names;
 
@@ -11,7 +11,7 @@ use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::{Hash, Hasher};
 
-/// All different objects so far. While one is kept here, its identity is no other's.
+/// An interner of the distinct objects seen so far. It keeps them alive, so that their addresses stay unique.
 #[derive(Debug, Default)]
 pub struct Known {
     alike: HashMap<u64, Vec<Attributes>>,
@@ -20,7 +20,7 @@ pub struct Known {
 }
 
 impl Known {
-    /// Lets equal objects below `attributes`, and those seen before, be one.
+    /// Interns all objects nested in `attributes`.
     pub fn unite(&mut self, attributes: &mut Attributes) {
         self.unite_inside(attributes);
         attributes.fit(&mut self.reasons);
@@ -41,7 +41,7 @@ impl Known {
         }
     }
 
-    /// Lets a nested object be one with an equal one that was seen before.
+    /// Interns `object` and the objects nested in it.
     pub fn unite_nested(&mut self, object: &mut Attributes) {
         if self.identities.contains(&object.identity()) {
             return;
@@ -59,7 +59,7 @@ impl Known {
     }
 }
 
-/// Of what tells most objects apart. The objects in it are united already.
+/// A hash of the fields that distinguish most objects. Nested objects must be interned already.
 fn digest(attributes: &Attributes) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (name, attribute) in attributes {
@@ -74,23 +74,23 @@ fn digest(attributes: &Attributes) -> u64 {
     hasher.finish()
 }
 
-/// The owner and the dotted address in it.
+/// A type name, and a dotted attribute path in it.
 type Place = (String, String);
 
-/// One object and the places that have it.
+/// One distinct object and its uses.
 struct Object {
     attributes: Attributes,
-    /// The first in the document's alphabet, so that the order of places does not matter.
+    /// The alphabetically first of its schema names, so that the order of uses does not matter.
     suggested: Option<String>,
     /// The first place.
     place: Place,
     /// How many were found before it. A resource and its data source have places of the same name.
     order: usize,
-    places: usize,
+    uses: usize,
 }
 
 impl Provider {
-    /// Names what stands in several places. Nothing may change attributes afterwards.
+    /// Moves each object with several uses to [`Provider::objects`]. Nothing may change attributes afterwards.
     pub fn share(&mut self, known: Known) {
         self.share_after(None, known);
     }
@@ -104,33 +104,33 @@ impl Provider {
         for source in self.data_sources.values_mut() {
             known.unite(&mut source.attributes);
         }
-        for own in self.alone_mut() {
+        for own in self.stateless_attributes_mut() {
             known.unite(own);
         }
         self.share_with_resources();
         let objects = self.find();
         let locked = previous.map(|previous| names::locked(self, previous));
         let names = names::assign(&self.name, &objects, &locked.unwrap_or_default());
-        let mut spelling = Spelling {
+        let mut referencer = Referencer {
             names: &names,
             done: HashMap::new(),
         };
         for resource in self.resources.values_mut() {
-            resource.attributes = spelling.root(&resource.attributes);
+            resource.attributes = referencer.root(&resource.attributes);
         }
         for source in self.data_sources.values_mut() {
             if source.attributes.shared().is_none() {
-                source.attributes = spelling.root(&source.attributes);
+                source.attributes = referencer.root(&source.attributes);
             }
         }
-        for own in self.alone_mut() {
-            *own = spelling.root(own);
+        for own in self.stateless_attributes_mut() {
+            *own = referencer.root(own);
         }
         self.objects = objects
             .values()
             .filter_map(|object| {
                 let name = names.get(&object.attributes.identity())?;
-                Some((name.clone(), spelling.inside(&object.attributes)))
+                Some((name.clone(), referencer.inside(&object.attributes)))
             })
             .collect();
         for source in self.data_sources.values_mut() {
@@ -140,7 +140,7 @@ impl Provider {
         }
     }
 
-    /// Data sources whose attributes are those of a resource say whose.
+    /// Replaces a data source's attributes by a reference to the resource that has the same ones.
     fn share_with_resources(&mut self) {
         let mut alike: HashMap<u64, Vec<(&String, &Resource)>> = HashMap::new();
         for one in &self.resources {
@@ -179,16 +179,16 @@ impl Provider {
     }
 
     /// The attributes of actions and ephemeral resources.
-    fn alone_mut(&mut self) -> impl Iterator<Item = &mut Attributes> {
+    fn stateless_attributes_mut(&mut self) -> impl Iterator<Item = &mut Attributes> {
         let actions = self.actions.values_mut().map(|one| &mut one.arguments);
         let ephemeral = self.ephemeral.values_mut().map(|one| &mut one.attributes);
         actions.chain(ephemeral)
     }
 
-    /// After a model was read: gives each place the attributes that it names.
+    /// Resolves the references to shared objects in a model that was just read.
     ///
     /// # Errors
-    /// The name of an object that the model lacks, or that contains itself.
+    /// An object that the model lacks, or that contains itself.
     pub fn link(&mut self) -> Result<(), String> {
         let mut linked = BTreeMap::new();
         let names: Vec<String> = self.objects.keys().cloned().collect();
@@ -210,7 +210,7 @@ impl Provider {
                 }
             };
         }
-        for own in self.alone_mut() {
+        for own in self.stateless_attributes_mut() {
             link_all(own, &mut |name| one(&linked, name))?;
         }
         self.objects = linked;
@@ -225,7 +225,7 @@ fn find(found: &mut BTreeMap<usize, Object>, owner: &str, path: &str, attributes
         };
         let suggested = object.suggested().map(str::to_owned);
         if let Some(known) = found.get_mut(&object.identity()) {
-            known.places += 1;
+            known.uses += 1;
             known.suggested = match (known.suggested.take(), suggested) {
                 (Some(a), Some(b)) => Some(a.min(b)),
                 (a, b) => a.or(b),
@@ -241,7 +241,7 @@ fn find(found: &mut BTreeMap<usize, Object>, owner: &str, path: &str, attributes
             suggested,
             place: (owner.to_owned(), path.clone()),
             order: found.len(),
-            places: 1,
+            uses: 1,
         };
         found.insert(object.identity(), new);
         find(found, owner, &path, object);
@@ -249,13 +249,13 @@ fn find(found: &mut BTreeMap<usize, Object>, owner: &str, path: &str, attributes
 }
 
 /// Replaces objects by their names.
-struct Spelling<'a> {
+struct Referencer<'a> {
     names: &'a HashMap<usize, String>,
     done: HashMap<usize, Attributes>,
 }
 
-impl Spelling<'_> {
-    /// The same for an object that is kept alive, so that its identity stays its own.
+impl Referencer<'_> {
+    /// [`Self::root`] with a cache. The object must stay alive, because its address is the key.
     fn inside(&mut self, attributes: &Attributes) -> Attributes {
         if let Some(done) = self.done.get(&attributes.identity()) {
             return done.clone();
@@ -265,7 +265,7 @@ impl Spelling<'_> {
         own
     }
 
-    /// The attributes with named objects in them.
+    /// `attributes` with each shared object replaced by a reference to its name.
     fn root(&mut self, attributes: &Attributes) -> Attributes {
         let mut own = attributes.here();
         if attributes.values().any(|one| one.kind.object().is_some()) {

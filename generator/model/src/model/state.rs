@@ -1,4 +1,4 @@
-//! How objects get into the state of a resource: by import, from older versions, from former types.
+//! The model of a resource's import formats, resource identity, state upgrades and former type names.
 
 use super::{Nesting, Predecessor, Resource};
 use crate::naming;

@@ -1,4 +1,5 @@
-//! Operations that may update an object, and that the provider does not use. The plan of a replacement names them.
+//! Finds the skipped operations that might update a resource in place. The provider names them when a plan replaces the
+//! object.
 
 use super::{Fact, Provider, Resource, Skipped};
 use crate::naming::fold;

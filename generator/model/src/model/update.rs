@@ -1,4 +1,5 @@
-//! How changes are told to the API, and what follows.
+//! The model of request bodies and updates: which attributes are sent, update masks, clearing removed values, and
+//! further (`then`) requests.
 
 use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
@@ -14,7 +15,7 @@ pub enum Body {
     Changed,
     /// The commands of a JSON Patch; `wraps` is the property that has them.
     JsonPatch,
-    /// The object as the API has it, with what changes.
+    /// The object as last read, with the changes applied.
     Echo,
     /// These attributes.
     Only(Vec<String>),
@@ -23,7 +24,7 @@ pub enum Body {
     None,
 }
 
-/// Where an update says which properties it changes.
+/// Where an update lists the properties that it changes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Mask {
@@ -54,7 +55,7 @@ impl Clear {
     }
 }
 
-/// A call that goes with the making, changing or deleting of an object.
+/// A further request that accompanies a lifecycle step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Then {
@@ -62,7 +63,7 @@ pub struct Then {
     pub call: Operation,
 }
 
-/// With which calls another one goes.
+/// The lifecycle step that a further request accompanies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum When {
@@ -106,7 +107,8 @@ impl Then {
         }
     }
 
-    /// The set of which it adds or removes one element: `NAME.added` or `NAME.removed` stands for that.
+    /// The set attribute of which it adds or removes one element, through the placeholder `NAME.added` or
+    /// `NAME.removed`.
     pub fn edited(&self) -> Option<&str> {
         let in_body = match &self.call.body {
             Body::Fixed(text) => text.as_str(),
@@ -132,7 +134,7 @@ pub fn set_of_element(placeholder: &str) -> Option<&str> {
     matches!(edit, "added" | "removed").then_some(name)
 }
 
-/// The dotted addresses of the attributes for which strings of a fixed body stand.
+/// The dotted attribute paths in the placeholders of a body template.
 pub fn mentioned(text: &str) -> Vec<&str> {
     let addresses = tfsdk_conventions::placeholder::in_template(text);
     addresses

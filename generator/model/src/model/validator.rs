@@ -1,8 +1,8 @@
-//! Checks of configured values, and the forms that texts and numbers may have.
+//! Validators of configured values, and the formats of strings and numbers.
 
 use serde::{Deserialize, Serialize};
 
-/// A check of a configured value. Numbers are digits.
+/// A validator of a configured value. Numeric bounds are decimal strings, so they stay exact.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Validator {
@@ -16,12 +16,12 @@ pub enum Validator {
     SizeAtLeast(u64),
     SizeAtMost(u64),
     Unique,
-    /// Given only where the attribute beside it has one of the values.
+    /// May be set only if the sibling `attribute` has one of the values.
     OnlyWith {
         attribute: String,
         values: Vec<String>,
     },
-    /// Given wherever the attribute beside it has one of the values.
+    /// Must be set if the sibling `attribute` has one of the values.
     NeededWith {
         attribute: String,
         values: Vec<String>,
@@ -29,18 +29,18 @@ pub enum Validator {
     GreaterThan(String),
     LessThan(String),
     Form(Form),
-    /// Of the keys of a map.
+    /// Applies to the keys of a map.
     Keys(Box<Validator>),
-    /// Only together with all of these attributes beside it.
+    /// May be set only together with all of these siblings.
     Requires(Vec<String>),
     ConflictsWith(Vec<String>),
-    /// Of it and these.
+    /// At least one of this attribute and these siblings must be set.
     AtLeastOneOf(Vec<String>),
     ExactlyOneOf(Vec<String>),
 }
 
 impl Validator {
-    /// Whether it relates the attribute to others beside it.
+    /// Whether the validator refers to sibling attributes.
     pub fn is_relation(&self) -> bool {
         matches!(
             self,
@@ -54,7 +54,7 @@ impl Validator {
     }
 }
 
-/// A form of text or number: which values have it, and which of them mean the same.
+/// A format of strings or numbers, which defines the valid values and which of them are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Form {

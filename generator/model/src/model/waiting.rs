@@ -1,9 +1,9 @@
-//! What takes its time: what is waited for, how long, and what to expect of reads.
+//! The model of asynchronous APIs: what a resource polls after a write, its timeouts, eventual consistency and locking.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// All of it, for one resource.
+/// The waits, timeouts, consistency and lock of one resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Waiting {
@@ -14,7 +14,7 @@ pub struct Waiting {
     pub timeouts: BTreeMap<LifeStep, u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consistency: Option<Consistency>,
-    /// What is worked on by one at a time, with names of attributes in braces; empty for nothing.
+    /// Lock key template, such as `stand/{stand}`. Writes with the same key run one at a time. Empty disables locking.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub lock: String,
 }
@@ -25,7 +25,7 @@ impl Waiting {
     }
 }
 
-/// A part of an object's life.
+/// A step of a resource's lifecycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LifeStep {
@@ -46,58 +46,58 @@ impl LifeStep {
     }
 }
 
-/// What is waited for.
+/// What to poll after the steps in `after`, and which states end the wait.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wait {
     pub after: Vec<LifeStep>,
     pub sign: Sign,
-    /// Where an operation has its state; empty if its status code says it.
+    /// The property with the task's state; empty if the status code shows it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub field: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub done: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub fail: Vec<String>,
-    /// Where the reason of a failure is.
+    /// The property with the reason for a failure.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub message: String,
-    /// The place of an operation that has a value only when it has failed.
+    /// A property of the task that is set only on failure.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub error: String,
-    /// The place of an operation that is done where the object or its address is.
+    /// The property of a finished task that holds the object or its URL.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub result: String,
-    /// The pause between two questions, in milliseconds.
+    /// The interval between polls, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub every: Option<u64>,
-    /// The pause before the first question, in milliseconds.
+    /// The delay before the first poll, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delay: Option<u64>,
 }
 
-/// What tells whether it is done.
+/// What is polled: the object itself, or a task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Sign {
-    /// An attribute of the object; a deleted one is done when it is gone.
+    /// An attribute of the object. After a delete, the wait also ends when the object is gone.
     Attribute(String),
     Gone,
-    /// An operation whose address is in this header.
+    /// A task whose URL is in this response header.
     Header(String),
-    /// An operation whose address is at this place of the answer.
+    /// A task whose URL is in this response property.
     Answer(String),
-    /// An operation at this path, whose parameters are places of the answer or attributes.
+    /// A task at this path, whose parameters are response properties or attributes.
     Path(String),
 }
 
-/// What to expect of servers that do not agree at once.
+/// Settings for an eventually consistent server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Consistency {
-    /// How long a new object may not be found, in milliseconds.
+    /// How long to retry a read that does not find a new object, in milliseconds.
     pub read_retry: u64,
-    /// How many reads in a row have to be alike after a change.
+    /// How many consecutive reads must be equal after a write.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub alike: u32,
 }

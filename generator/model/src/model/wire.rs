@@ -1,10 +1,10 @@
-//! Where the API has an attribute.
+//! Finds the property of a request body that carries an attribute.
 
 use super::Attribute;
 use crate::source::Pointer;
 
 impl Attribute {
-    /// The properties that lead to it in requests, from the object that has it.
+    /// The attribute's property path in requests, relative to its parent object.
     pub fn request_path(&self) -> Vec<String> {
         let place = if self.sent_at.is_empty() {
             &self.wire
@@ -20,7 +20,7 @@ impl Attribute {
         }
     }
 
-    /// The property of requests that is or contains it.
+    /// The first step of [`Self::request_path`].
     pub fn request_property(&self) -> String {
         self.request_path().into_iter().next().unwrap_or_default()
     }

@@ -1,11 +1,12 @@
-//! How the API spells an attribute's scalars, if not as Terraform does.
+//! How the API encodes an attribute's scalars where that differs from Terraform: a number as a string, or `true` as
+//! `"on"`.
 
 use super::{Attribute, Fact};
 use crate::source::Pointer;
 use serde_json::Value;
 use std::fmt;
 
-/// The spelling in requests, or in responses.
+/// The encoding in requests or in responses.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum WireForm {
@@ -13,7 +14,7 @@ pub enum WireForm {
     Number,
     Uppercase,
     Lowercase,
-    /// Terraform's value with the API's, which is null if the property is omitted.
+    /// Pairs of Terraform's value and the API's, which is null if the property is omitted.
     Values(Vec<(Value, Value)>),
 }
 
@@ -31,7 +32,7 @@ impl fmt::Display for WireForm {
 }
 
 impl Attribute {
-    /// The spelling in responses and that in requests.
+    /// The encodings in responses and in requests.
     pub fn wire_forms(&self) -> [Option<&str>; 2] {
         [Fact::ReadAs, Fact::SentAs].map(|fact| {
             let reason = self.reasons.iter().rfind(|one| one.is(fact))?;
@@ -39,7 +40,8 @@ impl Attribute {
         })
     }
 
-    /// Its pointers in responses and in requests as the runtime takes them, unless `wire` says it all.
+    /// The attribute's pointers in responses and in requests, in the runtime's syntax; `None` if `wire` alone is
+    /// enough.
     pub fn places(&self) -> Option<[String; 2]> {
         let [read, sent] = self.wire_forms();
         if self.sent_at.is_empty() && read.or(sent).is_none() {

@@ -1,6 +1,6 @@
-//! How a word of a name is written in a sentence, where the document does not show it.
+//! Capitalises acronyms for the generated documentation: `ssh` becomes `SSH`.
 
-/// Those that have a vowel, or a small letter.
+/// Acronyms that have a vowel or a lower-case letter. Those without a vowel are recognised by rule.
 const ACRONYMS: &str = "ACL ACME AI API ASN AWS CA CIDR CORS CPU DCIM DNSSEC GPU IAM ID IdP IKE IP IPAM IPsec IPv4 IPv6 ISO \
     JSON LAN LDAP MAC MFA mTLS NAT OAuth OAuth2 OIDC OS OTP RBAC SAML SCIM SLA SLO SSO TOTP UDP UI URI URL UUID VLAN WAF WAN";
 

@@ -1,4 +1,5 @@
-//! Terraform's names: attributes, nouns and type names made from an API's spellings.
+//! Derives Terraform names (attributes, types, the provider) from an API's names, with the English that this needs:
+//! word splitting, plurals and verbs.
 
 mod acronym;
 mod noun;
@@ -18,9 +19,17 @@ pub use reserved::is_reserved;
 pub use rust::{identifier, package};
 pub use tfsdk_conventions::fold;
 pub use verb::Verb;
+#[doc(hidden)]
+pub use verb::verbs;
 pub use words::{transliterated, words};
 
-/// A spelling of which no Terraform name can be made.
+/// Whether `word` is in a space-separated list.
+#[doc(hidden)]
+pub fn is_listed(word: &str, list: &str) -> bool {
+    list.split_whitespace().any(|one| one == word)
+}
+
+/// A name that cannot be converted to a Terraform name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unnameable(pub String);
 
@@ -58,7 +67,7 @@ pub fn root_property(wire: &str, noun: &str) -> Result<RootName, Unnameable> {
     root_attribute(wire, noun).or_else(|_| root_attribute(&property(wire)?, noun))
 }
 
-/// The name of an attribute at the root of a resource, where Terraform keeps some names for itself.
+/// The name of a top-level attribute. A reserved name such as `count` gets the `noun` as a prefix.
 pub fn root_attribute(wire: &str, noun: &str) -> Result<RootName, Unnameable> {
     let name = attribute(wire)?;
     if is_reserved(&name) {
@@ -77,7 +86,7 @@ pub fn root_attribute(wire: &str, noun: &str) -> Result<RootName, Unnameable> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RootName {
     pub name: String,
-    /// The name that Terraform keeps for itself, when `name` had to step aside.
+    /// The reserved name that `name` replaces, if any.
     pub reserved: Option<String>,
 }
 

@@ -1,6 +1,6 @@
-//! One and many: the English rules that path segments follow, and the words that break them.
+//! Singulars and plurals of the English nouns in paths.
 
-/// Irregular words and words whose ending misleads, as (one, many).
+/// Irregular words and words whose ending misleads, as (singular, plural).
 const IRREGULAR: &[(&str, &str)] = &[
     ("address", "addresses"),
     ("alias", "aliases"),
@@ -50,7 +50,7 @@ const IRREGULAR: &[(&str, &str)] = &[
     ("reserve", "reserves"),
 ];
 
-/// Words that are the same for one and many, or that have no many.
+/// Words that have no separate plural.
 const UNCOUNTABLE: &[&str] = &[
     "analytics",
     "aws",
@@ -82,7 +82,7 @@ const UNCOUNTABLE: &[&str] = &[
     "windows",
 ];
 
-/// One of them: `ssh_keys` → `ssh_key`. Works on the last word.
+/// The singular of the last word: `ssh_keys` → `ssh_key`.
 pub fn singular(name: &str) -> String {
     last_word(name, singular_word)
 }
@@ -96,7 +96,7 @@ const KEPT_PLURALS: &str =
 pub fn singular_of_collection(word: &str, is_used: impl Fn(&str) -> bool) -> String {
     let is_plural = |stem: &&str| {
         let may_be = stem.len() > 2 && !stem.ends_with('s') && !UNCOUNTABLE.contains(&word);
-        KEPT_PLURALS.split(' ').any(|one| one == word) || may_be && is_used(stem)
+        super::is_listed(word, KEPT_PLURALS) || may_be && is_used(stem)
     };
     word.strip_suffix('s')
         .filter(is_plural)
@@ -104,7 +104,7 @@ pub fn singular_of_collection(word: &str, is_used: impl Fn(&str) -> bool) -> Str
         .to_owned()
 }
 
-/// Many of them: `policy` → `policies`. Works on the last word.
+/// The plural of the last word: `policy` → `policies`.
 pub fn plural(name: &str) -> String {
     last_word(name, plural_word)
 }
@@ -159,8 +159,8 @@ fn plural_word(word: &str) -> String {
     if let Some(stem) = word.strip_suffix('y').filter(|_| !vowel) {
         return format!("{stem}ies");
     }
-    let hisses = ["s", "x", "z", "sh", "ch"];
-    if hisses.iter().any(|ending| word.ends_with(ending)) {
+    let sibilants = ["s", "x", "z", "sh", "ch"];
+    if sibilants.iter().any(|ending| word.ends_with(ending)) {
         if singular_word(word) != word {
             return word.to_owned();
         }

@@ -1,4 +1,4 @@
-//! Names with capitals inside that everybody writes as one word: `OAuth` is `oauth`.
+//! Keeps names with inner capitals together when splitting words: `OAuth` is `oauth`, not `o_auth`.
 
 /// Protocols, systems and products, in ASCII.
 const SPELLINGS: &[&str] = &[
@@ -28,7 +28,7 @@ const SPELLINGS: &[&str] = &[
     "vNIC",
 ];
 
-/// For each character, whether it stands inside such a name, where no new word begins.
+/// For each character, whether it is inside such a name, so that no new word begins there.
 pub fn inside(characters: &[char]) -> Vec<bool> {
     let mut inside = vec![false; characters.len()];
     // Each spelling has a capital among its first four letters.

@@ -1,8 +1,12 @@
-//! The words that say what an operation does.
+//! The English verbs by which inference and the search tell what an operation does.
+//!
+//! [`Verb`] classifies any word; [`verbs`] has the narrower lists of single rules. Released schemas depend on all of
+//! them, so adding or removing a word needs a new mapping version.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
+/// What an operation does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Verb {
@@ -15,19 +19,19 @@ pub enum Verb {
     List,
     Update,
     Delete,
-    /// Deletes in an API that has no plainer word for it.
+    /// A rare word such as "retire", which means delete only if the API has no plainer one.
     End,
     /// Begins something, which is an object if it can be deleted.
     Start,
-    /// Has an effect that no delete takes back.
+    /// An action, whose effect no delete can undo.
     Act,
-    /// Its words contradict each other.
+    /// The words contradict each other, as in "get or create".
     Other,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Usage {
-    /// A verb wherever it stands.
+    /// Always a verb, in any position.
     Certain,
     /// It may also be a noun.
     Common,
@@ -113,6 +117,37 @@ const WORDS: [(Verb, [&str; 3]); 10] = [
     ),
 ];
 
+/// Subsets of verbs, each for the rules that its comment names.
+#[doc(hidden)]
+pub mod verbs {
+    /// In an id or summary: the operation creates.
+    pub const CREATING: &[&str] = &["create", "add", "new", "upsert"];
+    /// In an id or summary: a second request for the same object may be refused.
+    pub const CREATING_ONCE: &[&str] = &["create", "new", "enable", "register", "install"];
+    /// In an id or summary: the request may be repeated.
+    pub const UPSERTING: &[&str] = &["upsert", "write", "set", "put", "replace", "save"];
+    /// In an id or summary: the object exists already.
+    pub const EDITING: &[&str] = &["update", "edit", "modify", "change", "rename"];
+    /// The three of [`EDITING`] that always mean an update.
+    pub const UPDATING: &[&str] = EDITING.split_at(3).0;
+    /// In an id or summary: a request with a list of ids does not replace the whole set.
+    pub const NOT_REPLACING: &[&str] = &[
+        "add", "archive", "batch", "bulk", "delete", "move", "order", "remove", "reorder", "sort",
+    ];
+
+    /// As the last path segment of a POST, best first: `/pets/new`, `/pets/{id}/edit`, `/pets/{id}:remove`.
+    pub const CREATE_SEGMENTS: &[&str] = &["create", "new", "add"];
+    pub const UPDATE_SEGMENTS: &[&str] = &["update", "edit"];
+    pub const DELETE_SEGMENTS: &[&str] = &["delete", "remove"];
+    /// As the last path segment: another way to create in the collection, as in `/models/import`.
+    pub const IMPORT_SEGMENTS: &[&str] = &["import", "register", "upload"];
+
+    /// No noun begins with one of these, so `createuser` is two words.
+    pub const PREFIXES: &[&str] = &["create", "update", "delete", "remove"];
+    /// The search tries no operation because of these words: they link objects, or may start work.
+    pub(super) const UNSAFE_TO_TRY: &str = "assign associate attach count detach disassociate filter grant index link rename unassign unlink";
+}
+
 static BY_WORD: LazyLock<HashMap<&str, (Verb, Usage)>> = LazyLock::new(|| {
     let usages = [Usage::Certain, Usage::Common, Usage::Rare];
     let rows = WORDS.iter().flat_map(|(verb, all)| {
@@ -135,9 +170,25 @@ impl Verb {
         Self::up_to(Usage::Common, word)
     }
 
-    /// The verb of a word that is no noun.
+    /// The verb of a word that cannot be a noun.
     pub fn certain(word: &str) -> Option<Self> {
         Self::up_to(Usage::Certain, word)
+    }
+
+    /// The verb of a word for the search, which sends real requests. No response can tell a `POST` that reads or deletes
+    /// from an action before it has run, so doubtful words give `None`. `List` counts as `Read`, and `Add` as `Create`.
+    #[doc(hidden)]
+    pub fn for_search(word: &str) -> Option<Self> {
+        match (word, Self::of(word)) {
+            (_, Some(_)) if super::is_listed(word, verbs::UNSAFE_TO_TRY) => None,
+            ("all" | "load", _) | (_, Some(Self::List)) => Some(Self::Read),
+            ("replace", _) => Some(Self::Update),
+            ("store", _) => Some(Self::Upsert),
+            ("deregister" | "revoke" | "unregister", _) => Some(Self::End),
+            (_, Some(Self::Add)) => Some(Self::Create),
+            (_, Some(Self::Start | Self::Act)) => None,
+            (_, verb) => verb,
+        }
     }
 
     fn up_to(rarest: Usage, word: &str) -> Option<Self> {

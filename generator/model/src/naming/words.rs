@@ -1,4 +1,4 @@
-//! Cuts a spelling into lower-case ASCII words.
+//! Splits names and sentences into lower-case ASCII words.
 
 use super::one_word::inside;
 use unicode_normalization::UnicodeNormalization;
@@ -56,8 +56,8 @@ fn ends_acronym(characters: &[char], index: usize) -> bool {
     version || many
 }
 
-/// The text with only ASCII letters and digits counting: accents are taken off, `ß` is `ss`, German
-/// umlauts and their like get their usual two letters. Other scripts have no agreed spelling.
+/// `text` in ASCII: accents are removed, `ß` is `ss`, and umlauts get their usual two letters. `None` for other
+/// scripts.
 fn ascii(text: &str) -> Option<String> {
     if text.is_ascii() {
         return Some(text.to_owned());
@@ -66,7 +66,7 @@ fn ascii(text: &str) -> Option<String> {
     for character in text.nfc() {
         if character.is_ascii() {
             plain.push(character);
-        } else if let Some(letters) = spelled(character) {
+        } else if let Some(letters) = ascii_spelling(character) {
             plain.push_str(letters);
         } else {
             let mut found = false;
@@ -94,7 +94,7 @@ pub fn transliterated(text: &str) -> String {
     let mut latin = String::with_capacity(text.len());
     for character in text.nfc() {
         let is_letter = character.is_alphanumeric() || is_combining_mark(character);
-        if character.is_ascii() || !is_letter || spelled(character).is_some() {
+        if character.is_ascii() || !is_letter || ascii_spelling(character).is_some() {
             latin.push(character);
             continue;
         }
@@ -114,7 +114,7 @@ pub fn transliterated(text: &str) -> String {
     latin
 }
 
-fn spelled(character: char) -> Option<&'static str> {
+fn ascii_spelling(character: char) -> Option<&'static str> {
     Some(match character {
         'ä' | 'æ' => "ae",
         'Ä' | 'Æ' => "Ae",

@@ -1,9 +1,9 @@
-//! Patterns: `*` stands for any characters of a name or of one segment of a path, `**` for
-//! any number of segments.
+//! Matches glob patterns: `*` stands for any characters of a name or of one path segment, and `**` for any number of
+//! segments.
 //!
 //! Not `globset`: here `{`, `[` and `?` are literals, `/a/**` matches `/a`, and the separator may be a dot.
 
-/// Whether a name is as the pattern says.
+/// Whether `name` matches `pattern`.
 pub fn text(pattern: &str, name: &str) -> bool {
     let Some((first, rest)) = pattern.split_once('*') else {
         return pattern == name;
@@ -23,7 +23,7 @@ pub fn text(pattern: &str, name: &str) -> bool {
     left.ends_with(last)
 }
 
-/// Whether a path is as the pattern says, segment by segment.
+/// Whether `path` matches `pattern`, segment by segment.
 pub fn path(pattern: &str, path: &str) -> bool {
     segments(pattern, path, '/')
 }
@@ -48,7 +48,7 @@ pub fn alternatives(pattern: &str) -> Option<Vec<String>> {
 /// Like [`path`], with any separator.
 pub fn segments(pattern: &str, path: &str, separator: char) -> bool {
     let segments: Vec<&str> = path.split(separator).collect();
-    // Whether what was read of the pattern can be the first so many segments.
+    // `reached[n]`: whether the pattern so far matches the first `n` segments.
     let mut reached = vec![false; segments.len() + 1];
     reached[0] = true;
     for part in pattern.split(separator) {

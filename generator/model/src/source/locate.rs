@@ -1,5 +1,5 @@
-//! Finds the text of nodes. Made only when diagnostics have to be shown: a second parse that keeps
-//! marks, which would be too slow for every run. One parse finds any number of nodes.
+//! Finds the byte ranges of nodes in a YAML or JSON text, for diagnostics. This takes a second parse that keeps
+//! positions, so it runs only when a diagnostic is printed. One parse finds any number of nodes.
 
 pub(super) mod duplicates;
 mod excerpt;
@@ -22,8 +22,7 @@ pub enum Place {
     Value,
 }
 
-/// The bytes of `text` where each wanted node stands; those of its nearest parent that exists if it
-/// does not.
+/// The byte range in `text` of each wanted node, or of its nearest existing ancestor.
 pub fn locate(text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
     locate_beyond(LONG, text, wanted)
 }

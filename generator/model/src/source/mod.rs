@@ -1,4 +1,5 @@
-//! Where input comes from: files, their text, the tree in it, and the place of each node.
+//! Reads input files (YAML or JSON) into trees with exact numbers, and maps each node back to its line and column for
+//! diagnostics. It also writes YAML.
 
 pub mod canonical;
 mod file_type;
@@ -32,7 +33,7 @@ pub use visible::{is_invisible, visible_json};
 
 use serde::Serialize;
 
-/// Which file, and which node in it.
+/// The position of a node: a file, and a JSON Pointer into it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub struct Position {
     /// The number of the file in [`Sources`].
@@ -57,7 +58,7 @@ pub fn to_yaml<T: Serialize>(value: &T) -> Result<String, String> {
     Ok(text)
 }
 
-/// The same after what `text` has, which ends with a line break.
+/// Like [`to_yaml`], but appends to `text`, which must end with a line break.
 pub fn write_yaml<T: Serialize>(value: &T, text: &mut String) -> Result<(), String> {
     yaml::write(value, text).map_err(|error| error.to_string())
 }

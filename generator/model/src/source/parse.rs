@@ -1,4 +1,4 @@
-//! Text → `Tree`: the content decides between JSON and YAML, never a file name or a media type.
+//! Parses JSON or YAML text into a [`Tree`]. The content decides which it is, never a file name or a media type.
 
 pub(super) mod build;
 pub(super) mod chunks;

@@ -1,4 +1,4 @@
-//! JSON pointers (RFC 6901): the way from a document's root to a node.
+//! JSON Pointers (RFC 6901), which address the nodes of a document.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -17,6 +17,14 @@ impl Pointer {
     /// From the text form.
     pub fn parse(text: &str) -> Self {
         Self(text.into())
+    }
+
+    /// From unescaped segments.
+    #[doc(hidden)]
+    pub fn of(segments: &[impl AsRef<str>]) -> Self {
+        segments
+            .iter()
+            .fold(Self::root(), |above, name| above.child(name.as_ref()))
     }
 
     /// From the fragment of a reference, `#/components/schemas/Pet`, without the `#`.
@@ -88,7 +96,7 @@ impl Pointer {
         })
     }
 
-    /// What leads from `above` to this node, when that is this node or around it.
+    /// The rest of this pointer after `above`, if that is this node or an ancestor.
     pub(super) fn below(&self, above: &Self) -> Option<&str> {
         let rest = self.0.strip_prefix(above.as_str())?;
         (rest.is_empty() || rest.starts_with('/')).then_some(rest)

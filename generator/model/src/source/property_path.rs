@@ -1,5 +1,5 @@
-//! The one grammar of property paths in a mapping: `a.b.0`, `a.b[0]` or `/a/b/0`. A step is a property, an index,
-//! `*` or `{attribute}`.
+//! Parses the property paths that every mapping key uses: `a.b.0`, `a.b[0]` or `/a/b/0`. A step is a property, an
+//! index, `*` or `{attribute}`.
 
 use super::Pointer;
 

@@ -1,4 +1,4 @@
-//! Text as a value in YAML that people will edit: quoted only where needed.
+//! Writes strings as YAML scalars for files that people edit, with quotes only where needed.
 
 use super::visible_json;
 

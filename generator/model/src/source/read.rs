@@ -1,4 +1,5 @@
-//! Reads files, once each, and parses them.
+//! [`Sources`] holds the input files of a run. It reads and parses each file or URL once, and finds the source text of
+//! nodes for diagnostics.
 
 pub(super) mod bytes;
 mod encoding;
@@ -9,7 +10,7 @@ use super::locate::duplicates::repetitions;
 use super::locate::origin::Grafts;
 use super::parse::{Parsed, parse};
 use super::remote::Fetch;
-use super::tree::index::Crowds;
+use super::tree::index::MemberIndex;
 use super::{FileType, Place, Pointer, Position, Tree, limits, locate, remote};
 use crate::diagnostic::{Code, Diagnostic};
 use encoding::decode;
@@ -27,15 +28,15 @@ const EMPTY: &str = "give an OpenAPI document";
 /// One input file.
 #[derive(Clone, Debug, Default)]
 pub struct SourceFile {
-    /// As the user gave it, or as a reference led to it; of an address, what may be shown.
+    /// As the user or a reference gave it; for a URL, without credentials and query.
     pub path: PathBuf,
     /// Where it was fetched from.
     pub url: Option<Url>,
     pub text: String,
     pub tree: Tree,
-    /// Keys that stand twice in one object. The last one counts.
+    /// Duplicate keys. The tree has the last value of each.
     pub repeated: Vec<Box<str>>,
-    pub(super) crowds: Crowds,
+    pub(super) member_index: MemberIndex,
     /// The original text, if Unicode spaces were replaced in `text`.
     pub(super) verbatim: Option<String>,
 }
@@ -45,7 +46,7 @@ impl SourceFile {
     pub fn at(&self, pointer: &Pointer) -> Option<&Tree> {
         let mut steps = pointer.steps();
         steps.try_fold(&self.tree, |node, (above, segment)| match node {
-            Tree::Object(_) => self.crowds.member(above, node, &segment),
+            Tree::Object(_) => self.member_index.member(above, node, &segment),
             _ => node.step(&segment),
         })
     }
@@ -55,7 +56,7 @@ impl SourceFile {
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     files: RefCell<Vec<Rc<SourceFile>>>,
-    /// What reading a path or fetching an address came to.
+    /// The result of reading each path or URL.
     known: RefCell<BTreeMap<OsString, Result<usize, Box<Diagnostic>>>>,
     located: RefCell<HashMap<(Position, Place), Range<usize>>>,
     /// The folder that references must not leave, unless it is that of the document.
@@ -77,7 +78,7 @@ impl Sources {
         }
     }
 
-    /// Lets addresses be fetched.
+    /// Allows URLs to be fetched.
     #[must_use]
     pub fn with_remote(self, remote: impl Fetch + 'static) -> Self {
         Self {
@@ -101,24 +102,24 @@ impl Sources {
         self.files.borrow_mut()[number] = Rc::new(file);
     }
 
-    /// Keeps no more than the text of the files `numbers`.
+    /// Frees the trees of the files `numbers`, and keeps their text.
     pub fn forget_trees(&mut self, numbers: &[usize]) {
         let files = self.files.get_mut();
         for number in numbers {
-            // Whoever else has the file keeps its tree.
+            // A file that is still borrowed elsewhere keeps its tree.
             if let Some(file) = files.get_mut(*number).and_then(Rc::get_mut) {
                 file.tree = Tree::default();
-                file.crowds = Crowds::default();
+                file.member_index = MemberIndex::default();
             }
         }
     }
 
-    /// Remembers that the node `here` stands written at `origin`.
+    /// Records that an overlay put the node `here`, and that its text is at `origin`.
     pub fn graft(&self, here: Position, origin: Position) {
         self.grafts.borrow_mut().add(here, origin);
     }
 
-    /// Remembers that a node is gone; `length` is that of the list which it was an element of.
+    /// Records that an overlay removed a node. `length` is that of its list, if it was an element.
     pub fn ungraft(&self, gone: &Position, length: Option<usize>) {
         let mut grafts = self.grafts.borrow_mut();
         let list = Position {
@@ -131,7 +132,7 @@ impl Sources {
         }
     }
 
-    /// Where a node stands written: in its file, unless it came from another.
+    /// Where a node's text is: at `position`, unless an overlay inserted or moved it.
     pub fn origin(&self, position: &Position) -> Position {
         self.grafts.borrow().origin(position)
     }
@@ -139,7 +140,7 @@ impl Sources {
     /// Whether references of the document `root` may lead to the file at `path`.
     pub fn may_refer(&self, root: usize, path: &Path) -> bool {
         let document = self.file(root);
-        // Documents from elsewhere know nothing of this machine's folders.
+        // A fetched document may not refer to local files.
         if document.url.is_some() {
             return false;
         }
@@ -207,7 +208,7 @@ impl Sources {
         }
     }
 
-    /// One message for each key that stands twice in one object of a file.
+    /// One diagnostic for each duplicate key of a file.
     pub fn repeated(&self, number: usize, message: impl Fn(&str) -> Diagnostic) -> Vec<Diagnostic> {
         let file = self.file(number);
         if file.repeated.is_empty() {
@@ -247,7 +248,7 @@ impl Sources {
         )
     }
 
-    /// The file and its bytes where a node stands written.
+    /// The file and byte range of a node's text.
     pub fn locate(&self, position: &Position, place: Place) -> (usize, Range<usize>) {
         let wanted = (self.origin(position), place);
         let file = wanted.0.file;
@@ -290,11 +291,10 @@ impl Sources {
         matches!(path.try_exists(), Ok(false))
     }
 
-    /// The number of the document at `url`, to which the file `from` refers, fetched now unless it
-    /// was before.
+    /// The number of the document at `url`, to which the file `from` refers. Each URL is fetched once.
     ///
     /// # Errors
-    /// Nothing may be fetched, or this must not be, or it does not come, or is no document.
+    /// Fetching is disabled or refused, the request fails, or the response is not a document.
     pub fn fetch(&self, url: &Url, from: Option<usize>) -> Result<usize, Box<Diagnostic>> {
         let Some(remote) = &self.remote else {
             return Err(remote::forbidden(url));
@@ -310,7 +310,7 @@ impl Sources {
         })
     }
 
-    /// What `make` comes to, made once for each key.
+    /// The cached result of `make` for `key`.
     fn once(
         &self,
         key: &OsStr,
@@ -328,7 +328,7 @@ impl Sources {
         self.add(path, decode(bytes, &path.to_string_lossy())?)
     }
 
-    /// Takes a text as if it stood in the file `path`.
+    /// Parses `text` as the content of the file `path`.
     ///
     /// # Errors
     /// A text that is empty, or neither YAML nor JSON.
@@ -346,7 +346,7 @@ impl Sources {
         })
     }
 
-    /// Whether that is all that is wrong: there is a file, and it is empty.
+    /// Whether `message` reports that a file is empty.
     pub fn is_about_nothing(message: &Diagnostic) -> bool {
         message.help.as_deref() == Some(EMPTY)
     }
@@ -381,7 +381,7 @@ impl Sources {
             text,
             tree: parsed.tree,
             repeated: parsed.repeated,
-            crowds: Crowds::default(),
+            member_index: MemberIndex::default(),
             verbatim: parsed.verbatim,
         }));
         error.map_or(Ok(number), |error| {

@@ -18,18 +18,18 @@ pub trait Fetch: std::fmt::Debug {
     fn hosts(&self) -> BTreeMap<String, usize>;
 }
 
-/// A document as it came, and the address that it came from after redirections.
+/// A fetched document, and its URL after redirects.
 pub struct Fetched {
     pub bytes: Vec<u8>,
     pub url: Url,
 }
 
-/// Why there is no document: the message, and what to do.
+/// Why a fetch failed: the code, the message and the help.
 pub type Problem = (Code, String, &'static str);
 
 pub const DOWNLOAD: &str = "download the document, and refer to the copy by a relative path";
 
-/// What to say of an address when nothing may be fetched.
+/// The error for a URL while fetching is disabled.
 pub fn forbidden(url: &Url) -> Box<Diagnostic> {
     let message = format!("`{}` is a URL, and fetching is disabled", shown(url));
     let help = match permitted(url, true) {
@@ -45,7 +45,7 @@ pub fn forbidden(url: &Url) -> Box<Diagnostic> {
     Box::new(Diagnostic::error(Code::RemoteReference, message).help(help))
 }
 
-/// Only `https`; plain `http`, and this machine's servers, only where this machine asks.
+/// Allows only `https`, and loopback URLs (also `http`) if the reference comes from a `local` file.
 pub fn permitted(url: &Url, local: bool) -> Result<(), Problem> {
     let refuse = |what: &str, help| {
         let message = format!("`{}` {what}", shown(url));

@@ -6,7 +6,7 @@ pub(super) mod index;
 use super::Pointer;
 use std::sync::Arc;
 
-/// A text. Short ones stand in a document a thousand times, and once in memory.
+/// A shared string. Short ones occur thousands of times in a document, and once in memory.
 pub type Text = Arc<str>;
 
 /// A node of a YAML or JSON document.
@@ -50,7 +50,7 @@ impl Tree {
         steps.try_fold(self, |node, (_, segment)| node.step(&segment))
     }
 
-    /// Whether both say the same: the order of keys says nothing.
+    /// Whether both trees are equal, ignoring the order of keys.
     pub fn says_the_same(&self, other: &Tree) -> bool {
         match (self, other) {
             (Tree::Array(one), Tree::Array(two)) => {
@@ -106,7 +106,7 @@ impl Tree {
         }
     }
 
-    /// The same, with keys in the order of letters: what is printed must not follow the order of a document.
+    /// A copy with sorted keys, so that output does not depend on the document's order.
     pub fn in_order(&self) -> Tree {
         match self {
             Tree::Array(elements) => Tree::Array(elements.iter().map(Tree::in_order).collect()),

@@ -1,9 +1,9 @@
-//! Characters that a reader cannot see, or that change what he sees of others. They stay in the
-//! data, spelled out as escapes, so that no output hides anything.
+//! Escapes invisible characters (control, zero-width and bidirectional ones) in JSON and YAML output, so that a
+//! document cannot hide anything in generated files.
 
-/// Whether a reader cannot see a character, or it changes what he sees of others.
+/// Whether a character is invisible, or changes how others are displayed.
 pub fn is_invisible(character: char) -> bool {
-    // The last two of each plane are no characters, and many formats refuse them.
+    // The last two code points of each plane are noncharacters, which many formats reject.
     u32::from(character) & 0xfffe == 0xfffe
         || matches!(character,
         '\u{0}'..='\u{1f}'
@@ -53,7 +53,7 @@ pub fn visible_json(text: &str) -> String {
     visible
 }
 
-/// A string of YAML between double quotes, when it has to be one to show all of `text`.
+/// `text` as a double-quoted YAML string with escapes; `None` if it has no invisible characters.
 pub(super) fn visible_yaml(text: &str) -> Option<String> {
     if text.bytes().all(|byte| matches!(byte, b' '..=b'~' | b'\n')) || !text.contains(hides) {
         return None;

@@ -1,4 +1,5 @@
-//! Values as YAML text, as `serde_yaml` writes them but faster: most texts need no quotes.
+//! A serde serializer for `model.yaml`. Its output is that of `serde_yaml`, but it is faster because most strings need
+//! no quotes.
 
 use super::visible::visible_yaml;
 use serde::de::value::Error;
@@ -8,13 +9,13 @@ use serde::ser::{
 };
 use std::fmt::Display;
 
-/// `value` in lines. An enum with a value is a map with one key, as it is in JSON.
+/// Appends `value` to `out`. An enum with a value is a map with one key, as it is in JSON.
 pub fn write<T: Serialize>(value: &T, out: &mut String) -> Result<(), Error> {
     let at = At::Start;
     value.serialize(Writer { out, indent: 0, at })
 }
 
-/// What stands before a value on its line.
+/// What precedes a value on its line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum At {
     Start,
@@ -22,14 +23,14 @@ enum At {
     Dash,
 }
 
-/// Writes one value. `indent` is that of the map or list that it stands in.
+/// Writes one value. `indent` is that of the enclosing map or list.
 struct Writer<'a> {
     out: &'a mut String,
     indent: usize,
     at: At,
 }
 
-/// Longer keys are no simple ones to a reader.
+/// A longer key must be written in YAML's explicit `? key` form.
 const LONGEST_KEY: usize = 120;
 
 fn spaces(out: &mut String, count: usize) {
@@ -50,7 +51,7 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Entries of a map stand deeper than the map that it is in.
+    /// Starts a map, indented below its parent.
     fn map(self) -> Collection<'a> {
         let indent = match self.at {
             At::Start => 0,
@@ -59,7 +60,7 @@ impl<'a> Writer<'a> {
         Collection::new(self, indent, "{}")
     }
 
-    /// A list in a map stands as deep as the map.
+    /// Starts a list. As a map's value, it has the indentation of its key.
     fn list(self) -> Collection<'a> {
         let indent = match self.at {
             At::Start => 0,
@@ -75,7 +76,7 @@ struct Collection<'a> {
     out: &'a mut String,
     indent: usize,
     at: At,
-    /// How it is written while nothing is in it.
+    /// The text for an empty collection.
     empty: &'static str,
     is_empty: bool,
 }
@@ -151,9 +152,9 @@ impl<'a> Collection<'a> {
     }
 }
 
-/// Whether every reader takes the text for itself, without quotes.
+/// Whether every YAML parser reads `text` as this string without quotes.
 fn needs_no_quotes(text: &str) -> bool {
-    const TAKEN: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
+    const KEYWORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
     let bytes = text.as_bytes();
     let (Some(first), Some(last)) = (bytes.first(), bytes.last()) else {
         return false;
@@ -167,7 +168,7 @@ fn needs_no_quotes(text: &str) -> bool {
     starts
         && *last != b' '
         && bytes.iter().enumerate().all(|(i, byte)| inside(i, byte))
-        && (text.len() > 5 || !TAKEN.contains(&text.to_ascii_lowercase().as_str()))
+        && (text.len() > 5 || !KEYWORDS.contains(&text.to_ascii_lowercase().as_str()))
 }
 
 macro_rules! plain {

@@ -1,8 +1,8 @@
-//! How a server shows that an object is gone: what its responses for two deleted objects have in common, and that
-//! for an invalid request lacks.
+//! Finds how a server shows that an object is gone, if not by 404: what its responses for two deleted test objects have
+//! in common that the response to an invalid request lacks.
 
 use crate::log::{Purpose, Response};
-use crate::observe::{Ending, Subject};
+use crate::observe::{DeleteResult, TestObject};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 
@@ -10,19 +10,21 @@ use serde_json::Value as Json;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Absence {
-    /// This status, with a body that has this value or text if the status does not say enough.
+    /// This status, with a body that contains this value or text if the status alone is ambiguous.
     Response(u16, Option<Json>),
-    /// The object with this value at a place, or with any value.
+    /// A soft delete: the object has this value at this path, or any value if `None`.
     Mark(Steps, Option<Json>),
 }
 
 impl Absence {
-    pub(super) fn of(subjects: &[Subject]) -> Option<Self> {
+    pub(super) fn of(subjects: &[TestObject]) -> Option<Self> {
         let [first, second] = subjects else {
             return None;
         };
         match (first.deletion()?, second.deletion()?) {
-            ((_, Ending::Marked(one)), (_, Ending::Marked(other))) => mark(second, &one, &other),
+            ((_, DeleteResult::Marked(one)), (_, DeleteResult::Marked(other))) => {
+                soft_delete_marker(second, &one, &other)
+            }
             ((one, _), (other, _)) if other.check.call.key.is_some() => {
                 let invalid = second.record.all(Purpose::Invalid).next();
                 let responses = [&one.check.response, &other.check.response];
@@ -37,7 +39,7 @@ impl Absence {
         }
     }
 
-    /// From the responses for two missing objects and for an invalid request, and that for an object which exists.
+    /// Compares the responses for two deleted objects with those for an invalid request and an existing object.
     fn between(
         [one, other]: [&Response; 2],
         invalid: Option<&Response>,
@@ -57,8 +59,8 @@ impl Absence {
             {
                 other.body.clone()
             }
-            200..300 => emptied(&one.body, &other.body, existing)?,
-            _ => match signature(&one.body, &other.body, invalid) {
+            200..300 => absence_value(&one.body, &other.body, existing)?,
+            _ => match common_error(&one.body, &other.body, invalid) {
                 Some(body) => body,
                 // Any request may get these, and the provider would forget objects that exist.
                 None if matches!(status, 400 | 422 | 500..) || !invalid.is_null() => return None,
@@ -69,13 +71,13 @@ impl Absence {
     }
 }
 
-fn is_argument(subject: &Subject, steps: &Steps) -> bool {
+fn is_argument(subject: &TestObject, steps: &Steps) -> bool {
     let name = tfsdk_conventions::fold(tree::name(steps));
     subject.family.create.body().any(|input| input.name == name)
 }
 
-/// Whether others have taken the ids of the deleted objects: each response has a value of its own for an argument.
-/// What two such objects have in common is no sign, and would make the provider forget objects that exist.
+/// Whether new objects have reused the ids of the deleted ones: each response has a different value for an argument.
+/// Taking what they share for a sign of absence would make the provider forget objects that exist.
 fn are_other_objects(
     [one, other]: [&Json; 2],
     existing: &Json,
@@ -90,8 +92,12 @@ fn are_other_objects(
     })
 }
 
-/// A change that both deletes have made, and that no argument of the create makes.
-fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Option<Absence> {
+/// A soft-delete marker: a change that both deletes made, in a property that is not an argument of the create.
+fn soft_delete_marker(
+    subject: &TestObject,
+    one: &[(Steps, Json)],
+    other: &[(Steps, Json)],
+) -> Option<Absence> {
     let both = other
         .iter()
         .filter(|(steps, _)| !is_argument(subject, steps))
@@ -111,8 +117,8 @@ fn mark(subject: &Subject, one: &[(Steps, Json)], other: &[(Steps, Json)]) -> Op
     Some(Absence::Mark(steps.clone(), value.cloned()))
 }
 
-/// A value that both responses have, and that for an object which exists has not.
-fn emptied(one: &Json, other: &Json, existing: &Json) -> Option<Json> {
+/// A value that both successful responses have, and the response for an existing object lacks.
+fn absence_value(one: &Json, other: &Json, existing: &Json) -> Option<Json> {
     let mut all = tree::leaves(other);
     all.retain(|(steps, value)| {
         let is_own = !value.is_null() && *value != "" && tree::get(existing, steps) != *value;
@@ -120,17 +126,17 @@ fn emptied(one: &Json, other: &Json, existing: &Json) -> Option<Json> {
     });
     let is_prose = |value: &Json| value.as_str().is_some_and(|text| text.contains(' '));
     let (steps, value) = all.iter().min_by_key(|(_, value)| is_prose(value))?;
-    Some(at(steps, (*value).clone()))
+    Some(nested_at(steps, (*value).clone()))
 }
 
-fn at(steps: &[String], value: Json) -> Json {
+fn nested_at(steps: &[String], value: Json) -> Json {
     let mut body = Json::Null;
     tree::put(&mut body, steps, value);
     body
 }
 
-/// A code that both errors have, or else their longest common run of words.
-fn signature(one: &Json, other: &Json, invalid: &Json) -> Option<Json> {
+/// An error code that both responses have, or else their longest common run of words.
+fn common_error(one: &Json, other: &Json, invalid: &Json) -> Option<Json> {
     let texts = tree::leaves(other)
         .into_iter()
         .filter_map(|(steps, value)| {
@@ -156,7 +162,7 @@ fn signature(one: &Json, other: &Json, invalid: &Json) -> Option<Json> {
                 && !is_general(&gen_model::naming::words(run).unwrap_or_default())
         })
         .max_by_key(String::len);
-    code.map(|(code, _, steps)| at(steps, (*code).into()))
+    code.map(|(code, _, steps)| nested_at(steps, (*code).into()))
         .or(run.map(Json::from))
 }
 

@@ -1,4 +1,4 @@
-//! A structure in the words of the mapping.
+//! Writes the [`Structure`] that a search found as a resource entry of `mapping.yaml`, in JSON.
 
 use super::{Step, Structure};
 use crate::call::{Key, Origin};
@@ -7,7 +7,8 @@ use crate::tree::{self, Steps};
 use gen_model::naming;
 use serde_json::{Value as Json, json};
 
-/// The parts of a resource's entry, with the attributes that a caller has for its values.
+/// Builds the parts of a resource's mapping entry. The implementer supplies the structure, and may override how values
+/// are named as attributes.
 pub trait Entries {
     fn structure(&self) -> &Structure;
     fn noun(&self) -> &str;
@@ -17,17 +18,18 @@ pub trait Entries {
         self.named(shown.unwrap_or(name))
     }
 
-    /// The attribute that is known to have a key which the server assigns.
+    /// The attribute that holds a server-assigned key, if the implementer knows one.
     fn assigned(&self, _: &Key) -> Option<String> {
         None
     }
 
+    /// The top-level attribute name for `property`.
     fn named(&self, property: &str) -> String {
         naming::root_property(property, self.noun())
             .map_or_else(|_| "id".to_owned(), |one| one.name)
     }
 
-    /// The attribute for a place in the create request.
+    /// The attribute for a path in the create request.
     fn attribute(&self, steps: &[String]) -> String {
         let (structure, name) = (self.structure(), tree::name(&steps[1..]));
         if steps[0] == PATH {
@@ -47,6 +49,7 @@ pub trait Entries {
         }
     }
 
+    /// The attribute that holds `key`.
     fn key(&self, key: &Key) -> String {
         if let Origin::Sent(steps) = &key.origin {
             return self.attribute(steps);
@@ -83,7 +86,7 @@ pub trait Entries {
         entry
     }
 
-    /// An element of `then`.
+    /// An element of `then`: a further update that sets only the inputs at `places`.
     fn setter(&self, step: &Step, places: &[Steps]) -> Json {
         let source = |place: &Steps| (place.clone(), tree::steps(&[BODY, tree::name(place)]));
         let own = Vec::from_iter(places.iter().map(source));
@@ -96,7 +99,7 @@ pub trait Entries {
         entry
     }
 
-    /// The name of a setter's key in a body, which no update can change.
+    /// The attribute that a further update sends in its body as the key. No update can change it.
     fn fixed_key(&self) -> Option<String> {
         let mut keys = self
             .structure()

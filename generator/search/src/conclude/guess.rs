@@ -1,4 +1,5 @@
-//! The read and the delete that the document alone suggests.
+//! Guesses a minimal mapping entry (create, read and delete) from the document alone. The live test needs one to build
+//! sample requests before it can search.
 
 use super::Step;
 use crate::call::{Call, Key, Origin};
@@ -6,8 +7,7 @@ use crate::document::{Family, Operation};
 use crate::tree::{self, Steps};
 use serde_json::{Value as Json, json};
 
-/// A resource's entry that is good enough to plan a search with. `attribute` names the
-/// attribute for a place in the create request.
+/// A provisional mapping entry for `family`. `attribute` names the attribute for a path in the create request.
 pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option<Json> {
     let input = |operation: &Operation| {
         family
@@ -75,7 +75,7 @@ pub fn guess(family: &Family, attribute: &dyn Fn(&[String]) -> String) -> Option
     let mut resource =
         json!({"create": {"call": family.create.call()}, "read": read, "delete": delete});
     if source.is_none() {
-        // This gives it an id, whatever the document says of the responses.
+        // This gives the resource an id, whatever the document says about the responses.
         resource["id"] = "header:location".into();
     }
     Some(resource)

@@ -1,4 +1,5 @@
-//! From the log of a search to the structure that it proves.
+//! Derives a resource's [`Structure`] from the log of a search: the operations that worked on the test object, its key,
+//! and how the server shows that it is gone.
 
 mod absence;
 mod entries;
@@ -13,7 +14,7 @@ pub use step::Step;
 use crate::call::{Key, Origin};
 use crate::document::{Family, Input};
 use crate::log::{Log, Purpose, Record};
-use crate::observe::{Effect, Reading, Subject};
+use crate::observe::{Effect, Reading, TestObject};
 use crate::tree::{self, Steps};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -24,7 +25,7 @@ use std::collections::BTreeSet;
 pub struct Structure {
     pub create: Step,
     pub read: Step,
-    /// A list that has the object, unless that is `read`.
+    /// A list that contains the object, unless `read` is itself that list.
     pub list: Option<Step>,
     pub update: Option<Step>,
     /// Further updates, each with the inputs that only it stores.
@@ -33,11 +34,11 @@ pub struct Structure {
     pub absence: Option<Absence>,
     /// The key of the delete.
     pub key: Key,
-    /// Where an element of a list has that key.
+    /// The path of that key in a list element.
     pub listed_key: Option<Steps>,
-    /// The place of a name in the create request, and that in an element of a list.
+    /// The path of a name in the create request, and of the same name in a list element.
     pub listed_name: Option<(Steps, Steps)>,
-    /// The place of an id that the create requires, and the server does not use.
+    /// The path of an id that the create requires but the server ignores.
     pub ignored_id: Option<Steps>,
 }
 
@@ -69,7 +70,7 @@ impl Miss {
 pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
     let record = log.records.last();
     let miss = |step, purpose| Miss::of(step, purpose, record);
-    let subject = record.and_then(|one| Subject::of(family, one));
+    let subject = record.and_then(|one| TestObject::of(family, one));
     let subject = subject
         .filter(|_| log.records.len() > 1 || subject.is_some_and(|one| one.deletion().is_none()));
     let subject = subject.ok_or_else(|| miss("create", Purpose::Create))?;
@@ -96,17 +97,17 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
         .updates
         .iter()
         .filter(|one| family.is_plain_update(one));
-    // The caller knows more of an update that it prefers, such as its preconditions.
+    // A preferred update may fail here without being wrong: the caller knows more, such as its preconditions.
     if update.is_none() && plain.next().is_some_and(|one| !family.prefers(one)) {
         return Err(miss("update", Purpose::Update));
     }
-    let listed = |value| subject.place_of(value, list?.sighting.object);
+    let listed = |value| subject.path_of(value, list?.sighting.object);
     let names = subject
         .keys()
         .into_iter()
         .filter_map(|key| match key.origin {
             Origin::Sent(steps) => {
-                Some((steps, subject.place_of(&key.value, list?.sighting.object)?))
+                Some((steps, subject.path_of(&key.value, list?.sighting.object)?))
             }
             _ => None,
         });
@@ -119,7 +120,7 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
     let subjects = log
         .records
         .iter()
-        .filter_map(|one| Subject::of(family, one));
+        .filter_map(|one| TestObject::of(family, one));
     Ok(Structure {
         create: Step::of_write(&subject, subject.creation, read),
         read: Step::of_read(&subject, read),
@@ -137,8 +138,8 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
     })
 }
 
-/// The update that erases least and stores most, and the others for what that lacks.
-fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<Steps>)>) {
+/// The main update, which stores most and erases least, and further updates for the inputs that it lacks.
+fn updates(subject: &TestObject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<Steps>)>) {
     let family = subject.family;
     let mut all = subject.effects(Purpose::Update);
     all.retain(|one| one.after.is_some());
@@ -179,9 +180,9 @@ fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<S
         let mut inputs = Vec::from_iter(call.operation.body());
         inputs
             .retain(|one| !is_key(&one.steps) && family.source_of(&call.operation, one).is_some());
-        // An operation that takes the values of the update too would reset them.
-        let is_apart = inputs.iter().all(|one| !covered.contains(&one.name));
-        if is_apart && inputs.iter().any(|one| stored.contains(&one.name)) {
+        // An operation that shares inputs with an earlier update would reset them.
+        let is_disjoint = inputs.iter().all(|one| !covered.contains(&one.name));
+        if is_disjoint && inputs.iter().any(|one| stored.contains(&one.name)) {
             covered.extend(inputs.iter().map(|one| one.name.clone()));
             let places = inputs.iter().map(|one| one.property().to_vec()).collect();
             setters.push((Step::of_write(subject, effect.write, read), places));
@@ -190,10 +191,10 @@ fn updates(subject: &Subject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<S
     (Some(Step::of_write(subject, main.write, read)), setters)
 }
 
-/// The create's argument that is named like an id, and in whose place the object has another value.
-fn ignored_id(subject: &Subject, read: &Reading) -> Option<Steps> {
+/// The create's argument that is named like an id, if the stored object has a different value there.
+fn ignored_id(subject: &TestObject, read: &Reading) -> Option<Steps> {
     let (family, object) = (subject.family, read.sighting.object);
-    let home = family.create.home();
+    let home = family.create.main_object();
     let mut ids = family
         .create
         .body()

@@ -1,14 +1,15 @@
-//! One operation of a structure, as a mapping states it.
+//! One lifecycle step that a search found: the request that worked and the envelopes around the object.
+//! [`Step::request`] writes it in the syntax of `mapping.yaml`.
 
 use crate::call::{Call, Key};
 use crate::document::{BODY, Family, Input, PATH, QUERY};
 use crate::log::Observation;
-use crate::observe::{Reading, Sighting, Subject};
+use crate::observe::{FoundObject, Reading, TestObject};
 use crate::tree::{self, FIRST, Steps};
 use serde_json::{Value as Json, json};
 
-/// In a body, the object of all other arguments.
-const OTHERS: &str = "{*}";
+/// The mapping's placeholder for an object of all remaining arguments.
+const REMAINING_ARGUMENTS: &str = "{*}";
 
 /// A request that has worked, and the envelopes around the object.
 #[derive(Clone, Debug)]
@@ -17,15 +18,15 @@ pub struct Step {
     pub call: Call,
     /// The body of its response.
     pub response: Json,
-    /// The place of the object in the request's body.
+    /// The path of the object in the request body.
     pub wrap: Steps,
-    /// The place of the object in the response, or that of its list; `None` if it has none.
+    /// The path of the object, or of its list, in the response; `None` if the response lacks it.
     pub unwrap: Option<Steps>,
     /// The object in the response.
     pub object: Json,
-    /// Inputs that repeat a value of the create, each with the place of that.
+    /// Inputs that repeat a value of the create, each with that value's path in the create request.
     copies: Vec<(Steps, Steps)>,
-    /// Whether its body has the object.
+    /// Whether the request body contains the object.
     has_object: bool,
 }
 
@@ -42,21 +43,21 @@ impl Step {
         }
     }
 
-    pub(super) fn of_read(subject: &Subject, reading: &Reading) -> Self {
+    pub(super) fn of_read(subject: &TestObject, reading: &Reading) -> Self {
         let body = &reading.response.body;
         let place = reading.list().unwrap_or(&reading.sighting.envelope);
         Self {
             call: reading.call.clone(),
             response: body.clone(),
             wrap: Steps::new(),
-            unwrap: Some(general(subject, body, place)),
+            unwrap: Some(with_wildcards(subject, body, place)),
             object: reading.sighting.object.clone(),
             copies: copies(subject.family, reading.call, None),
             has_object: false,
         }
     }
 
-    pub(super) fn of_write(subject: &Subject, write: &Observation, read: &Reading) -> Self {
+    pub(super) fn of_write(subject: &TestObject, write: &Observation, read: &Reading) -> Self {
         let (call, body) = (&write.call, &write.response.body);
         let has_object = write.purpose != crate::log::Purpose::Delete;
         let wrap = if has_object {
@@ -67,12 +68,12 @@ impl Step {
         let keys = subject.keys();
         let id = keys.iter().find(|key| {
             subject
-                .place_of(&key.value, read.sighting.object)
+                .path_of(&key.value, read.sighting.object)
                 .is_some_and(|steps| steps.len() == 1)
                 && !subject.is_tracer(&key.value)
         });
-        // A response with nothing but the name is a receipt.
-        let is_object = |found: &Sighting| {
+        // A response with only the name is an acknowledgement, not the object.
+        let is_object = |found: &FoundObject| {
             let members = found.object.as_object().into_iter().flatten();
             members
                 .filter(|(name, _)| read.sighting.object.get(name).is_some())
@@ -87,7 +88,7 @@ impl Step {
             response: body.clone(),
             unwrap: found
                 .as_ref()
-                .map(|one| general(subject, body, &one.envelope)),
+                .map(|one| with_wildcards(subject, body, &one.envelope)),
             object: found.map(|one| one.object.clone()).unwrap_or_default(),
             copies: copies(subject.family, call, Some(&wrap[..]).filter(|_| has_object)),
             wrap,
@@ -95,8 +96,9 @@ impl Step {
         }
     }
 
-    /// The `call`, `query`, and `body` or `wrap` of its mapping entry. `attribute` names the attribute for a place in
-    /// the create request, and `key` the one for a key. With `only`, the body has these inputs and not the object.
+    /// The `call`, `query`, and `body` or `wrap` of the step's mapping entry. `attribute` names the attribute for a
+    /// path in the create request, and `key` the attribute for a key. With `only`, the body has these inputs instead of
+    /// the object.
     pub fn request(
         &self,
         attribute: &dyn Fn(&[String]) -> String,
@@ -132,7 +134,7 @@ impl Step {
                         .then(|| "...".to_owned()),
                 );
                 if has_object {
-                    tree::put(&mut body, &place, OTHERS.into());
+                    tree::put(&mut body, &place, REMAINING_ARGUMENTS.into());
                 }
                 entry[BODY] = body;
             }
@@ -141,8 +143,8 @@ impl Step {
     }
 }
 
-/// The place with `*` for a member that is named after the object.
-fn general(subject: &Subject, body: &Json, place: &[String]) -> Steps {
+/// `place` with `*` for each map key that is the test object's name or id.
+fn with_wildcards(subject: &TestObject, body: &Json, place: &[String]) -> Steps {
     let keys = subject.keys();
     let step = |(at, step): (usize, &String)| {
         let name = Json::from(step.as_str());
@@ -158,8 +160,9 @@ fn general(subject: &Subject, body: &Json, place: &[String]) -> Steps {
     place.iter().enumerate().map(step).collect()
 }
 
-/// The part of the body's main object that the read does not repeat.
-fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
+/// The request's envelope: the leading steps of the path to the body's main object that the read's object does not
+/// have.
+fn wrap(subject: &TestObject, call: &Call, read: &Reading) -> Steps {
     let (home, object) = (call.operation.content(), read.sighting.object);
     let mut wrap = Vec::from_iter(
         home[1..]
@@ -202,7 +205,7 @@ fn wrap(subject: &Subject, call: &Call, read: &Reading) -> Steps {
     }
 }
 
-/// The inputs outside the object at `wrap` that have an argument of the create.
+/// The inputs outside the object at `wrap` that repeat an argument of the create.
 fn copies(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
     let operation = &call.operation;
     let is_create = operation.index == family.create.index;

@@ -1,10 +1,12 @@
-//! Which inputs of an operation repeat a value of the create, and which may take the key.
+//! Decides how to fill the inputs of a read, update or delete: which repeat a value of the create request, and which
+//! may take the test object's key (its id or name).
 
-use super::wording::Verb;
 use super::{BODY, Family, Input, Operation, PATH};
+use gen_model::naming::Verb;
 
 impl Family {
-    /// The input of the create that has the same parent or other value as `input`.
+    /// The create's input that supplies `input`: the path parameter at the same position, or else an input of the same
+    /// name.
     pub(crate) fn source_of(&self, operation: &Operation, input: &Input) -> Option<&Input> {
         let before = |operation: &Operation, one: &Input| {
             let (start, _) = operation
@@ -22,13 +24,13 @@ impl Family {
         aligned.or(named.min_by_key(|one| !one.is_required))
     }
 
-    /// Whether it is a parameter of the create that says where the object is.
+    /// Whether `input` is a path parameter of the create that names a parent, not the new object.
     pub(crate) fn is_scope(&self, input: &Input) -> bool {
         input.is_in(PATH) && Some(input.steps[1].as_str()) != self.own_parameter()
     }
 
     /// The required inputs that neither a constant nor the create supplies.
-    pub(crate) fn open_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
+    pub(crate) fn unsupplied_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
         let is_open =
             |one: &&Input| one.constant.is_none() && self.source_of(operation, one).is_none();
         let required = operation.inputs.iter().filter(|one| one.is_required);
@@ -37,7 +39,7 @@ impl Family {
 
     /// The inputs that may take the object's key, the likeliest first.
     pub(crate) fn key_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
-        let open = self.open_inputs(operation);
+        let open = self.unsupplied_inputs(operation);
         let is_open = |one: &Input| open.iter().any(|other| other.steps == one.steps);
         let mut all = Vec::from_iter(&operation.inputs);
         all.retain(|one| self.may_take_key(operation, one, is_open(one)));
@@ -72,8 +74,9 @@ impl Family {
         self.names_id(name) || stems.contains(&self.stem(name))
     }
 
-    /// A write must not be able to run without the key. So an optional input counts only in the body of a document
-    /// that marks nothing as required, and an unusual name only in an operation that plainly is about one object.
+    /// Whether `input` may take the key. A write must not be able to run without the key. So an optional input counts
+    /// only in the body of a document that marks nothing as required, and an unusual name only in an operation that
+    /// clearly acts on one object.
     fn may_take_key(&self, operation: &Operation, input: &Input, is_open: bool) -> bool {
         let is_named = self.may_name_key(&input.name);
         if !is_named && !input.is_required {
@@ -81,7 +84,7 @@ impl Family {
         }
         let source = self.source_of(operation, input);
         let is_plain =
-            operation.wording.verb != Some(Verb::End) && self.further_words(operation).is_empty();
+            operation.wording.verb != Some(Verb::End) && self.extra_words(operation).is_empty();
         let marks_nothing =
             (self.create.body().chain(operation.body())).all(|one| !one.is_required);
         match input.is_required {
@@ -93,7 +96,7 @@ impl Family {
         }
     }
 
-    /// Whether its body has the object's values, beside any key.
+    /// Whether the operation's body carries the object's fields, and not only a key.
     fn has_fields(operation: &Operation) -> bool {
         !matches!(
             operation.wording.verb,
@@ -109,7 +112,7 @@ impl Family {
                 !self.is_scope(own) && (one.is_in(PATH) || self.may_name_key(&one.name))
             })
         };
-        self.open_inputs(operation).is_empty()
+        self.unsupplied_inputs(operation).is_empty()
             && !operation
                 .inputs
                 .iter()

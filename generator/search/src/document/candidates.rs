@@ -1,16 +1,18 @@
-//! Which operations near a create are safe to try as its read, update and delete. None may be an action.
+//! Selects, among the operations near a create, those that are safe to try as its read, update and delete. An action
+//! such as `POST /pets/{id}/feed` must never be selected.
 
 use super::grouping::Topic;
-use super::wording::Verb;
 use super::{Family, Input, Operation};
 use crate::tree;
 use gen_input::openapi::Method;
-use gen_model::naming;
+use gen_model::naming::Verb;
 
-/// An operation with an unknown verb must take so many of the create's arguments, beside a key, to be an update.
-const FEWEST_SHARED: usize = 3;
+/// An operation with an unknown verb counts as an update if it takes this many of the create's arguments besides a key.
+const MIN_SHARED_ARGUMENTS: usize = 3;
 
 impl Family {
+    /// The family of `create`. `own` has the path words that name its objects, and `near` the operations that share
+    /// them.
     pub(super) fn of(create: &Operation, own: &Topic, near: &[&Operation]) -> Self {
         let mut topic = create.wording.topic.clone();
         topic.retain(|word| own.contains(word.as_str()));
@@ -33,14 +35,14 @@ impl Family {
         }
     }
 
-    /// Whether the path of its create has no word but a verb that the others lack.
+    /// Whether the create's path has, apart from a verb, only words that the other operations share.
     pub fn has_plain_create(&self) -> bool {
-        self.further_words(&self.create).is_empty()
+        self.extra_words(&self.create).is_empty()
     }
 
-    /// Without the writes that only a server could show to be an update or a delete.
-    pub(crate) fn plainest(&self) -> Option<Self> {
-        let has_list = |one: &Operation| one.home().iter().any(|step| step == tree::FIRST);
+    /// The family without the writes that only a real server could confirm as an update or a delete.
+    pub(crate) fn without_uncertain_writes(&self) -> Option<Self> {
+        let has_list = |one: &Operation| one.main_object().iter().any(|step| step == tree::FIRST);
         let is_bulk = |one: &Operation| has_list(one) && one.wording.last_parameter.is_none();
         let takes_keys = |one: &Operation| {
             self.key_inputs(one)
@@ -52,8 +54,8 @@ impl Family {
             false => self.is_plain_update(one),
         };
         let sets_argument = |one: &Operation| {
-            let words = self.further_words(one);
-            one.body().any(|input| self.is_called(input, &words))
+            let words = self.extra_words(one);
+            one.body().any(|input| self.is_named_by(input, &words))
         };
         let (mut family, has_whole) = (self.clone(), self.updates.iter().any(is_whole));
         family
@@ -61,21 +63,21 @@ impl Family {
             .retain(|one| has_whole && !is_bulk(one) && (is_whole(one) || sets_argument(one)));
         family
             .deletes
-            .retain(|one| self.further_words(one).is_empty() || takes_keys(one));
+            .retain(|one| self.extra_words(one).is_empty() || takes_keys(one));
         family
             .updates
             .iter_mut()
             .chain([&mut family.create])
-            .for_each(Operation::take_named_home);
-        // It may replace the collection.
+            .for_each(Operation::prefer_named_object);
+        // A PUT of a list may replace the whole collection.
         let is_replacing = self.create.method == Method::Put && is_bulk(&self.create);
         Some(family).filter(|one| one.is_complete() && !is_replacing)
     }
 
-    /// The plainest lists and the plainest reads of one object.
+    /// The lists and single-object reads with the fewest extra path words, GETs first.
     fn reads_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let rank = |one: &Operation| {
-            let further = self.further_words(one).len();
+            let further = self.extra_words(one).len();
             let is_near = further == 0 || further == 1 && !self.is_below_object(one);
             (one.wording.verb == Some(Verb::Read) && is_near)
                 .then_some((one.method != Method::Get, further))
@@ -102,7 +104,7 @@ impl Family {
             all.retain(|one| !is_bulk(one));
         }
         let is_setter = |one: &&&Operation| {
-            let mut words = self.further_words(one);
+            let mut words = self.extra_words(one);
             let above = all
                 .iter()
                 .find(|update| one.path.starts_with(&format!("{}/", update.path)));
@@ -114,7 +116,7 @@ impl Family {
                 .filter(|input| self.source_of(one, input).is_some());
             (above.is_some() || says_update(one))
                 && self.takes_key(one)
-                && own.any(|input| self.is_called(input, &words))
+                && own.any(|input| self.is_named_by(input, &words))
         };
         let known = Vec::from_iter(all.iter().map(|one| one.index));
         let setters = Vec::from_iter(near.iter().filter(is_setter).map(|one| (*one).clone()));
@@ -126,12 +128,14 @@ impl Family {
         all
     }
 
+    /// How likely `operation` is the update of the whole object; 0 is best.
     fn update_rank(&self, operation: &Operation) -> Option<u8> {
-        let (verb, further) = (operation.wording.verb, self.further_words(operation).len());
+        let (verb, further) = (operation.wording.verb, self.extra_words(operation).len());
         let own = operation.body().filter(|one| !self.may_name_key(&one.name));
         let is_shared = |one: &&Input| self.create.body().any(|own| own.name == one.name);
         let shared = own.clone().filter(is_shared).count();
-        let takes_most = shared >= FEWEST_SHARED && 2 * (shared + 1) > self.create.body().count();
+        let takes_most =
+            shared >= MIN_SHARED_ARGUMENTS && 2 * (shared + 1) > self.create.body().count();
         let takes_little_else = shared > 0 && 2 * shared >= own.count();
         match () {
             () if operation.index == self.create.index => {
@@ -146,15 +150,16 @@ impl Family {
         }
     }
 
-    /// Beside a plain delete, even one that cannot be tried, a rarer word means something else.
+    /// The deletes to try. If there is a plain "delete", even one that cannot be tried, a rarer verb such as "retire"
+    /// means something else.
     fn deletes_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let is_of_object = |one: &Operation| {
-            let words = self.further_words(one);
+            let words = self.extra_words(one);
             let is_of_other = words.iter().any(|word| one.wording.objects.contains(word));
             let clears_argument = self
                 .create
                 .body()
-                .any(|input| self.is_called(input, &words));
+                .any(|input| self.is_named_by(input, &words));
             words.len() < 2 && !is_of_other && !clears_argument && !self.is_below_object(one)
         };
         let has_plain = near
@@ -164,11 +169,11 @@ impl Family {
         best(near, |one| {
             let applies =
                 one.wording.verb == Some(verb) && is_of_object(one) && self.takes_key(one);
-            applies.then(|| self.further_words(one).len())
+            applies.then(|| self.extra_words(one).len())
         })
     }
 
-    /// Whether nothing in its words suggests anything but an update of the whole object.
+    /// Whether the operation's words suggest an update of the whole object and nothing else.
     pub(crate) fn is_plain_update(&self, operation: &Operation) -> bool {
         let is_argument = |one: &Input| self.create.body().any(|own| own.name == one.name);
         let is_at_object = operation.method == Method::Post
@@ -176,31 +181,30 @@ impl Family {
             && operation.wording.last_parameter.is_some()
             && 2 * operation.body().filter(|one| is_argument(one)).count()
                 > operation.body().count();
-        (says_update(operation) || is_at_object) && self.further_words(operation).is_empty()
+        (says_update(operation) || is_at_object) && self.extra_words(operation).is_empty()
     }
 
-    /// The words of its path that the create's lacks.
-    pub(super) fn further_words<'a>(&self, operation: &'a Operation) -> Vec<&'a String> {
+    /// The words of the operation's path that do not name the family's objects.
+    pub(super) fn extra_words<'a>(&self, operation: &'a Operation) -> Vec<&'a String> {
         let words = operation.wording.topic.iter();
         words.filter(|word| !self.topic.contains(word)).collect()
     }
 
-    /// Whether a further word names something below an object, as in `/pets/{id}/photos`.
+    /// Whether an extra word names something below an object, as in `/pets/{id}/photos`.
     fn is_below_object(&self, operation: &Operation) -> bool {
         let count = |one: &Operation| one.path.matches('{').count();
         let scope = count(&self.create) - usize::from(self.own_parameter().is_some());
         let rest = operation.path.splitn(scope + 2, '}').nth(scope + 1);
         rest.is_some_and(|rest| {
-            self.further_words(operation)
+            self.extra_words(operation)
                 .iter()
                 .any(|word| rest.to_lowercase().contains(word.as_str()))
         })
     }
 
-    /// Whether the words are in the name of an argument that is no key.
-    fn is_called(&self, input: &Input, words: &[&String]) -> bool {
-        let own = naming::words(tree::name(&input.steps)).unwrap_or_default();
-        let own = Vec::from_iter(own.iter().map(|word| naming::singular(word)));
+    /// Whether `input` is not a key and its name has all of `words`.
+    fn is_named_by(&self, input: &Input, words: &[&String]) -> bool {
+        let own = super::words::singulars(tree::name(&input.steps));
         !words.is_empty()
             && words.iter().all(|word| own.contains(word))
             && !self.may_name_key(&input.name)
@@ -214,7 +218,7 @@ fn says_update(operation: &Operation) -> bool {
     }
 }
 
-/// The operations of the lowest rank. Beside a plain operation, one with an unusual word does something else.
+/// The operations with the lowest rank. Beside a plainly named operation, one with an unusual word does something else.
 fn best<R: Ord>(all: &[&Operation], rank: impl Fn(&Operation) -> Option<R>) -> Vec<Operation> {
     let lowest = all.iter().filter_map(|one| rank(one)).min();
     let best = all

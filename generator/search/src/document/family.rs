@@ -1,26 +1,28 @@
-//! A create, and the operations that may belong to its objects.
+//! A [`Family`]: one create, and the operations that may read, update and delete its objects. A search tests one
+//! family.
 
 use super::Operation;
 use gen_model::naming;
 use tfsdk_conventions::id;
 
-/// The candidates for each step of one kind of object, the likeliest first.
+/// The candidate operations for each lifecycle step of one resource type, the likeliest first.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Family {
     pub create: Operation,
-    /// Of one object or of all.
+    /// Single-object reads and lists.
     pub reads: Vec<Operation>,
     pub updates: Vec<Operation>,
     pub deletes: Vec<Operation>,
     /// The words of the create's path, without its verb.
     pub topic: Vec<String>,
-    /// The indexes of operations that win where others do no better.
+    /// The indexes of operations that win a tie.
     pub(super) preferred: Vec<usize>,
+    /// The stems of the names under which reads and deletes take a key, computed on first use.
     pub(super) key_stems: std::sync::OnceLock<Vec<String>>,
 }
 
-/// A folded name in the singular and without the noun before it: `id` for `pet_ids`, and nothing for `pets`.
+/// A folded name in the singular and without the noun as a prefix: `id` for `petids`, and empty for `pets`.
 pub(super) fn stem(name: &str, noun: &str) -> String {
     // An irregular plural begins like its noun, and is slow to form.
     let may_have_noun = name.as_bytes().first() == noun.as_bytes().first();
@@ -42,9 +44,9 @@ impl Family {
         self.create.wording.last_parameter.as_deref()
     }
 
-    /// Whether the objects in its create request may have an id.
+    /// Whether the create's request body has an id for the object.
     pub fn takes_id(&self) -> bool {
-        let home = self.create.home();
+        let home = self.create.main_object();
         self.create
             .body()
             .any(|one| one.parent() == home && self.names_id(&one.name))

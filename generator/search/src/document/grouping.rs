@@ -1,9 +1,11 @@
-//! Finds the creates of a document, and the operations that are about the same thing.
+//! Groups a document's operations into families: finds each create, and the operations whose paths have the same
+//! *topic*, the set of words other than verbs.
 
 use super::family::{Family, is_id, stem};
-use super::wording::{Verb, Wording};
+use super::wording::Wording;
 use super::{Input, Operation, PATH, input};
 use gen_input::openapi::{self, Api, Method};
+use gen_model::naming::Verb;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::fold;
 
@@ -14,8 +16,8 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let all = Vec::from_iter(usable.map(|(index, one)| {
         let (inputs, wording) = (input::all(api, one), Wording::of(api, one));
         Operation {
-            home: super::home(&inputs),
-            has_named_home: false,
+            main_object: super::main_object(&inputs),
+            has_named_object: false,
             index,
             method: one.method,
             path: one.path.clone(),
@@ -33,7 +35,7 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
             .push(operation);
     }
     let creates = creates(&by_topic);
-    // A write alone below an object sets one of its arguments.
+    // A lone write below an object sets one of its arguments, and starts no topic of its own.
     let is_lone = |topic: &&Topic| by_topic[*topic].len() == 1;
     let taken: BTreeSet<_> = creates
         .iter()
@@ -61,7 +63,7 @@ fn is_between(own: &Topic, middle: &Topic, other: &Topic) -> bool {
     middle != own && middle.is_superset(own) && other.is_superset(middle)
 }
 
-/// Whether its path and a JSON body say all that a request needs.
+/// Whether a request needs only a literal path and at most a JSON body.
 fn is_plain(operation: &openapi::Operation) -> bool {
     let is_json = |body: &openapi::MediaType| body.name.contains("json");
     !operation.path.contains(['?', '#', '*', '+'])
@@ -88,7 +90,8 @@ fn creates<'a>(
     by_topic.iter().filter_map(create).collect()
 }
 
-/// The only operation with an unknown word that takes what the reads of the topic return, or its updates take.
+/// A create without a known verb: the one operation that takes most of the fields that the topic's reads return or its
+/// other writes take.
 fn unknown_create<'a>(
     by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
     own: &Topic<'a>,
@@ -134,7 +137,7 @@ fn create_rank(operation: &Operation) -> Option<u8> {
     (is_keyed || operation.body().next().is_some()).then_some(rank)
 }
 
-/// Whether a `POST` without a known verb has a body, and needs no object that exists.
+/// Whether the operation is a `POST` without a known verb that needs no existing object.
 fn takes_new_object(operation: &Operation, topic: &Topic) -> bool {
     let noun = operation
         .wording

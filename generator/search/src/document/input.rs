@@ -1,7 +1,8 @@
-//! The values that a request can have.
+//! The leaf values of a request or a response, with the type that the search needs to make up a test value.
 
+use super::field::Field;
 use crate::tree::{self, FIRST, Steps};
-use gen_input::openapi::{self, Additional, Api, Location, Object, Schema, Shape};
+use gen_input::openapi::{self, Additional, Api, Object, Schema, Shape};
 use gen_model::source::Tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::fold;
@@ -15,13 +16,13 @@ pub const BODY: &str = "body";
 
 const RESPONSE: &str = "response";
 const SHOWN: &str = "shown";
-const DEEPEST: usize = 6;
-const MOST_INPUTS: usize = 400;
+const MAX_DEPTH: usize = 6;
+const MAX_INPUTS: usize = 400;
 
 /// A parameter, or a value in the body. A list stands for its first element.
 #[derive(Clone, Debug)]
 pub struct Input {
-    /// From the root of a request.
+    /// The path from the root of the request, such as `body`, `pet`, `name`.
     pub steps: Steps,
     /// Its name without case and separators.
     pub name: String,
@@ -38,11 +39,11 @@ pub enum Kind {
     Text(usize),
     /// A string with a format or a pattern.
     Formatted,
-    /// With its smallest positive value.
+    /// An integer, with its smallest allowed positive value.
     Integer(i64),
     /// A boolean or an enumeration.
     Choice(Vec<Json>),
-    /// A single value of another or an unknown type.
+    /// A scalar of another or an unknown type.
     Scalar,
     Other,
 }
@@ -52,7 +53,7 @@ impl Input {
         self.steps[0] == place
     }
 
-    /// The path of its property, which for a list is not that of the value.
+    /// The path of the property: `steps` without a final step into a list.
     pub fn property(&self) -> &[String] {
         match &self.steps[..] {
             [property @ .., last] if last == FIRST => property,
@@ -60,7 +61,7 @@ impl Input {
         }
     }
 
-    /// The path of the object that has it.
+    /// The path of the enclosing object.
     pub fn parent(&self) -> &[String] {
         let property = self.property();
         &property[..property.len() - 1]
@@ -74,34 +75,24 @@ impl Input {
 /// The inputs of an operation, the shallow ones of each object first.
 pub fn all(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     let mut inputs = Vec::new();
-    for parameter in &operation.parameters {
-        let place = match parameter.location {
-            Location::Path => PATH,
-            Location::Query => QUERY,
-            Location::Header | Location::Cookie => continue,
-        };
-        let schema = parameter.schema.as_ref().map(|one| api.schema(one));
-        let mut schema = schema.unwrap_or_default();
-        let mut steps = tree::steps(&[place, &parameter.name]);
-        if let Shape::Array(Some(element)) = &schema.shape {
-            steps.push(FIRST.to_owned());
-            schema = api.schema(element);
+    for mut field in Field::parameters(operation) {
+        if let Shape::Array(Some(element)) = &field.schema(api).shape {
+            field = field.child(FIRST, element, true);
         }
-        inputs.push(leaf(&schema, steps, parameter.required));
+        inputs.push(leaf(&field.schema(api), field));
     }
-    if let Some(schema) = operation.body().and_then(|body| body.schema.as_ref()) {
-        let steps = tree::steps(&[BODY]);
-        add(api, &api.schema(schema), steps, true, &mut inputs);
+    if let Some(body) = Field::body(operation) {
+        add(api, &body.schema(api), body, &mut inputs);
     }
     inputs
 }
 
-/// The values in its response that a request may have too. The step `*` stands for a member of a map.
+/// The response values that are not read-only. The step `*` stands for a member of a map.
 pub fn returned(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     in_response(api, operation, RESPONSE)
 }
 
-/// All values in its response.
+/// All response values.
 pub fn shown(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     in_response(api, operation, SHOWN)
 }
@@ -109,42 +100,41 @@ pub fn shown(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
 fn in_response(api: &Api, operation: &openapi::Operation, root: &str) -> Vec<Input> {
     let mut values = Vec::new();
     if let Some(schema) = operation.success() {
-        let steps = tree::steps(&[root]);
-        add(api, &api.schema(schema), steps, true, &mut values);
+        add(
+            api,
+            &api.schema(schema),
+            Field::root(root, schema),
+            &mut values,
+        );
     }
     values
 }
 
-fn add(api: &Api, schema: &Schema, steps: Steps, is_required: bool, all: &mut Vec<Input>) {
-    let below = |step: &str| [&steps[..], &[step.to_owned()]].concat();
-    let has_room = steps.len() < DEEPEST && all.len() < MOST_INPUTS;
-    match &schema.shape {
-        _ if schema.read_only && steps[0] != SHOWN => {}
-        Shape::Array(Some(element)) if has_room => {
-            add(api, &api.schema(element), below(FIRST), is_required, all);
-        }
+/// Adds the leaves at or below `field`, whose schema is `schema`.
+fn add(api: &Api, schema: &Schema, field: Field, all: &mut Vec<Input>) {
+    let has_room = field.steps.len() < MAX_DEPTH && all.len() < MAX_INPUTS;
+    let children = match &schema.shape {
+        _ if schema.read_only && field.steps[0] != SHOWN => return,
+        Shape::Array(Some(element)) if has_room => vec![field.child(FIRST, element, true)],
         Shape::Object(object) if has_room && !object.properties.is_empty() => {
-            let properties = object.properties.iter();
-            let mut members = Vec::from_iter(properties.map(|one| (one, api.schema(&one.schema))));
-            members.sort_by_key(|(_, schema)| !schema.properties().is_empty());
-            for (property, schema) in members {
-                let is_required = is_required && property.required;
-                add(api, &schema, below(&property.name), is_required, all);
-            }
+            field.properties(schema)
         }
         Shape::Object(Object {
             additional: Additional::Schema(member),
             ..
-        }) if has_room && steps[0] != BODY => {
-            add(api, &api.schema(member), below("*"), is_required, all);
-        }
-        // A body that is one value, or one of several variants, has no inputs of its own.
-        _ if steps.len() == 1 => {}
-        _ => all.push(leaf(schema, steps, is_required)),
+        }) if has_room && field.steps[0] != BODY => vec![field.child("*", member, true)],
+        // A body that is a scalar, or one of several variants, has no inputs of its own.
+        _ if field.steps.len() == 1 => return,
+        _ => return all.push(leaf(schema, field)),
+    };
+    let mut children = Vec::from_iter(children.into_iter().map(|one| (one.schema(api), one)));
+    children.sort_by_key(|(schema, _)| !schema.properties().is_empty());
+    for (schema, child) in children {
+        add(api, &schema, child, all);
     }
 }
 
-fn leaf(schema: &Schema, steps: Steps, is_required: bool) -> Input {
+fn leaf(schema: &Schema, field: Field) -> Input {
     let json = |tree: &Tree| serde_json::from_str::<Json>(&tree.to_json()).ok();
     let values: Vec<_> = schema.values.iter().filter_map(json).collect();
     let only = values.first().filter(|_| values.len() == 1).cloned();
@@ -164,9 +154,9 @@ fn leaf(schema: &Schema, steps: Steps, is_required: bool) -> Input {
         _ => Kind::Scalar,
     };
     Input {
-        name: fold(tree::name(&steps[1..])),
-        steps,
-        is_required,
+        name: fold(tree::name(&field.steps[1..])),
+        steps: field.steps,
+        is_required: field.is_required,
         kind,
         constant: only.or_else(|| json(schema.default.as_ref()?)),
     }

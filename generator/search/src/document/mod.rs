@@ -1,15 +1,18 @@
-//! What the document says: which operations may create an object, and which may read, update and delete it.
+//! Reads from the OpenAPI document which operations may create an object, and which may read, update and delete it.
 //!
-//! This decides what is safe to try, and in which order. The server decides what is right.
+//! This decides only what is safe to try, and in which order; the server's responses decide what is right. Names are
+//! compared *folded*: in lower case and without separators.
 
 mod binding;
 mod candidates;
 mod family;
+pub mod field;
 mod grouping;
 mod input;
 #[cfg(test)]
 mod tests;
 mod wording;
+pub mod words;
 
 pub use family::Family;
 pub use grouping::families;
@@ -21,7 +24,7 @@ use std::collections::BTreeMap;
 use tfsdk_conventions::fold;
 use wording::Wording;
 
-/// An operation of the document.
+/// An operation of the document, with its inputs, response values and verb.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Operation {
@@ -29,14 +32,14 @@ pub struct Operation {
     pub index: usize,
     pub method: Method,
     pub path: String,
-    /// That of its request body, if it has one.
+    /// The media type of the request body, if there is one.
     pub media_type: Option<String>,
     pub(crate) inputs: Vec<Input>,
     /// The values in its response.
     returned: Vec<Input>,
     wording: Wording,
-    home: Steps,
-    has_named_home: bool,
+    main_object: Steps,
+    has_named_object: bool,
 }
 
 impl Operation {
@@ -45,7 +48,7 @@ impl Operation {
         format!("{} {}", self.method.as_str(), self.path)
     }
 
-    /// The value of this folded name in its response that has most others beside it.
+    /// The response value with this folded name; of several, the one with most siblings.
     pub(crate) fn returns(&self, name: &str) -> Option<&Input> {
         let beside = |one: &&Input| {
             let all = self
@@ -61,9 +64,9 @@ impl Operation {
             .max_by_key(beside)
     }
 
-    /// Takes a member that is called like its objects and has half of the body's values for the object, whatever lies
-    /// beside it. A server shows where the object is, so only the schemas need this.
-    fn take_named_home(&mut self) {
+    /// Makes a body property the main object if it is named after the resource and holds half of the body's values,
+    /// whatever its siblings. Only the simulation needs this: a real server shows where the object is.
+    fn prefer_named_object(&mut self) {
         let is_named = |step: &String| {
             self.wording
                 .topic
@@ -78,7 +81,7 @@ impl Operation {
             .first()
             .filter(|_| 2 * inside.len() >= self.body().count())
         {
-            (self.home, self.has_named_home) = (first.steps[..2].to_vec(), true);
+            (self.main_object, self.has_named_object) = (first.steps[..2].to_vec(), true);
         }
     }
 
@@ -90,24 +93,28 @@ impl Operation {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }
 
-    /// The home, if only single values stand beside the way to it, so that it may be the object in an envelope.
+    /// The path of the main object if it can be the content of an envelope, because only scalars lie outside it;
+    /// otherwise the body's root.
     pub(crate) fn content(&self) -> Steps {
-        let home = self.home();
-        let is_option = |one: &Input| home.starts_with(one.parent()) && one.kind != Kind::Other;
-        let mut outside = self.body().filter(|one| !one.steps.starts_with(&home));
-        match outside.all(is_option) || self.has_named_home {
-            true => home,
+        let main_object = self.main_object();
+        let is_option =
+            |one: &Input| main_object.starts_with(one.parent()) && one.kind != Kind::Other;
+        let mut outside = self
+            .body()
+            .filter(|one| !one.steps.starts_with(&main_object));
+        match outside.all(is_option) || self.has_named_object {
+            true => main_object,
             false => vec![BODY.to_owned()],
         }
     }
 
-    /// The innermost part of the body that has at least half of its values, which may be an envelope's content.
-    pub(crate) fn home(&self) -> Steps {
-        self.home.clone()
+    /// The path of the body's main object: the innermost object that holds at least half of its values.
+    pub(crate) fn main_object(&self) -> Steps {
+        self.main_object.clone()
     }
 }
 
-fn home(inputs: &[Input]) -> Steps {
+fn main_object(inputs: &[Input]) -> Steps {
     let mut sizes = BTreeMap::<&[String], usize>::new();
     for one in inputs.iter().filter(|one| one.is_in(BODY)) {
         for end in 1..=one.parent().len() {
@@ -116,8 +123,8 @@ fn home(inputs: &[Input]) -> Steps {
     }
     let all = sizes.values().max().copied().unwrap_or_default();
     let large = sizes.into_iter().filter(|(_, size)| 2 * size >= all);
-    let home = large
+    let main_object = large
         .map(|(start, _)| start)
         .max_by_key(|start| start.len());
-    home.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
+    main_object.map_or_else(|| vec![BODY.to_owned()], <[String]>::to_vec)
 }

@@ -1,6 +1,8 @@
-//! The values that may lead to the object.
+//! Collects the values that may be the test object's key (its id or name), from the create's request, response and
+//! headers and from reads, and decides which are safe to use in a write. A *tracer* is a test value unique to the
+//! object.
 
-use super::Subject;
+use super::TestObject;
 use crate::call::{Key, Origin};
 use crate::document::{BODY, Input, Kind};
 use crate::log::{Observation, Purpose};
@@ -8,13 +10,13 @@ use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 use tfsdk_conventions::fold;
 
-/// Of those that have no name of a key.
+/// How many further keys are taken from one source, after the best.
 const MOST_OTHERS: usize = 3;
-/// A shorter value may be the id of anything.
+/// A shorter value could be the id of any other object too.
 const SHORTEST_DISTINCT: usize = 12;
 
-impl Subject<'_> {
-    /// Each value once, under its earliest origin.
+impl TestObject<'_> {
+    /// All possible keys, each value once with its earliest origin.
     pub fn keys(&self) -> Vec<Key> {
         let (response, readings) = (&self.creation.response, self.readings());
         let mut all = self.sent_keys();
@@ -24,7 +26,7 @@ impl Subject<'_> {
                 // The id may stand beside the object.
                 all.extend(self.keys_in(&response.body, Origin::Told));
             }
-            None => all.extend(self.told_keys(&response.body)),
+            None => all.extend(self.keys_in_acknowledgement(&response.body)),
         }
         all.extend(self.header_keys());
         for reading in &readings {
@@ -43,7 +45,7 @@ impl Subject<'_> {
             {
                 let shown = readings
                     .iter()
-                    .find_map(|one| self.place_of(&key.value, one.sighting.object));
+                    .find_map(|one| self.path_of(&key.value, one.sighting.object));
                 if let (Some(steps), false) = (shown, matches!(key.origin, Origin::Sent(_))) {
                     tree::name(&steps).clone_into(&mut key.name);
                 }
@@ -53,7 +55,7 @@ impl Subject<'_> {
         distinct
     }
 
-    /// A key that a read shows may lie anywhere in the create's response.
+    /// Changes the origin of a key from a read, if the create's response has it too.
     fn with_place_in_creation(&self, mut key: Key) -> Key {
         let mut all = tree::leaves(&self.creation.response.body).into_iter();
         let same = all.find(|(steps, one)| **one == key.value && tree::name(steps) == key.name);
@@ -61,8 +63,8 @@ impl Subject<'_> {
         key
     }
 
-    /// Where an object has a key. A small number counts only under the name of an id.
-    pub fn place_of(&self, value: &Json, object: &Json) -> Option<Steps> {
+    /// The path of `value` in `object`. A short value counts only under the name of an id.
+    pub fn path_of(&self, value: &Json, object: &Json) -> Option<Steps> {
         let mut all = tree::leaves(object);
         all.retain(|(steps, one)| {
             tree::is_same(one, value)
@@ -82,8 +84,9 @@ impl Subject<'_> {
         matches!(steps, [name] if self.family.is_key_name(&fold(name)))
     }
 
-    /// Whether a write with this key in the input can reach no other object. Another object may have the same short
-    /// value as a key of another kind, so that needs a read, or the same name and no read against it.
+    /// Whether a write with `key` in `input` cannot reach another object. Another object may have the same short value
+    /// as a different kind of key. So a short key needs a read that found the object by it, or a matching name, and no
+    /// read that refutes it.
     pub fn is_safe(&self, input: &Input, key: &Key) -> bool {
         let stem = |name: &str| self.family.stem(&fold(name));
         let reads = self.record.all(Purpose::Find);
@@ -96,14 +99,15 @@ impl Subject<'_> {
                     .filter(|(_, own)| own.value == key.value)?,
             ))
         });
-        let has_led = |read: &Observation| self.reading(&read.call, &read.response).is_some();
+        let found_object = |read: &Observation| self.reading(&read.call, &read.response).is_some();
         let is_alike = |place: &Steps| stem(tree::name(&place[1..])) == stem(&input.name);
         let is_refuted = reads.clone().any(|(read, (place, _))| {
-            !has_led(read) && (is_alike(place) || read.response.is_success())
+            !found_object(read) && (is_alike(place) || read.response.is_success())
         });
         self.is_tracer(&key.value)
             || is_distinct(&key.value)
-            || !is_refuted && (self.suits(input, key) || reads.any(|(read, _)| has_led(read)))
+            || !is_refuted
+                && (self.is_named_like(input, key) || reads.any(|(read, _)| found_object(read)))
     }
 
     fn sent_keys(&self) -> Vec<Key> {
@@ -131,18 +135,18 @@ impl Subject<'_> {
         all.into_iter().take(1 + MOST_OTHERS).map(key).collect()
     }
 
-    /// The object's own ids, and what else the server has made up for it.
+    /// The ids in `object`, and other distinctive values that the server generated for it.
     fn keys_in(&self, object: &Json, origin: impl Fn(Steps) -> Origin) -> Vec<Key> {
         let sent = tree::leaves(self.sent());
         let mut all = tree::leaves(object);
         all.retain(|(steps, value)| {
             let is_named = self.family.may_name_key(&fold(tree::name(steps)));
-            let is_made_up = (is_distinct(value) || self.is_tracer(value))
+            let is_generated = (is_distinct(value) || self.is_tracer(value))
                 && sent.iter().all(|(_, one)| !tree::is_same(one, value));
             let is_word = tree::text(value).is_some_and(|text| !text.contains([' ', '/', ':']));
             is_word
                 && (self.is_own_id(steps)
-                    || is_made_up && (steps.len() == 1 || steps.len() == 2 && is_named))
+                    || is_generated && (steps.len() == 1 || steps.len() == 2 && is_named))
         });
         all.sort_by_key(|(steps, _)| {
             (
@@ -153,8 +157,8 @@ impl Subject<'_> {
         keys(all, origin)
     }
 
-    /// Any value of a response that is not the object may be its id.
-    fn told_keys(&self, body: &Json) -> Vec<Key> {
+    /// The possible ids in a create response that does not contain the object: any one-word value.
+    fn keys_in_acknowledgement(&self, body: &Json) -> Vec<Key> {
         let mut all = tree::leaves(body);
         all.retain(|(_, value)| tree::text(value).is_some_and(|text| !text.contains([' ', '/'])));
         all.sort_by_key(|(steps, _)| !self.family.may_name_key(&fold(tree::name(steps))));
@@ -173,7 +177,7 @@ impl Subject<'_> {
     }
 
     /// Whether the input is named like the key: `pet_name` like `name`, and `pet` like any id.
-    pub fn suits(&self, input: &Input, key: &Key) -> bool {
+    pub fn is_named_like(&self, input: &Input, key: &Key) -> bool {
         let family = self.family;
         let (own, other) = (input.name.clone(), fold(&key.name));
         let is_id = |name: &str| family.names_id(name);
@@ -190,13 +194,14 @@ impl Subject<'_> {
         let rank = |key: &Key| {
             let is_id =
                 !matches!(key.origin, Origin::Sent(_)) && self.family.names_id(&fold(&key.name));
-            (!self.suits(input, key), !is_id)
+            (!self.is_named_like(input, key), !is_id)
         };
         all.sort_by_key(rank);
         all
     }
 }
 
+/// Whether `value` is too long to be another object's key by chance.
 pub fn is_distinct(value: &Json) -> bool {
     tree::text(value).is_some_and(|text| text.len() >= SHORTEST_DISTINCT)
 }

@@ -1,10 +1,14 @@
-//! What the record of one object shows.
+//! Interprets the recorded responses for one test object: where they contain the object, which values are its keys, and
+//! what each write did.
+//!
+//! The object is recognised by its *tracers*: the distinct strings that were sent as its arguments, each containing the
+//! object's unique *marker*.
 
 mod keys;
 mod writes;
 
 pub use keys::is_distinct;
-pub use writes::{Effect, Ending};
+pub use writes::{DeleteResult, Effect};
 
 use crate::call::Call;
 use crate::document::{Family, Input};
@@ -15,41 +19,41 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 use tfsdk_conventions::fold;
 
-/// An object that the server has accepted, with its record.
+/// A test object that the server has created, with its recorded requests.
 #[derive(Clone, Copy)]
-pub struct Subject<'a> {
+pub struct TestObject<'a> {
     pub family: &'a Family,
     pub record: &'a Record,
     pub creation: &'a Observation,
 }
 
-/// An object in a response.
+/// The test object as found in a response.
 #[derive(Clone, Debug)]
-pub struct Sighting<'a> {
-    /// Its place.
+pub struct FoundObject<'a> {
+    /// Its path in the response.
     pub envelope: Steps,
     pub object: &'a Json,
 }
 
-/// A read or a list that has shown the object.
+/// A read or a list that returned the object.
 #[derive(Clone, Debug)]
 pub struct Reading<'a> {
     pub call: &'a Call,
     pub response: &'a Response,
-    pub sighting: Sighting<'a>,
-    /// How many of the create's tracers it shows that its own request lacked.
+    pub sighting: FoundObject<'a>,
+    /// How many of the create's tracers the response has that the request did not send.
     pub shown: usize,
 }
 
 impl Reading<'_> {
-    /// The place of the list, if the object is one of its elements.
+    /// The path of the list, if the object is one of its elements.
     pub fn list(&self) -> Option<&[String]> {
         let (_, list) = self.sighting.envelope.split_last()?;
         self.call.key.is_none().then_some(list)
     }
 }
 
-impl<'a> Subject<'a> {
+impl<'a> TestObject<'a> {
     pub fn of(family: &'a Family, record: &'a Record) -> Option<Self> {
         let creation = record.creation()?;
         Some(Self {
@@ -68,19 +72,19 @@ impl<'a> Subject<'a> {
         value.is_string() && tree::mentions(value, &self.record.marker)
     }
 
-    /// The tracers in `value`, with their places.
+    /// The tracers in `value`, with their paths.
     pub fn tracers<'v>(&self, value: &'v Json) -> Vec<(Steps, &'v Json)> {
         let mut all = tree::leaves(value);
         all.retain(|(_, one)| self.is_tracer(one));
         all
     }
 
-    /// Finds the object in a response: the innermost object that has all its tracers and `key`, or the one around
-    /// that which has more of the create's properties.
-    pub fn sighting(&self, body: &'a Json, key: Option<&Json>) -> Option<Sighting<'a>> {
+    /// Finds the object in a response: among the JSON objects that contain all its tracers and `key`, the one with most
+    /// of the create's properties, and then the innermost.
+    pub fn sighting(&self, body: &'a Json, key: Option<&Json>) -> Option<FoundObject<'a>> {
         let tracers = self.tracers(body);
         let (first, _) = tracers.iter().max_by_key(|(steps, _)| steps.len())?;
-        // A link has the name, and is no value of the object.
+        // A link only contains a tracer, and is not one of the object's values.
         let was_sent = tree::among(self.sent());
         let sent = tracers
             .iter()
@@ -96,18 +100,18 @@ impl<'a> Subject<'a> {
             node.is_object() && anchors.iter().copied().all(tree::among(node))
         });
         let mut envelope = whole
-            .max_by_key(|steps| (self.likeness(tree::get(body, steps)), steps.len()))?
+            .max_by_key(|steps| (self.argument_count(tree::get(body, steps)), steps.len()))?
             .to_vec();
         envelope.extend(
-            self.beside_name(tree::get(body, &envelope))
+            self.member_beside_name(tree::get(body, &envelope))
                 .filter(|_| !envelope.is_empty()),
         );
         let object = tree::get(body, &envelope);
-        Some(Sighting { envelope, object })
+        Some(FoundObject { envelope, object })
     }
 
     /// How many of the node's members are named like arguments of the create.
-    fn likeness(&self, node: &Json) -> usize {
+    fn argument_count(&self, node: &Json) -> usize {
         let inputs = &self.family.create.inputs;
         let home = self.family.create.content();
         let first_step = |input: &Input| {
@@ -121,28 +125,29 @@ impl<'a> Subject<'a> {
             .count()
     }
 
-    /// The member of a pair that is the object, if the other is its name, and the create has no such member.
-    fn beside_name(&self, node: &Json) -> Option<String> {
+    /// In a pair such as `{"name": …, "config": {…}}`, the member that holds the object, if the other repeats a name
+    /// from the create's path or query.
+    fn member_beside_name(&self, node: &Json) -> Option<String> {
         let members = node.as_object().filter(|all| all.len() == 2)?;
         let is_name = |(steps, value): &(Steps, &Json)| {
             steps[0] != crate::document::BODY && members.values().any(|one| one == *value)
         };
         let (name, _) = members
             .iter()
-            .find(|(_, one)| one.is_object() && self.likeness(one) > 0)?;
+            .find(|(_, one)| one.is_object() && self.argument_count(one) > 0)?;
         self.tracers(self.sent())
             .iter()
             .any(is_name)
             .then(|| name.clone())
     }
 
-    /// What a response to `call` shows of the object.
+    /// The object in the response to `call`, if it is there.
     pub fn reading(&self, call: &'a Call, response: &'a Response) -> Option<Reading<'a>> {
         let body = Some(&response.body).filter(|_| response.is_success())?;
         let sighting = match call.key() {
             None => self.element(body)?,
             Some(key) => (self.sighting(body, Some(&key.value)))
-                .or_else(|| self.unmarked(call, body))
+                .or_else(|| self.object_without_tracers(call, body))
                 .filter(|one| is_alone(body, &one.envelope))?,
         };
         let (is_shown, is_asked) = (tree::among(sighting.object), tree::among(&call.request));
@@ -157,7 +162,7 @@ impl<'a> Subject<'a> {
     }
 
     /// The only element of a list that has the marker.
-    fn element(&self, body: &'a Json) -> Option<Sighting<'a>> {
+    fn element(&self, body: &'a Json) -> Option<FoundObject<'a>> {
         let place = |(steps, _): &(Steps, &Json)| {
             let mut starts = (1..=steps.len()).map(|end| &steps[..end]);
             let is_element =
@@ -172,11 +177,12 @@ impl<'a> Subject<'a> {
             *other != envelope && other.starts_with(&envelope[..envelope.len() - 1])
         };
         let object = tree::get(body, &envelope);
-        (!places.iter().any(is_sibling)).then_some(Sighting { envelope, object })
+        (!places.iter().any(is_sibling)).then_some(FoundObject { envelope, object })
     }
 
-    /// A response without a tracer is the object if its key is a tracer, and an unused one gets an error.
-    fn unmarked(&self, call: &Call, body: &'a Json) -> Option<Sighting<'a>> {
+    /// Accepts a response without tracers as the object, if its key is a tracer and a read with an unused key got an
+    /// error.
+    fn object_without_tracers(&self, call: &Call, body: &'a Json) -> Option<FoundObject<'a>> {
         let mut unused = self.record.all(Purpose::Unused);
         let is_refused = unused.any(|one| {
             one.call.operation.index == call.operation.index && one.response.status >= 400
@@ -184,9 +190,11 @@ impl<'a> Subject<'a> {
         let members = body
             .as_object()
             .filter(|_| is_refused && call.key().is_some_and(|key| self.is_tracer(&key.value)))?;
-        let inner = members.iter().max_by_key(|(_, one)| self.likeness(one));
-        let inner = inner.filter(|(_, one)| self.likeness(one) > self.likeness(body));
-        Some(Sighting {
+        let inner = members
+            .iter()
+            .max_by_key(|(_, one)| self.argument_count(one));
+        let inner = inner.filter(|(_, one)| self.argument_count(one) > self.argument_count(body));
+        Some(FoundObject {
             envelope: Vec::from_iter(inner.map(|(name, _)| name.clone())),
             object: inner.map_or(body, |(_, one)| one),
         })
@@ -214,7 +222,7 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// Whether each list on the way has one element, so that the place does not depend on other objects.
+/// Whether each list on the path has one element, so that the path does not depend on other objects.
 fn is_alone(body: &Json, envelope: &[String]) -> bool {
     (0..envelope.len()).all(|end| {
         let list = tree::get(body, &envelope[..end]).as_array();

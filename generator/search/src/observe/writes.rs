@@ -1,6 +1,7 @@
-//! What each update and delete has done, by the reads before and after it.
+//! Determines what each update and delete did to the test object, by comparing the reads before and after it. A
+//! *tracer* is a test value unique to the object.
 
-use super::{Sighting, Subject};
+use super::{FoundObject, TestObject};
 use crate::log::{Observation, Purpose};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
@@ -15,21 +16,21 @@ pub struct Effect<'a> {
     pub before: &'a Json,
     /// The last read before the next write.
     pub check: &'a Observation,
-    pub after: Option<Sighting<'a>>,
+    pub after: Option<FoundObject<'a>>,
 }
 
-/// What a delete has left.
+/// The state of the object after a delete.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Ending {
+pub enum DeleteResult {
     Gone,
-    /// The object can still be read, with these values changed.
+    /// A soft delete: the object can still be read, with these values changed.
     Marked(Vec<(Steps, Json)>),
-    /// The server says that it is at work.
+    /// The server reports that the deletion is in progress.
     Pending,
     Unchanged,
 }
 
-impl<'a> Subject<'a> {
+impl<'a> TestObject<'a> {
     /// The effects of the accepted writes with this purpose.
     pub fn effects(&self, purpose: Purpose) -> Vec<Effect<'a>> {
         let all = &self.record.observations;
@@ -85,16 +86,17 @@ impl<'a> Subject<'a> {
         self.tracers(effect.before).iter().filter(is_lost).count()
     }
 
-    pub fn ending(&self, effect: &Effect) -> Ending {
+    /// Classifies the result of a delete.
+    pub fn delete_result(&self, effect: &Effect) -> DeleteResult {
         let Some(after) = &effect.after else {
-            // These say nothing about the object.
+            // These statuses say nothing about the object.
             let is_silent = matches!(effect.check.response.status, 0 | 401 | 429 | 502..);
             let is_failed_list =
                 effect.check.call.key.is_none() && !effect.check.response.is_success();
             return if is_silent || is_failed_list {
-                Ending::Unchanged
+                DeleteResult::Unchanged
             } else {
-                Ending::Gone
+                DeleteResult::Gone
             };
         };
         let mut changed = tree::leaves(after.object);
@@ -115,9 +117,9 @@ impl<'a> Subject<'a> {
             word.ends_with("ing") || is_working(&word) || is_queued(&word)
         };
         match () {
-            () if changed.iter().any(is_busy) => Ending::Pending,
-            () if changed.is_empty() => Ending::Unchanged,
-            () => Ending::Marked(
+            () if changed.iter().any(is_busy) => DeleteResult::Pending,
+            () if changed.is_empty() => DeleteResult::Unchanged,
+            () => DeleteResult::Marked(
                 changed
                     .into_iter()
                     .map(|(steps, one)| (steps, one.clone()))
@@ -127,9 +129,10 @@ impl<'a> Subject<'a> {
     }
 
     /// The delete that has worked.
-    pub fn deletion(&self) -> Option<(Effect<'a>, Ending)> {
+    pub fn deletion(&self) -> Option<(Effect<'a>, DeleteResult)> {
         let last = self.effects(Purpose::Delete).pop()?;
-        let ending = self.ending(&last);
-        matches!(ending, Ending::Gone | Ending::Marked(_)).then_some((last, ending))
+        let delete_result = self.delete_result(&last);
+        matches!(delete_result, DeleteResult::Gone | DeleteResult::Marked(_))
+            .then_some((last, delete_result))
     }
 }

@@ -1,4 +1,5 @@
-//! Creates an object with as many tracers as the server takes.
+//! Creates the test object, with as many *tracers* as the server accepts. A tracer is a distinct string that contains
+//! the object's unique marker, so that the argument can be found in later responses.
 
 use super::{Prober, Sample, Server};
 use crate::call::Call;
@@ -8,8 +9,8 @@ use crate::tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::{fold, id};
 
-const MOST_CREATES: usize = 16;
-const MOST_TRACERS: usize = 6;
+const MAX_CREATES: usize = 16;
+const MAX_TRACERS: usize = 6;
 
 /// A string for the input that no other input or object has.
 pub(super) fn tracer(input: &Input, number: usize, marker: &str) -> Option<Json> {
@@ -22,7 +23,7 @@ pub(super) fn tracer(input: &Input, number: usize, marker: &str) -> Option<Json>
 impl<S: Server> Prober<'_, S> {
     pub(super) async fn create(&mut self, mut sample: Sample) -> Option<()> {
         loop {
-            let mut blamed = None;
+            let mut rejection = None;
             for (request, is_plain) in self.variants(&sample.request) {
                 let is_tried = self
                     .record
@@ -37,27 +38,27 @@ impl<S: Server> Prober<'_, S> {
                     key: None,
                 };
                 let creation = self.server.create(&call).await;
-                self.note(Purpose::Create, call, creation.response.clone());
+                self.record_call(Purpose::Create, call, creation.response.clone());
                 if creation.response.is_success() {
                     return Some(());
                 }
                 let may_retry = creation.is_rejected
                     && !matches!(creation.response.status, 401 | 403 | 405 | 429);
-                if !may_retry || self.record.observations.len() == MOST_CREATES {
+                if !may_retry || self.record.observations.len() == MAX_CREATES {
                     return None;
                 }
-                if is_plain || blamed.is_none() {
-                    blamed = Some(creation.response);
+                if is_plain || rejection.is_none() {
+                    rejection = Some(creation.response);
                 }
             }
-            sample = self.server.revise(&blamed?).await?;
+            sample = self.server.revise(&rejection?).await?;
         }
     }
 
-    /// The requests to try, each with whether it has only what it must.
+    /// The create requests to try in order, each with whether it is the minimal one.
     fn variants(&self, sample: &Json) -> [(Json, bool); 4] {
-        let plain = self.with_one_name(self.with_tracers(sample, Self::is_needed), false);
-        let named = self.with_one_name(plain.clone(), true);
+        let plain = self.with_matching_names(self.with_tracers(sample, Self::is_needed), false);
+        let named = self.with_matching_names(plain.clone(), true);
         let is_free =
             |prober: &Self, input: &Input| prober.server.may_set(tree::name(&input.steps));
         let rich = self.with_tracers(&plain, is_free);
@@ -78,17 +79,17 @@ impl<S: Server> Prober<'_, S> {
         ]
     }
 
-    /// Whether it is required, or is the object's name.
+    /// Whether `input` is required, or is the object's name.
     fn is_needed(&self, input: &Input) -> bool {
         let is_name = ["name", "title", "label"].contains(&self.family.stem(&input.name).as_str());
         is_name && self.family.own_parameter().is_none()
             || input.is_required && self.server.may_set(tree::name(&input.steps))
     }
 
-    /// Adds tracers for the chosen strings at the top of the body and of its main part.
+    /// Adds tracers for the chosen strings at the top of the body and of its main object.
     fn with_tracers(&self, request: &Json, is_chosen: impl Fn(&Self, &Input) -> bool) -> Json {
         let (create, mut request) = (&self.family.create, request.clone());
-        let home = create.home();
+        let home = create.main_object();
         let is_near = |one: &Input| one.parent() == home || one.parent() == [BODY];
         let open = create.body().enumerate().filter(|(_, one)| {
             let property = tree::get(&request, one.property());
@@ -97,14 +98,14 @@ impl<S: Server> Prober<'_, S> {
         });
         let traced =
             open.filter_map(|(number, one)| Some((one, tracer(one, number, &self.record.marker)?)));
-        for (input, value) in Vec::from_iter(traced.take(MOST_TRACERS)) {
+        for (input, value) in Vec::from_iter(traced.take(MAX_TRACERS)) {
             tree::put(&mut request, &input.steps, value);
         }
         request
     }
 
-    /// Gives the body's name the value of the path's, which many servers compare.
-    fn with_one_name(&self, mut request: Json, even_if_unset: bool) -> Json {
+    /// Gives the name in the body and the name in the path the same value, because many servers compare them.
+    fn with_matching_names(&self, mut request: Json, even_if_unset: bool) -> Json {
         let Some(parameter) = self.family.own_parameter() else {
             return request;
         };

@@ -1,4 +1,5 @@
-//! Sends the requests of a search. It decides only what to try next.
+//! Runs a search: creates a test object, tries the candidate reads, updates and deletes on it, and logs each request.
+//! It decides only what to try next; `conclude` interprets the log.
 
 mod create;
 mod read;
@@ -7,15 +8,15 @@ mod write;
 use crate::call::Call;
 use crate::document::Family;
 use crate::log::{Log, Observation, Purpose, Record, Response};
-use crate::observe::Subject;
+use crate::observe::TestObject;
 use crate::tree::Steps;
 use serde_json::Value as Json;
 use std::time::Duration;
 
-/// The values for a create that the caller knows to be valid, or takes for it.
+/// Values for a create request that the caller believes to be valid.
 #[derive(Clone, Debug)]
 pub struct Sample {
-    /// Unique to the object, in lower case.
+    /// A lower-case string unique to the test object, by which responses are recognised.
     pub marker: String,
     /// Its `path` and `query` parameters, and its `body`.
     pub request: Json,
@@ -25,38 +26,40 @@ pub struct Sample {
 #[derive(Clone, Debug)]
 pub struct Creation {
     pub response: Response,
-    /// Whether it has certainly left no object.
+    /// Whether the create certainly left no object behind.
     pub is_rejected: bool,
 }
 
-/// A read that shows the marker together with the key of a write.
+/// Evidence that a write's key belongs to the test object: a read that returned the object's marker together with that
+/// key.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Proof {
     pub call: Call,
-    /// The place of the object in its response, or that of its list.
+    /// The path of the object, or of its list, in the response.
     pub envelope: Steps,
     /// Whether only the create's response has shown the key.
     pub lacks_key: bool,
 }
 
-/// The API's server, behind a guard. Each request is about the object of the latest sample.
+/// The server that a search runs against. The implementer guards against writes to other objects. Each request concerns
+/// the object of the latest sample.
 pub trait Server {
     /// Values for one more object.
     fn sample(&mut self) -> impl Future<Output = Option<Sample>>;
-    /// Other values for the same object, according to the error.
+    /// Corrected values for the same object, after the create was `rejected`.
     fn revise(&mut self, rejected: &Response) -> impl Future<Output = Option<Sample>>;
-    /// Whether a made-up value for the property of this name reaches nothing but the object.
+    /// Whether a made-up value in the property of this name can affect only the test object.
     fn may_set(&self, name: &str) -> bool;
     fn create(&mut self, call: &Call) -> impl Future<Output = Creation>;
     fn read(&mut self, call: &Call) -> impl Future<Output = Response>;
     /// Sends an update, unless its key may be that of another object.
     fn update(&mut self, call: &Call, proof: &Proof) -> impl Future<Output = Response>;
-    /// The same for a delete.
+    /// Sends a delete, unless its key may be that of another object.
     fn delete(&mut self, call: &Call, proof: &Proof) -> impl Future<Output = Response>;
-    /// Tells that reads have shown the object to be gone.
+    /// Notifies the server's guard that reads have confirmed the deletion.
     fn forget(&mut self) -> impl Future<Output = ()>;
-    /// Returns whether the search may go on.
+    /// Sleeps for `time`, and returns whether the search may continue.
     fn wait(&mut self, time: Duration) -> impl Future<Output = bool>;
 }
 
@@ -104,11 +107,11 @@ impl<S: Server> Prober<'_, S> {
         Some(())
     }
 
-    fn subject(&self) -> Option<Subject<'_>> {
-        Subject::of(self.family, &self.record)
+    fn subject(&self) -> Option<TestObject<'_>> {
+        TestObject::of(self.family, &self.record)
     }
 
-    fn note(&mut self, purpose: Purpose, call: Call, response: Response) {
+    fn record_call(&mut self, purpose: Purpose, call: Call, response: Response) {
         let observation = Observation {
             purpose,
             call,
@@ -119,7 +122,7 @@ impl<S: Server> Prober<'_, S> {
 
     async fn read(&mut self, purpose: Purpose, call: Call) {
         let response = self.server.read(&call).await;
-        self.note(purpose, call, response);
+        self.record_call(purpose, call, response);
     }
 }
 

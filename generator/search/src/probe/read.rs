@@ -1,4 +1,5 @@
-//! Tries the lists and reads near a create, with the values that it has sent and received.
+//! Looks for the newly created test object: tries each candidate list, and each read with every value that may be the
+//! object's key.
 
 use super::{Prober, Server, pauses};
 use crate::call::Call;
@@ -9,22 +10,23 @@ use std::time::Duration;
 
 /// How long a new object may be missing from every read.
 const LAG: Duration = Duration::from_secs(3);
-const MOST_READS: usize = 8;
-const MOST_INPUTS: usize = 2;
+const MAX_READS: usize = 8;
+const MAX_KEY_INPUTS: usize = 2;
 
 impl<S: Server> Prober<'_, S> {
+    /// Tries all reads, with retries, until one returns the object.
     pub(super) async fn find(&mut self) -> Option<()> {
         let mut pauses = pauses(LAG);
         loop {
             let first = self.record.observations.len();
             // A list may show the key that a read needs.
-            for operation in self.family.reads.iter().take(MOST_READS) {
+            for operation in self.family.reads.iter().take(MAX_READS) {
                 if self.family.may_list(operation) {
                     let call = Call::new(self.family, operation, self.subject()?.sent(), None);
                     self.read(Purpose::Find, call).await;
                 }
             }
-            for operation in self.family.reads.iter().take(MOST_READS) {
+            for operation in self.family.reads.iter().take(MAX_READS) {
                 self.find_by_keys(operation).await;
             }
             if !self.subject()?.readings().is_empty() {
@@ -49,7 +51,7 @@ impl<S: Server> Prober<'_, S> {
             .family
             .key_inputs(operation)
             .into_iter()
-            .take(MOST_INPUTS);
+            .take(MAX_KEY_INPUTS);
         let keyed = inputs.flat_map(|input| {
             let keys = subject.keys_for(input).into_iter();
             keys.map(|key| {
@@ -75,6 +77,7 @@ impl<S: Server> Prober<'_, S> {
         Some(())
     }
 
+    /// The same read with a key that no object has, to see whether the server rejects it.
     fn with_unused_key(&self, mut call: Call) -> Option<Call> {
         let (steps, key) = call.key.as_mut()?;
         let (marker, text) = (&self.record.marker, key.value.as_str()?);
@@ -85,7 +88,7 @@ impl<S: Server> Prober<'_, S> {
         Some(call)
     }
 
-    /// An error of the read that is not about a missing object, to compare with the one that is.
+    /// Sends the read without its key, to compare a general error with the error for a missing object.
     pub(super) async fn read_invalid(&mut self) -> Option<()> {
         let (deletion, _) = self.subject()?.deletion()?;
         let is_unusual = !matches!(deletion.check.response.status, 200..300 | 404 | 410);

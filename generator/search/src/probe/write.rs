@@ -1,11 +1,12 @@
-//! Tries the updates and deletes that take the object's key.
+//! Tries the candidate updates and deletes on the test object, only with keys that are proven to be its own, and reads
+//! it back after each. A *tracer* is a test value that contains the object's unique marker.
 
 use super::create::tracer;
 use super::{Prober, Proof, Server, pauses};
 use crate::call::{Call, Key, Origin};
 use crate::document::{BODY, Input, Kind, Operation};
 use crate::log::Purpose;
-use crate::observe::{Ending, Reading, Subject, is_distinct};
+use crate::observe::{DeleteResult, Reading, TestObject, is_distinct};
 use crate::tree::{self, Steps};
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -13,10 +14,10 @@ use tfsdk_conventions::fold;
 
 /// How long a read may take to show an accepted write.
 const LAG: Duration = Duration::from_secs(1);
-/// The same after a delete.
-const DELETION: Duration = Duration::from_secs(4);
-const MOST_UPDATES: usize = 12;
-const MOST_KEYS: usize = 3;
+/// How long a read may take to show an accepted delete.
+const DELETE_LAG: Duration = Duration::from_secs(4);
+const MAX_UPDATES: usize = 12;
+const MAX_KEYS: usize = 3;
 
 /// The values that an update changes.
 #[derive(Clone, Copy, PartialEq)]
@@ -27,10 +28,10 @@ enum Change {
 
 impl<S: Server> Prober<'_, S> {
     pub(super) async fn update(&mut self) -> Option<()> {
-        for operation in self.family.updates.iter().take(MOST_UPDATES) {
+        for operation in self.family.updates.iter().take(MAX_UPDATES) {
             'keys: for (key, proof) in self.proven_keys(operation)? {
                 for change in [Change::Strings, Change::Others] {
-                    let Some(call) = self.changing(operation, key.clone(), change) else {
+                    let Some(call) = self.update_request(operation, key.clone(), change) else {
                         continue;
                     };
                     let response = self.server.update(&call, &proof).await;
@@ -56,17 +57,17 @@ impl<S: Server> Prober<'_, S> {
         None
     }
 
-    /// The keys to try for a write, each with the read that shows it to be the object's.
+    /// The keys to try for a write, each with the read that proves it to be the test object's.
     fn proven_keys(&self, operation: &Operation) -> Option<Vec<((Steps, Key), Proof)>> {
         let subject = self.subject()?;
         let readings = subject.readings();
-        let has_led =
+        let found_by =
             |one: &Reading, key: &Key| one.call.key().is_some_and(|own| own.value == key.value);
         // A server may ignore an id that its document requires.
         let is_used = |key: &Key| {
             let mut all = readings.iter();
             all.any(|one| {
-                has_led(one, key) || subject.place_of(&key.value, one.sighting.object).is_some()
+                found_by(one, key) || subject.path_of(&key.value, one.sighting.object).is_some()
             })
         };
         let is_ignored = |input: &&Input| {
@@ -83,29 +84,28 @@ impl<S: Server> Prober<'_, S> {
             .into_iter()
             .min_by_key(is_ignored)?;
         let mut keys = subject.keys_for(input);
-        let is_read = |key: &Key| readings.iter().any(|one| has_led(one, key));
+        let is_read = |key: &Key| readings.iter().any(|one| found_by(one, key));
         let is_upsert = operation.index == self.family.create.index;
         // With any other value, a `PUT` may create a second object.
         keys.retain(|key| match &key.origin {
             _ if is_upsert => tree::get(subject.sent(), &input.steps) == &key.value,
-            _ if subject.suits(input, key) => true,
+            _ if subject.is_named_like(input, key) => true,
             _ if !input.is_required => self.family.stem(&input.name).is_empty(),
             Origin::Sent(_) if !readings.iter().any(|one| one.call.key.is_some()) => true,
             _ => is_read(key) || self.family.names_id(&fold(&key.name)),
         });
         keys.retain(|key| subject.is_safe(input, key));
-        keys.sort_by_key(|key| (!subject.suits(input, key), !is_read(key)));
+        keys.sort_by_key(|key| (!subject.is_named_like(input, key), !is_read(key)));
         let proven = |key: Key| {
-            let shows =
-                |one: &&Reading| subject.place_of(&key.value, one.sighting.object).is_some();
-            let reading = (readings.iter().find(|one| has_led(one, &key)))
+            let shows = |one: &&Reading| subject.path_of(&key.value, one.sighting.object).is_some();
+            let reading = (readings.iter().find(|one| found_by(one, &key)))
                 .or_else(|| readings.iter().find(shows))
                 .or(readings
                     .first()
                     .filter(|_| subject.is_tracer(&key.value) || is_returned(&subject, &key)))?;
             let proof = Proof {
                 lacks_key: !subject.is_tracer(&key.value)
-                    && !has_led(reading, &key)
+                    && !found_by(reading, &key)
                     && !shows(&reading),
                 call: reading.call.clone(),
                 envelope: reading
@@ -115,15 +115,10 @@ impl<S: Server> Prober<'_, S> {
             };
             Some(((input.steps.clone(), key), proof))
         };
-        Some(
-            keys.into_iter()
-                .filter_map(proven)
-                .take(MOST_KEYS)
-                .collect(),
-        )
+        Some(keys.into_iter().filter_map(proven).take(MAX_KEYS).collect())
     }
 
-    /// Notes a write, and reads until it shows. Returns whether it has worked; `None` if the object is lost.
+    /// Records a write, and reads until its effect shows. Returns whether it worked; `None` if the object is lost.
     async fn check(
         &mut self,
         purpose: Purpose,
@@ -132,12 +127,12 @@ impl<S: Server> Prober<'_, S> {
     ) -> Option<bool> {
         let read = self.subject()?.readings().first()?.call.clone();
         let is_accepted = response.is_success();
-        self.note(purpose, call, response);
+        self.record_call(purpose, call, response);
         if !is_accepted {
             return Some(false);
         }
         let mut pauses = pauses(if purpose == Purpose::Delete {
-            DELETION
+            DELETE_LAG
         } else {
             LAG
         });
@@ -146,17 +141,17 @@ impl<S: Server> Prober<'_, S> {
             self.read(Purpose::Check, read.clone()).await;
             let subject = self.subject()?;
             let effect = subject.effects(purpose).pop()?;
-            let has_worked = match (purpose, subject.ending(&effect)) {
-                (Purpose::Delete, Ending::Gone) => true,
-                // A mark that lasts is no step on the way.
-                (Purpose::Delete, ending @ Ending::Marked(_)) => {
+            let has_worked = match (purpose, subject.delete_result(&effect)) {
+                (Purpose::Delete, DeleteResult::Gone) => true,
+                // A change that two reads show is a soft delete, not an intermediate state.
+                (Purpose::Delete, ending @ DeleteResult::Marked(_)) => {
                     earlier.replace(ending.clone()) == Some(ending)
                 }
                 (Purpose::Delete, _) => false,
                 _ if effect.after.is_none() => return None,
                 _ => {
                     !subject.stored(&effect).is_empty()
-                        || !has_news(&subject, &effect.write.call.request, effect.before)
+                        || !has_new_values(&subject, &effect.write.call.request, effect.before)
                 }
             };
             match pauses.next() {
@@ -166,15 +161,20 @@ impl<S: Server> Prober<'_, S> {
         }
     }
 
-    /// An update with the object's values, of which some are new; `None` if that would repeat the other change.
-    fn changing(&self, operation: &Operation, key: (Steps, Key), change: Change) -> Option<Call> {
+    /// An update request with the object's values, some of them changed; `None` if it would test nothing new.
+    fn update_request(
+        &self,
+        operation: &Operation,
+        key: (Steps, Key),
+        change: Change,
+    ) -> Option<Call> {
         let subject = self.subject()?;
         let object = subject.readings().first()?.sighting.object;
         let mut call = Call::new(self.family, operation, subject.sent(), Some(key.clone()));
         if operation.index == self.family.create.index {
             call.request = subject.sent().clone();
         }
-        let (leaves, keys) = (tree::leaves(object), identifying(&subject));
+        let (leaves, keys) = (tree::leaves(object), identifying_values(&subject));
         let is_identifying = |input: &Input, value: &Json| {
             keys.contains(value) || self.family.may_name_key(&input.name)
         };
@@ -203,7 +203,7 @@ impl<S: Server> Prober<'_, S> {
                 }
                 () => {}
             }
-            let is_near = input.parent() == operation.home() || input.parent() == [BODY];
+            let is_near = input.parent() == operation.main_object() || input.parent() == [BODY];
             let current = tree::get(&call.request, &input.steps);
             let new = match change {
                 _ if source.is_none() || is_identifying(input, current) => None,
@@ -223,14 +223,14 @@ impl<S: Server> Prober<'_, S> {
             }
         }
         // An update that can change nothing but the name is at least shown to be accepted.
-        let is_idle = change == Change::Others
+        let is_no_op = change == Change::Others
             && (self.family.is_plain_update(operation)
                 || operation.index == self.family.create.index)
             && !self
                 .record
                 .all(Purpose::Update)
                 .any(|one| one.call.operation.index == operation.index);
-        (has_changed || is_idle).then_some(call)
+        (has_changed || is_no_op).then_some(call)
     }
 
     /// A tracer in the style of `current` that no update has sent.
@@ -242,8 +242,8 @@ impl<S: Server> Prober<'_, S> {
     }
 }
 
-/// The values whose change may move the object.
-fn identifying(subject: &Subject) -> Vec<Json> {
+/// The values that address the object, which an update must not change.
+fn identifying_values(subject: &TestObject) -> Vec<Json> {
     let led = subject
         .readings()
         .into_iter()
@@ -258,14 +258,14 @@ fn identifying(subject: &Subject) -> Vec<Json> {
 }
 
 /// Whether the create has returned the key together with the marker.
-fn is_returned(subject: &Subject, key: &Key) -> bool {
+fn is_returned(subject: &TestObject, key: &Key) -> bool {
     key.origin == Origin::Returned
         && is_distinct(&key.value)
         && subject.family.names_id(&fold(&key.name))
 }
 
 /// Whether a request has a value in its body that the object lacks.
-fn has_news(subject: &Subject, request: &Json, object: &Json) -> bool {
+fn has_new_values(subject: &TestObject, request: &Json, object: &Json) -> bool {
     let known = [tree::leaves(object), tree::leaves(subject.sent())].concat();
     let is_new = |(steps, value): &(Steps, &Json)| {
         !known.iter().any(|(own, other)| {

@@ -1,20 +1,22 @@
-//! Changes of attributes, at any depth.
+//! Compares the attributes of an old and a new model at any depth, and records which changes break existing
+//! configurations.
 
 use super::validation::Siblings;
-use super::{Log, Rule, code, request, validation};
+use super::{ChangeLog, Rule, code, request, validation};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::evolve::{pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Literal, Presence};
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// What users do with attributes.
+/// How users use the attributes that are being compared.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Usage {
-    /// They are configured, and changes are planned.
+    /// Resource attributes: configured, and their changes are planned.
     Managed,
+    /// Arguments of a data source, action or ephemeral resource.
     Input,
-    /// They are only read, whatever their presence says.
+    /// Results that are only read, whatever their presence says.
     Output,
 }
 
@@ -23,7 +25,7 @@ pub(super) fn compare(
     new: &AttributeMap,
     at: &str,
     usage: Usage,
-    log: &mut Log,
+    log: &mut ChangeLog,
 ) {
     if equivalence::attributes(old, new) {
         return;
@@ -77,9 +79,10 @@ pub(super) fn compare(
     }
 }
 
-/// No existing configuration sets a new attribute. The runtime's `hide_added` keeps the values of existing objects,
-/// unless their states have the name already. It remembers no secret as a default.
-fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, log: &mut Log) {
+/// Records a new attribute, which no existing configuration sets. It is breaking if existing objects would change. The
+/// runtime's `hide_added` keeps their values, unless their states already have the name; it never remembers a secret as
+/// a default.
+fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, log: &mut ChangeLog) {
     let is_secret = log.in_secret || has_secret(attribute);
     let keeps_value = !is_in_states
         && attribute.default.is_none()
@@ -108,13 +111,14 @@ fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, lo
     log.breaking(path, rule, &format!("{what} {effect}"), advice);
 }
 
+/// Compares an attribute that both models have.
 fn kept(
     old: &Attribute,
     new: &Attribute,
     siblings: &Siblings<'_>,
     path: &str,
     usage: Usage,
-    log: &mut Log,
+    log: &mut ChangeLog,
 ) {
     value(old, new, path, log);
     if usage != Usage::Output {
@@ -145,7 +149,7 @@ fn kept(
     }
 }
 
-fn shown_defaults(old: &Attribute, new: &Attribute, log: &Log) -> [Option<String>; 2] {
+fn shown_defaults(old: &Attribute, new: &Attribute, log: &ChangeLog) -> [Option<String>; 2] {
     let mut values = [old, new].map(|one| one.default.as_ref().map(literal));
     if values[0] != values[1] && (log.in_secret || has_secret(old) || has_secret(new)) {
         for (value, mask) in values.iter_mut().zip(["the former secret", "a new secret"]) {
@@ -163,7 +167,7 @@ fn has_secret(attribute: &Attribute) -> bool {
             .is_some_and(|object| object.values().any(has_secret))
 }
 
-pub(super) fn newly_required(path: &str, log: &mut Log) {
+pub(super) fn newly_required(path: &str, log: &mut ChangeLog) {
     log.breaking(
         path,
         Rule::Required,
@@ -172,8 +176,8 @@ pub(super) fn newly_required(path: &str, log: &mut Log) {
     );
 }
 
-/// What references to the attribute notice.
-fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
+/// Records the changes that affect references to the attribute: type, sensitivity and deprecation.
+fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut ChangeLog) {
     log.deprecation(path, &old.deprecated, &new.deprecated);
     let (from, to) = (type_name(&old.kind), type_name(&new.kind));
     let what = format!("changed its type from {from} to {to}");
@@ -215,7 +219,7 @@ fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
     }
 }
 
-fn presence(old: Presence, new: Presence, path: &str, log: &mut Log) {
+fn presence(old: Presence, new: Presence, path: &str, log: &mut ChangeLog) {
     match (old, new) {
         _ if old == new => {}
         (_, Presence::Required) => {
@@ -248,8 +252,13 @@ fn presence(old: Presence, new: Presence, path: &str, log: &mut Log) {
     }
 }
 
-/// A default means nothing to users who must set the attribute anyway.
-pub(super) fn default([old, new]: [Option<String>; 2], is_set: bool, path: &str, log: &mut Log) {
+/// Records a changed default. It is harmless if users had to set the attribute anyway (`is_set`).
+pub(super) fn default(
+    [old, new]: [Option<String>; 2],
+    is_set: bool,
+    path: &str,
+    log: &mut ChangeLog,
+) {
     let what = match (old, new) {
         (Some(old), Some(new)) if old != new => format!("now defaults to {new} instead of {old}"),
         (Some(old), None) => format!("no longer defaults to {old}"),
@@ -270,7 +279,7 @@ pub(super) fn literal(value: &Literal) -> String {
     }
 }
 
-fn replacement(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
+fn replacement(old: &Attribute, new: &Attribute, path: &str, log: &mut ChangeLog) {
     let more = |one: &Attribute, than: &Attribute| {
         let mut changes = one.replaces_when.iter();
         !than.replaces

@@ -1,6 +1,7 @@
-//! Types that move between an old provider and the generated one, or leave with the old provider.
+//! For a provider that is served beside an old one during a migration: records the types that move between the two, or
+//! disappear with the old one.
 
-use super::{Log, Rule};
+use super::{ChangeLog, Rule};
 use crate::model::Provider;
 
 const KINDS: [(&str, &str); 4] = [
@@ -10,11 +11,11 @@ const KINDS: [(&str, &str); 4] = [
     ("action", "action."),
 ];
 
-const BACK: &str = "If its state was written since it moved, the old provider may refuse that: run `terraform state rm`, \
+const MOVED_BACK_ADVICE: &str = "If its state was written since it moved, the old provider may refuse that: run `terraform state rm`, \
     and import the object again.";
 
-/// `log` has the changes of the generated types, in which such a move is an addition or a removal.
-pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
+/// Rewords the additions and removals in `log` that are such moves, and adds the removals of old types.
+pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     for change in log
         .changes
         .iter_mut()
@@ -32,7 +33,7 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
             Rule::Removed if is_old => {
                 change.what = "is now the old provider's".to_owned();
                 change.advice = match change.kind {
-                    "resource" => BACK.to_owned(),
+                    "resource" => MOVED_BACK_ADVICE.to_owned(),
                     _ => "Check its arguments and attributes.".to_owned(),
                 };
             }
@@ -66,7 +67,7 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
     }
 }
 
-/// Whether `model` itself has the type. `kind` is that of a change.
+/// Whether `model` itself has the type. `kind` is spelled as in [`Change::kind`](super::Change::kind).
 pub fn serves(model: &Provider, kind: &str, name: &str) -> bool {
     let is_among = |custom: &[String]| {
         custom

@@ -1,12 +1,12 @@
-//! Changes of the provider block.
+//! Compares the provider blocks of two models: name, source address, arguments and environment variables.
 
-use super::{Log, Rule, attribute, code, validation};
+use super::{ChangeLog, Rule, attribute, code, validation};
 use crate::evolve::pairs::Pairs;
 use crate::model::{Provider, Validator};
 use std::collections::BTreeMap;
 use tfsdk_conventions::default_values::default_name;
 
-pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
+pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     if old.name != new.name {
         let what = format!("was renamed from `{}`", old.name);
         log.breaking(
@@ -61,8 +61,8 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
     }
 }
 
-fn default_values(old: &Provider, new: &Provider, log: &mut Log) {
-    let takers = |provider: &Provider| {
+fn default_values(old: &Provider, new: &Provider, log: &mut ChangeLog) {
+    let types_by_argument = |provider: &Provider| {
         let mut all = BTreeMap::<_, Vec<String>>::new();
         for (address, types) in &provider.extensions.default_values {
             all.entry(default_name(address))
@@ -71,7 +71,7 @@ fn default_values(old: &Provider, new: &Provider, log: &mut Log) {
         }
         all
     };
-    let (before, now) = (takers(old), takers(new));
+    let (before, now) = (types_by_argument(old), types_by_argument(new));
     for name in now.keys().filter(|name| !before.contains_key(*name)) {
         log.added(name);
     }

@@ -1,4 +1,5 @@
-//! What a user of the provider would notice between two models.
+//! Compares two models of a provider, and lists the changes that its users would notice, each marked as breaking or
+//! compatible. `gen diff` and the changelog print them.
 
 mod attribute;
 mod beside;
@@ -72,7 +73,7 @@ impl Change {
 
 /// All changes from `old` to `new`, the breaking ones first.
 pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
-    let mut log = Log {
+    let mut log = ChangeLog {
         kind: "provider",
         name: new.name.clone(),
         changes: Vec::new(),
@@ -132,7 +133,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
     changes
 }
 
-fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
+fn data_source(old: &DataSource, new: &DataSource, log: &mut ChangeLog) {
     attribute::compare(&old.arguments, &new.arguments, "", Usage::Input, log);
     let at = match (&old.lookup, &new.lookup) {
         (Lookup::One, Lookup::One) => String::new(),
@@ -157,24 +158,25 @@ fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
     attribute::compare(&old.attributes, &new.attributes, &at, Usage::Output, log);
 }
 
-/// Collects changes about one type after the other.
-struct Log {
+/// Collects changes. `kind` and `name` identify the type that is being compared.
+struct ChangeLog {
     kind: &'static str,
     name: String,
     changes: Vec<Change>,
     /// The names of the mapping's entries, by resource type.
     entries: std::collections::BTreeMap<String, String>,
-    /// Whether an attribute around the present ones is sensitive.
+    /// Whether an enclosing attribute is sensitive.
     in_secret: bool,
-    /// Whether any change of an attribute around them replaced the object.
+    /// Whether an enclosing attribute already forced replacement on any change.
     in_replacing: bool,
     /// Whether the old resource had an update.
     had_update: bool,
-    /// Of the current type.
+    /// The attribute renames of the current type.
     renames: structure::Renames,
 }
 
-impl Log {
+impl ChangeLog {
+    /// Records a change. It is breaking if it has `advice`.
     fn breaking(&mut self, attribute: &str, rule: Rule, what: &str, advice: &str) {
         // Values come from documents, and end up in terminals and in one line of a changelog.
         let line = |text: &str| harmless(text).replace('\n', "\\n");
@@ -233,7 +235,7 @@ impl Log {
         }
     }
 
-    /// Attributes of which only the names are known.
+    /// Records added and removed attributes, by their names alone.
     fn members<'a, I: IntoIterator<Item = &'a str>>(&mut self, at: &str, old: I, new: I) {
         let [old, new] = [old, new].map(std::collections::BTreeSet::from_iter);
         old.difference(&new)
@@ -242,6 +244,7 @@ impl Log {
             .for_each(|name| self.added(&format!("{at}{name}")));
     }
 
+    /// Records the removed, added and renamed types of one `kind`, and runs `compare` on those that remain.
     fn types<T>(
         &mut self,
         kind: &'static str,
@@ -275,7 +278,7 @@ impl Log {
     }
 }
 
-/// A value from a document as inline code, which it cannot end.
+/// `text` as Markdown inline code, with its own backticks replaced.
 fn code(text: &str) -> String {
     crate::diagnostic::brief(&format!("`{}`", text.replace('`', "'")))
 }

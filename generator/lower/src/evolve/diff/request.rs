@@ -1,10 +1,10 @@
-//! Changes that no schema shows: what is sent, and how responses are interpreted.
+//! Compares what no schema shows in two models: the requests that are sent, and how responses are interpreted.
 //!
 //! Every difference is reported. In a resource it is breaking unless a rule here knows it to be harmless.
 
 use super::attribute::Usage;
 use super::structure::{self, Difference, Renames, differences};
-use super::{Log, Rule, code};
+use super::{ChangeLog, Rule, code};
 use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 
 const REVIEW: &str = "An unchanged configuration may have another effect: try it on a test object and review the first plan.";
 
-pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
+pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     let mut found = differences!(old, new, log, Provider {
         headers authentication signing connection
     } except {
@@ -36,7 +36,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
 }
 
 /// With `is_relocated`, the move to other paths has been reported as one breaking change.
-pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: &mut Log) {
+pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Resource {
         operations find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
     } except {
@@ -44,9 +44,9 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
     });
     report("", found, log, |path, one| match path {
         ["operations", _, "path"] if is_relocated => true,
-        // The rules `replace` and `destroy` judge whether these exist.
+        // `Rule::Replace` and `Rule::Destroy` already report an added or removed update or delete.
         ["operations", "update" | "delete"] => true,
-        // The attributes report what is read now.
+        // A new read is reported through the attributes that it returns.
         ["operations", "read"] => one.old.is_null(),
         ["operations", "list", ..] | ["find" | "waiting" | "hooks", ..] => true,
         ["operations", "create", "method" | "path"] | ["operations", "update", "path"] => true,
@@ -61,7 +61,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
     });
 }
 
-/// Whether the further requests that come or go only send what a configuration changes, or a new attribute.
+/// Whether the added and removed `then` requests only send configured changes or new attributes.
 fn has_same_effects(old: &Resource, new: &Resource) -> bool {
     let (before, after) = (&old.operations.then, &new.operations.then);
     let is_other = |one: &&Then, all: &[Then]| {
@@ -86,21 +86,21 @@ fn has_same_effects(old: &Resource, new: &Resource) -> bool {
         && added.all(|one| one.when == When::Update || is_for_new(one))
 }
 
-pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
+pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut ChangeLog) {
     let found = differences!(old, new, log, DataSource {
         read from_provider search soft_delete hooks_of
     } except { description lookup arguments attributes reasons });
     report("", found, log, keeps_result);
 }
 
-pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut Log) {
+pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Ephemeral {
         open renew close from_provider expires
     } except { description deprecated attributes reasons });
     report("", found, log, keeps_result);
 }
 
-pub(super) fn action(old: &Action, new: &Action, log: &mut Log) {
+pub(super) fn action(old: &Action, new: &Action, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Action {
         call from_provider waits limit tells
     } except { description deprecated arguments reasons });
@@ -110,7 +110,13 @@ pub(super) fn action(old: &Action, new: &Action, log: &mut Log) {
     });
 }
 
-pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage, log: &mut Log) {
+pub(super) fn attribute(
+    old: &Attribute,
+    new: &Attribute,
+    at: &str,
+    usage: Usage,
+    log: &mut ChangeLog,
+) {
     // These fields name properties of the API, which renames of attributes do not affect.
     let renames = std::mem::take(&mut log.renames);
     let mut found = differences!(old, new, log, Attribute {
@@ -163,7 +169,7 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
     });
 }
 
-/// Whether a plan stays empty for whatever the server has, in each part of the attribute that is not configured.
+/// Whether the plan stays empty for any server value, in every unconfigured part of the attribute.
 fn takes_any_stored_value(old: &Attribute, new: &Attribute) -> bool {
     let is_taken = new.is_form() || new.presence != Presence::Optional && !new.is_enforced();
     let mut objects = old.kind.object().into_iter().zip(new.kind.object());
@@ -174,7 +180,7 @@ fn takes_any_stored_value(old: &Attribute, new: &Attribute) -> bool {
     !new.is_readable() || new.presence == Presence::Computed || is_taken && has_members
 }
 
-/// Whether `new` is an argument in the place of `constant` that has its value unless it is set, also in existing objects.
+/// Whether the argument `new` replaces `constant` and defaults to its value, also for existing objects.
 pub(super) fn is_default_of(constant: &Attribute, new: &Attribute) -> bool {
     constant.presence == Presence::Constant
         && new.presence != Presence::Constant
@@ -191,8 +197,8 @@ fn string_encoding(kind: &Kind) -> Option<&Kind> {
     }
 }
 
-/// The properties of request bodies that have a fixed value and no attribute in Terraform.
-pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &mut Log) {
+/// Compares the constant properties of request bodies, which have no Terraform attribute.
+pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &mut ChangeLog) {
     let sent = |one: &Attribute| match one.sent {
         Sent::OnCreate if !log.had_update => Sent::Always,
         sent => sent,
@@ -241,7 +247,7 @@ fn is_transport(field: &[&str], difference: &Difference) -> bool {
     }
 }
 
-/// For types without objects of their own: whether the same configuration still asks for the same thing.
+/// For data sources, actions and ephemeral resources: whether the same configuration still requests the same result.
 fn keeps_result(path: &[&str], difference: &Difference) -> bool {
     match path {
         ["from_provider", _] => difference.old.is_null(),
@@ -254,10 +260,11 @@ fn is_constant(path: &[&str], Difference { old, new, .. }: &Difference) -> bool 
     has("constant") || has("fixed")
 }
 
+/// Records each difference, as breaking unless `is_harmless`.
 fn report(
     at: &str,
     found: Vec<Difference>,
-    log: &mut Log,
+    log: &mut ChangeLog,
     is_harmless: impl Fn(&[&str], &Difference) -> bool,
 ) {
     for difference in found {

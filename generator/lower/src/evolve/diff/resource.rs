@@ -1,15 +1,16 @@
-//! Changes that only a managed resource has: imports, identity, destruction and stored states.
+//! Compares two versions of a managed resource: its attributes, import formats, identity, destroy behaviour and state
+//! upgrades.
 
 use super::attribute::{self, Usage};
-use super::{Log, Rule, code, request};
+use super::{ChangeLog, Rule, code, request};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
 use crate::model::{Migration, Nesting, OnDestroy, Predecessor, Resource, Upgrade};
 use std::collections::BTreeSet;
 
-const AGAIN: &str = "Remove its objects from the state and import them again.";
+const REIMPORT_ADVICE: &str = "Remove its objects from the state and import them again.";
 
-pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
+pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     log.deprecation("", &old.deprecated, &new.deprecated);
     // Upgrades know of renames that the API's property names do not show.
     let mut renamed = old.attributes.clone();
@@ -23,7 +24,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
         }
         if let Migration::Move { from, to } = step
             && !to.contains(PARKED)
-            && let Ok(next) = simulate::after(&renamed, step)
+            && let Ok(next) = simulate::apply_step(&renamed, step)
         {
             renamed = next;
             log.renamed(&from.replace(".*", ""), &to.replace(".*", ""));
@@ -52,7 +53,8 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
     state(old, new, log);
 }
 
-fn layout(old: &Resource, new: &Resource, log: &mut Log) {
+/// Records changes between attribute and block syntax, and of derived attributes.
+fn layout(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     let (from, to) = (&old.state, &new.state);
     let exists = |resource: &Resource, address: &str| match address {
         "timeouts" => !resource.waiting.timeouts.is_empty(),
@@ -112,7 +114,7 @@ fn layout(old: &Resource, new: &Resource, log: &mut Log) {
             false => log.added(name),
         }
     }
-    // Without it the identity's version falls, and stored zero values become changes.
+    // Without `takes_over`, the identity's version falls, and stored zero values become changes.
     if from.takes_over.is_some()
         && to.takes_over != from.takes_over
         && to.takes_over != Some(Predecessor::SdkV2)
@@ -121,12 +123,12 @@ fn layout(old: &Resource, new: &Resource, log: &mut Log) {
             "",
             Rule::State,
             "no longer takes over the states of its predecessor",
-            AGAIN,
+            REIMPORT_ADVICE,
         );
     }
 }
 
-fn identity(old: &Resource, new: &Resource, log: &mut Log) {
+fn identity(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     let [from, to] = [old, new].map(|one| {
         let mut names = one.identity().to_vec();
         names.sort();
@@ -142,7 +144,7 @@ fn identity(old: &Resource, new: &Resource, log: &mut Log) {
     }
 }
 
-fn destruction(old: &Resource, new: &Resource, log: &mut Log) {
+fn destruction(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     if old.on_destroy != new.on_destroy {
         let what = match new.on_destroy {
             OnDestroy::Delete => "now deletes the object on destroy",
@@ -166,8 +168,8 @@ fn destruction(old: &Resource, new: &Resource, log: &mut Log) {
     }
 }
 
-/// Reports whether both the create and the read have other paths.
-fn relocation(old: &Resource, new: &Resource, log: &mut Log) -> bool {
+/// Records that both the create and the read have moved to other paths. Returns whether they have.
+fn relocation(old: &Resource, new: &Resource, log: &mut ChangeLog) -> bool {
     let [from, to] = [old, new].map(|one| {
         [Some(&one.operations.create), one.operations.read.as_ref()]
             .map(|call| call.map(pairs::call))
@@ -205,7 +207,7 @@ fn timeouts(resource: &Resource) -> Vec<&'static str> {
     steps.map(|step| step.as_str()).collect()
 }
 
-fn imports(old: &[String], new: &[String], log: &mut Log) {
+fn imports(old: &[String], new: &[String], log: &mut ChangeLog) {
     for format in old.iter().filter(|format| !new.contains(format)) {
         let instead = new.first().map_or("any id".to_owned(), |first| code(first));
         let what = format!("is no longer imported as {}", code(format));
@@ -225,14 +227,15 @@ fn imports(old: &[String], new: &[String], log: &mut Log) {
     }
 }
 
-fn state(old: &Resource, new: &Resource, log: &mut Log) {
+/// Records whether states of the old schema can be upgraded.
+fn state(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     let (from, to) = (old.schema_version, new.schema_version);
     if to < from {
         let what = format!("cannot read old states: its schema version fell from {from} to {to}");
-        return log.breaking("", Rule::State, &what, AGAIN);
+        return log.breaking("", Rule::State, &what, REIMPORT_ADVICE);
     }
     let stored = steps(old, new).fold(old.attributes.clone(), |stored, step| {
-        simulate::after(&stored, step).unwrap_or(stored)
+        simulate::apply_step(&stored, step).unwrap_or(stored)
     });
     let left = derive(old, &stored, new);
     for loss in &left.losses {
@@ -258,7 +261,7 @@ fn state(old: &Resource, new: &Resource, log: &mut Log) {
             "",
             Rule::State,
             &format!("has no state upgrade, although {what}"),
-            AGAIN,
+            REIMPORT_ADVICE,
         );
     }
     if to > from && missing.is_empty() {

@@ -30,8 +30,8 @@ impl Difference {
     }
 }
 
-/// The differences in the first group of fields. The second group has rules of its own or is
-/// documentation. A field that is in neither does not compile.
+/// The differences in the first group of fields. Those after `except` are compared elsewhere or are documentation. A
+/// field in neither group is a compile error.
 macro_rules! differences {
     ($old:expr, $new:expr, $log:expr, $type:ident { $($field:ident)* } except { $($other:ident)* }) => {{
         let $type { $($field,)* $($other: _,)* } = $old;
@@ -79,7 +79,7 @@ fn by_attribute(value: Value, renames: &Renames) -> Value {
     }
 }
 
-/// Gives equal requests one spelling.
+/// Rewrites operations in a canonical form, so that equivalent requests compare equal.
 fn normalize(value: &mut Value) {
     match value {
         Value::Array(elements) => elements.iter_mut().for_each(normalize),

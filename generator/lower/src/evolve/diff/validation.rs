@@ -1,17 +1,18 @@
-//! Whether validation became tighter. What cannot be shown to be as loose as before counts as tighter.
+//! Compares an attribute's old and new validators. A validator that the old ones do not provably imply counts as
+//! stricter, and so as breaking.
 
-use super::{Log, Rule, code};
+use super::{ChangeLog, Rule, code};
 use crate::compare::strictness::implies;
 use crate::model::{AttributeMap, Validator};
 
-/// The attributes of the object around a validated one.
+/// The siblings of the validated attribute: all old ones, and the names of those that were added.
 pub(super) struct Siblings<'a> {
     pub(super) old: &'a AttributeMap,
     pub(super) added: Vec<&'a str>,
 }
 
 impl Siblings<'_> {
-    /// What `checks` demand of existing configurations, which have no new attribute and no new value of an enum.
+    /// The part of `checks` that can affect existing configurations, which use no new attribute and no new enum value.
     pub(super) fn effective(&self, checks: &[Validator], was_required: bool) -> Vec<Validator> {
         let is_old = |name: &String| !self.added.contains(&name.as_str());
         let mut checks = checks.to_vec();
@@ -45,7 +46,7 @@ impl Siblings<'_> {
     }
 }
 
-pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut Log) {
+pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut ChangeLog) {
     let follows =
         |check: &Validator, from: &[Validator]| from.iter().any(|one| implies(one, check));
     let tighter: Vec<_> = new.iter().filter(|check| !follows(check, old)).collect();

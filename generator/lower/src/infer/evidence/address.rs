@@ -1,7 +1,8 @@
-//! How operations address one object, and whether its create yields those values.
+//! Finds the parameters that address one object, and checks that the create *yields* their values: takes them in its
+//! request or returns them.
 //!
-//! A key in the query or the body is treated as a further parameter of the item's path, so that one set of rules
-//! chooses the id in any style of API.
+//! A key in the query or the body is treated as a further path parameter, so that one set of rules chooses the id in
+//! any style of API.
 
 use super::fields::{self, Input, Object, is_same_key, own_key};
 use crate::infer::{self, id_names, parameters, shared_parameters};
@@ -9,7 +10,7 @@ use crate::naming::fold;
 use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
 
-/// A create, and the values that it produces.
+/// A create, with the properties of its request (`taken`) and response (`returned`).
 pub struct Producer<'a> {
     pub api: &'a Api,
     pub create: &'a Operation,
@@ -67,7 +68,7 @@ impl<'a> Producer<'a> {
         own.filter(|name| !known.contains(name)).collect()
     }
 
-    /// Whether the create has a value for the last parameter of a path. A name does not stand for an id.
+    /// Whether the create yields a value for the last path parameter. A name cannot fill an id parameter.
     pub fn fills(&self, parameter: &str) -> bool {
         let is_opaque =
             |name: &str| own_key(name, &self.noun).is_some_and(|kind| id::OPAQUE.contains(&kind));
@@ -78,8 +79,8 @@ impl<'a> Producer<'a> {
         names.any(|name| self.yields(name).is_some())
     }
 
-    /// The address by which `item` finds the object; `delete` tells which optional inputs belong to it.
-    /// The error is a value that the create does not yield.
+    /// The address by which the operation `item` finds the object. Optional inputs count as keys if `delete` has them
+    /// too. The error names an input that the create does not yield.
     pub fn address(&self, item: &Operation, delete: Option<&Operation>) -> Result<Address, String> {
         let mut address = Address::in_path(item);
         let open = self.open_parameters(item);
@@ -134,8 +135,8 @@ impl<'a> Producer<'a> {
                 })
         };
         let of_delete = delete.map(|delete| fields::inputs(self.api, delete));
-        // Without a read, all that the delete repeats of the create identifies a binding.
-        let is_binding = item.method != Method::Get
+        // Without a read, the inputs that the delete repeats from the create together identify an association.
+        let is_association = item.method != Method::Get
             && delete.is_none()
             && inputs
                 .iter()
@@ -143,7 +144,7 @@ impl<'a> Producer<'a> {
             && shown.own.is_empty();
         let is_shared = |one: &Input| {
             let mut others = of_delete.iter().flatten();
-            is_binding || others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
+            is_association || others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
         };
         let own = inputs
             .iter()
@@ -163,7 +164,7 @@ impl<'a> Producer<'a> {
             Some(*one) != own && (one.is_required || is_shared(one) && !is_alternative(one))
         });
         let keys = Vec::from_iter(parents.chain(own));
-        // Only the last key can be assigned by the server, and no value stands for two keys.
+        // Only the last key can be assigned by the server, and one value cannot serve as two keys.
         let id = keys.last().and_then(|id| self.yields(&id.name));
         let is_unknown = |one: &Input| !self.takes(&one.name) || self.yields(&one.name) == id;
         if let Some(unknown) = keys.iter().rev().skip(1).find(|one| is_unknown(one)) {
@@ -199,8 +200,8 @@ impl Address {
         }
     }
 
-    /// The parameters that the path of `other` does not have; `None` if that path needs a value that neither
-    /// the item nor the `create` has.
+    /// The address parameters that the path of `other` lacks; `None` if that path needs a value that neither the item
+    /// nor `create` has.
     pub fn missing(
         &self,
         other: &Operation,

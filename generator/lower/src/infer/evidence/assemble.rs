@@ -1,8 +1,9 @@
-//! Builds a resource around a create that no path convention explains.
+//! Builds a new resource around a create that no path convention explains, by choosing its read, list, update and
+//! delete among related operations.
 
 use super::address::{Address, Producer};
 use super::choice::Choice;
-use super::family::{Families, Relative};
+use super::family::{FreeOperations, Relative};
 use super::fields::{self, Object};
 use super::meaning::Meaning;
 use super::miss::Miss;
@@ -22,8 +23,8 @@ pub struct Assembly<'a> {
     parts: Vec<Relative<'a>>,
 }
 
-/// The resource of the create at `index`; `None` if that operation creates nothing.
-pub fn propose(families: &Families<'_>, index: usize) -> Option<Result<Proposal, Miss>> {
+/// The resource around the create at `index`, or why there is none; `None` if the operation is not a create.
+pub fn propose(families: &FreeOperations<'_>, index: usize) -> Option<Result<Proposal, Miss>> {
     let meaning = families.meaning(index)?;
     may_create(families, index, meaning).then(|| {
         let own = Assembly::of_collection(families, index, meaning).propose();
@@ -34,10 +35,11 @@ pub fn propose(families: &Families<'_>, index: usize) -> Option<Result<Proposal,
     })
 }
 
-fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool {
+fn may_create(families: &FreeOperations<'_>, index: usize, meaning: &Meaning) -> bool {
     let (api, route) = (families.api, &meaning.route);
     let create = &api.operations[index];
-    // Without a word for it, only its response shows that a POST is no action, and a PUT on an item may only update.
+    // Without a stated verb, only the response shows that a POST is not an action, and a PUT on an item may only
+    // update.
     let responds = || {
         wording::has_status(create, "201")
             || !Object::returned(api, create, &route.noun()).own.is_empty()
@@ -64,7 +66,8 @@ fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool 
 }
 
 impl<'a> Assembly<'a> {
-    fn of_collection(families: &'a Families<'a>, index: usize, meaning: &'a Meaning) -> Self {
+    /// Gathers the related operations from the create's own collection.
+    fn of_collection(families: &'a FreeOperations<'a>, index: usize, meaning: &'a Meaning) -> Self {
         let (api, route) = (families.api, &meaning.route);
         let producer = Producer::new(api, &api.operations[index], &route.noun());
         let collection = route.collection();
@@ -76,7 +79,7 @@ impl<'a> Assembly<'a> {
                 && producer.returned.own.len() > 2
                 && !producer.takes("id");
         if is_new && !route.has_item() && producer.create.request.is_some() {
-            relatives.extend(families.namesakes(&producer, &[collection]));
+            relatives.extend(families.with_same_noun(&producer, &[collection]));
         }
         Self {
             index,
@@ -87,8 +90,13 @@ impl<'a> Assembly<'a> {
         }
     }
 
-    /// For a special create of the collection above: `/sources/create_custom`, `/workflows/launch`.
-    fn of_owner(families: &'a Families<'a>, index: usize, meaning: &'a Meaning) -> Option<Self> {
+    /// Gathers them from the parent collection, for a special create such as `/sources/create_custom` or
+    /// `/workflows/launch`.
+    fn of_owner(
+        families: &'a FreeOperations<'a>,
+        index: usize,
+        meaning: &'a Meaning,
+    ) -> Option<Self> {
         let api = families.api;
         let owner = meaning.route.owner().filter(|owner| !owner.has_item())?;
         let producer = Producer::new(api, &api.operations[index], &owner.noun());
@@ -145,7 +153,7 @@ impl<'a> Assembly<'a> {
         if best.read.is_none() && proposal.list.is_none() {
             self.mark_unread(best, &mut proposal);
         }
-        if !best.is_binding {
+        if !best.is_association {
             self.add_update(&best.address, &mut proposal);
         }
         Ok(proposal)
@@ -178,14 +186,16 @@ impl<'a> Assembly<'a> {
         super::choose_update(&search, &all, proposal);
     }
 
-    /// Without a read, only a binding of single objects at one path is a resource, unless its author says so.
-    /// Requests with lists or verbs of their own rather edit a property of the parent.
+    /// Records that the resource has no read. It becomes a candidate unless it associates single objects at one path:
+    /// requests with lists or their own verbs more likely edit a property of the parent.
     fn mark_unread(&self, choice: &Choice, proposal: &mut Proposal) {
         proposal.reasons.push(
             Fact::Unread.because("no operation reads it, and its delete reverses its create"),
         );
         let call = self.producer.create.call();
-        if !choice.is_binding || !self.is_item(&choice.address) || self.meaning.route.verb.is_some()
+        if !choice.is_association
+            || !self.is_item(&choice.address)
+            || self.meaning.route.verb.is_some()
         {
             proposal.doubts.push(Doubt {
                 rule: Fact::Unread.rule().to_owned(),

@@ -1,8 +1,9 @@
-//! The ways in which the relatives of a create can find and delete its object.
+//! Lists the ways in which the operations related to a create can read and delete its object. `assemble` takes the
+//! best.
 
 use super::address::Address;
 use super::assemble::Assembly;
-use super::family::{Kinship, Relative};
+use super::family::{PathRelation, Relative};
 use super::fields::{self, Input, Object};
 use super::miss::Miss;
 use super::steps;
@@ -11,6 +12,7 @@ use crate::infer::score::{self, Scored};
 use crate::infer::{self, parameters};
 use crate::openapi::Method;
 
+/// One way to address the object, with the operations that use this address.
 pub struct Choice {
     pub address: Address,
     pub read: Option<usize>,
@@ -18,8 +20,8 @@ pub struct Choice {
     pub deletes: Vec<Scored>,
     /// The read, or without one the delete.
     pub item: Scored,
-    /// Whether the delete takes back what the create has sent, and nothing reads it.
-    pub is_binding: bool,
+    /// Whether the resource is an association: the delete takes the values that the create sent, and there is no read.
+    pub is_association: bool,
 }
 
 impl Assembly<'_> {
@@ -38,7 +40,7 @@ impl Assembly<'_> {
         choices.extend(reads.filter_map(|(one, scored)| sort(self.by_read(one, scored))));
         if choices.is_empty() {
             choices.extend(
-                self.all_deletes()
+                self.related_deletes()
                     .filter_map(|one| sort(self.by_delete(one, is_listed))),
             );
         }
@@ -69,16 +71,20 @@ impl Assembly<'_> {
         infer::key(&other.meaning.route.path()) == infer::key(&self.meaning.route.path())
     }
 
-    fn all_deletes(&self) -> impl Iterator<Item = &Relative<'_>> {
+    fn related_deletes(&self) -> impl Iterator<Item = &Relative<'_>> {
         self.relatives
             .iter()
             .filter(|one| one.meaning.verb == Verb::Delete)
     }
 
     fn by_read(&self, read: &Relative<'_>, scored: Scored) -> Result<Choice, Miss> {
-        let closest =
-            |one: &&Relative<'_>| (one.kinship != read.kinship, one.meaning.route.is_qualified);
-        let delete = self.all_deletes().min_by_key(closest);
+        let closest = |one: &&Relative<'_>| {
+            (
+                one.relation != read.relation,
+                one.meaning.route.is_qualified,
+            )
+        };
+        let delete = self.related_deletes().min_by_key(closest);
         let address = self.address(read, delete)?;
         let deletes = self.deletes(&address);
         let is_found = match self.is_item(&address) {
@@ -96,7 +102,7 @@ impl Assembly<'_> {
         Ok(Choice {
             item: scored.with(!deletes.is_empty(), 3, "has the keys of a delete"),
             read: Some(read.index),
-            is_binding: false,
+            is_association: false,
             address,
             deletes,
         })
@@ -123,6 +129,7 @@ impl Assembly<'_> {
             && (is_same && is_set || (is_same || is_echo) && !is_list)
     }
 
+    /// The choice for an object without a read, addressed as `delete` addresses it.
     fn by_delete(&self, delete: &Relative<'_>, is_listed: bool) -> Result<Choice, Miss> {
         let producer = &self.producer;
         let inputs = fields::inputs(producer.api, delete.operation);
@@ -136,23 +143,24 @@ impl Assembly<'_> {
             false => self.address(delete, None)?,
         };
         let is_item = self.is_item(&address);
-        let is_binding =
+        let is_association =
             reverses && !has_get && !(is_listed && is_item) && (has_structure || is_item);
         let id = address.parameters.last();
         let is_assigned = id.is_some_and(|id| producer.returned.key(id, &producer.noun).is_some());
         let is_found = is_item && (is_listed || is_assigned && self.meaning.is_stated && !has_get);
-        let scored = steps::delete(producer, &address, delete).filter(|_| is_binding || is_found);
+        let scored =
+            steps::delete(producer, &address, delete).filter(|_| is_association || is_found);
         let scored = scored.ok_or(Miss::Unread(delete.index))?;
         Ok(Choice {
             deletes: vec![scored.clone()],
             item: scored,
             read: None,
             address,
-            is_binding,
+            is_association,
         })
     }
 
-    /// Whether the delete takes back what the create has sent.
+    /// Whether the delete has the create's path and takes only values that the create sent.
     fn reverses(&self, delete: &Relative<'_>, inputs: &[Input]) -> bool {
         let is_sent =
             |one: &Input| self.producer.takes(&one.name) || one.is_in_query && !one.is_required;
@@ -171,7 +179,8 @@ impl Assembly<'_> {
             operation: item.index,
         };
         let address = producer.address(item.operation, delete.map(|one| one.operation));
-        let is_described = !producer.returned.own.is_empty() || item.kinship != Kinship::Collection;
+        let is_described =
+            !producer.returned.own.is_empty() || item.relation != PathRelation::Collection;
         // A parameter before the noun is the id of another object.
         let is_unknown =
             |id: &String| !item.meaning.route.has_item() || is_described && !producer.fills(id);
@@ -187,7 +196,7 @@ impl Assembly<'_> {
 
     fn deletes(&self, address: &Address) -> Vec<Scored> {
         let is_item = self.is_item(address);
-        let deletes = self.all_deletes().filter(|one| {
+        let deletes = self.related_deletes().filter(|one| {
             is_item || self.is_same_path(one) && steps::takes_no_key(&self.producer, one)
         });
         score::ranked(deletes.filter_map(|one| steps::delete(&self.producer, address, one)))

@@ -1,4 +1,5 @@
-//! The operations that no resource uses, indexed by the objects that they are about.
+//! Indexes the *free* operations, which no resource uses yet, by collection, noun and parent, so that a create can find
+//! its related operations.
 
 use super::address::Producer;
 use super::fields::{self, Object};
@@ -10,29 +11,32 @@ use crate::naming;
 use crate::openapi::{Api, Operation};
 use std::collections::{HashMap, HashSet};
 
-/// A noun with more free operations than this says nothing about one object. The limit keeps inference linear.
-const MOST_NAMESAKES: usize = 40;
+/// A noun or collection with more free operations than this is too general to identify an object. The limit keeps
+/// inference linear.
+const MAX_RELATED: usize = 40;
 
 /// How an operation's path relates to the object's; the closest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kinship {
+pub enum PathRelation {
     /// The same collection, apart from verbs and plurals.
     Collection,
     /// Another collection with the same noun and the same objects.
-    Namesake,
+    SameNoun,
     /// A subpath of the object.
     Part,
 }
 
+/// A free operation that may act on the same objects as a given create.
 #[derive(Clone, Copy)]
 pub struct Relative<'a> {
     pub index: usize,
     pub operation: &'a Operation,
     pub meaning: &'a Meaning,
-    pub kinship: Kinship,
+    pub relation: PathRelation,
 }
 
-pub struct Families<'a> {
+/// The index of free operations.
+pub struct FreeOperations<'a> {
     pub api: &'a Api,
     meanings: HashMap<usize, Meaning>,
     by_collection: HashMap<String, Vec<usize>>,
@@ -42,8 +46,8 @@ pub struct Families<'a> {
     occupied: HashSet<String>,
 }
 
-impl<'a> Families<'a> {
-    /// The operations that none of the `resources` has.
+impl<'a> FreeOperations<'a> {
+    /// Indexes the operations that none of the `resources` uses.
     pub fn beside<'p>(api: &'a Api, resources: impl Iterator<Item = &'p Proposal>) -> Self {
         let (mut is_free, mut occupied) = (vec![true; api.operations.len()], HashSet::new());
         is_free[crate::infer::proposable(api).len()..].fill(false);
@@ -64,7 +68,7 @@ impl<'a> Families<'a> {
         let mut meanings = HashMap::new();
         let [mut by_collection, mut by_noun, mut by_owner] =
             <[HashMap<_, Vec<usize>>; 3]>::default();
-        // A fragment stands for a header or a variant of the body, which no evidence shows.
+        // A `#fragment` stands for a header or a body variant, which this pass cannot match.
         let is_plain = |index: usize| !api.operations[index].path.contains('#');
         for index in (0..is_free.len()).filter(|index| is_free[*index] && is_plain(*index)) {
             let meaning = Meaning::of(&api.operations[index]);
@@ -79,8 +83,8 @@ impl<'a> Families<'a> {
             }
             meanings.insert(index, meaning);
         }
-        by_noun.retain(|noun, all| !noun.is_empty() && all.len() <= MOST_NAMESAKES);
-        by_collection.retain(|_, all| all.len() <= MOST_NAMESAKES);
+        by_noun.retain(|noun, all| !noun.is_empty() && all.len() <= MAX_RELATED);
+        by_collection.retain(|_, all| all.len() <= MAX_RELATED);
         Self {
             api,
             meanings,
@@ -102,7 +106,8 @@ impl<'a> Families<'a> {
         self.meanings.contains_key(&index) && !self.is_free[index]
     }
 
-    /// Whether the collection is that of a resource, so that no other create may take what that leaves unused.
+    /// Whether a resource already reads from `collection`. No other create may then take that collection's unused
+    /// operations.
     pub fn is_occupied(&self, collection: &str) -> bool {
         self.occupied.contains(collection)
     }
@@ -113,30 +118,35 @@ impl<'a> Families<'a> {
             .for_each(|index| self.is_free[index] = false);
     }
 
-    fn free(&self, all: Option<&Vec<usize>>, kinship: Kinship) -> Vec<Relative<'_>> {
+    fn free(&self, all: Option<&Vec<usize>>, relation: PathRelation) -> Vec<Relative<'_>> {
         let all = all.into_iter().flatten().filter_map(|index| {
             Some(Relative {
                 index: *index,
                 operation: &self.api.operations[*index],
                 meaning: self.meaning(*index)?,
-                kinship,
+                relation,
             })
         });
         all.collect()
     }
 
     pub fn in_collection(&self, collection: &str) -> Vec<Relative<'_>> {
-        self.free(self.by_collection.get(collection), Kinship::Collection)
+        self.free(self.by_collection.get(collection), PathRelation::Collection)
     }
 
+    /// The free operations at subpaths of the items of `collection`.
     pub fn parts(&self, collection: &str) -> Vec<Relative<'_>> {
-        self.free(self.by_owner.get(collection), Kinship::Part)
+        self.free(self.by_owner.get(collection), PathRelation::Part)
     }
 
-    /// The operations of other collections with the producer's noun, where one of them has the same object.
-    pub fn namesakes(&self, producer: &Producer<'_>, collections: &[String]) -> Vec<Relative<'_>> {
-        let all = self.free(self.by_noun.get(&producer.noun), Kinship::Namesake);
-        // Where another create has a parent that ours lacks, the operations below that parent are its own.
+    /// The operations of other collections with the producer's noun, if one operation there has the same object schema.
+    pub fn with_same_noun(
+        &self,
+        producer: &Producer<'_>,
+        collections: &[String],
+    ) -> Vec<Relative<'_>> {
+        let all = self.free(self.by_noun.get(&producer.noun), PathRelation::SameNoun);
+        // Operations below a parent that only another create has belong to that create.
         let creates = all.iter().filter(|one| one.meaning.verb == Verb::Create);
         let mut creates = Vec::from_iter(creates.map(|one| one.operation.path.as_str()));
         creates.retain(|path| *path != producer.create.path);
@@ -163,7 +173,7 @@ impl<'a> Families<'a> {
     }
 }
 
-/// Whether a read or an update returns what the create returns, or has most of what that takes.
+/// Whether a read or update returns the same properties as the create, or has most of the create's request fields.
 fn has_same_object(producer: &Producer<'_>, other: &Relative<'_>) -> bool {
     let (api, noun, operation) = (producer.api, &producer.noun, other.operation);
     let has_most = |object: Object| {

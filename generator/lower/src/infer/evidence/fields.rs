@@ -1,13 +1,17 @@
-//! The names that an operation takes and returns: what it consumes, and what it produces for others.
+//! Collects the property and parameter names that an operation takes and returns, and matches names of keys such as
+//! `id` and `widgetId`.
 
 use crate::infer::{self, is_single, keywords};
 use crate::naming::{self, fold};
-use crate::openapi::{Api, Location, Operation, Property, Shape};
+use crate::openapi::{Api, Location, Operation, Schema, Shape};
 use crate::source::Position;
+use gen_search::{QUERY, field::Field};
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 
-/// Property names as the document spells them, by their folded names.
+pub use gen_search::field::request;
+
+/// Property names in the document's spelling, keyed by their folded form (lower case, no separators).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names(BTreeMap<String, String>);
 
@@ -20,7 +24,7 @@ impl Names {
         properties.map(|one| one.name.as_str()).collect()
     }
 
-    /// Also those of the objects in it, any of which an envelope may be around.
+    /// Adds the properties of nested objects, since any of them may be the object inside an envelope.
     fn and_nested(mut self, api: &Api, schema: &Position) -> Self {
         for property in infer::flat(api, schema).properties() {
             for (folded, name) in Self::of(api, &property.schema).0 {
@@ -58,7 +62,7 @@ impl Names {
             .or_else(|| names.find(|own| is_same_key(own, name, noun)))
     }
 
-    /// The same among scalars, where the noun itself may name the id, as `channel` does in `channels.info`.
+    /// Like [`Self::key`], but the noun itself may name the id, as `channel` does in `channels.info`.
     pub fn scalar_key(&self, name: &str, noun: &str) -> Option<&str> {
         let by_noun = || self.get(noun).filter(|_| own_key(name, noun) == Some("id"));
         self.key(name, noun).or_else(by_noun)
@@ -109,40 +113,26 @@ impl Input {
     }
 }
 
-/// The inputs that a user or another operation has to supply, or may.
+/// The query parameters and top-level body properties of `operation`.
 pub fn inputs(api: &Api, operation: &Operation) -> Vec<Input> {
-    let is_scalar = |schema: &Position| {
-        let shape = &api.schema(schema).shape;
-        is_single(shape) || *shape == Shape::Any
+    let is_scalar = |schema: &Schema| is_single(&schema.shape) || schema.shape == Shape::Any;
+    let query = Field::parameters(operation).filter(|one| one.steps[0] == QUERY);
+    let input = |field: Field| {
+        let (schema, is_in_query) = (field.schema(api), field.steps[0] == QUERY);
+        let is_constant = is_in_query && (schema.values.len() == 1 || schema.default.is_some());
+        Input {
+            name: field.name().to_owned(),
+            is_in_query,
+            is_required: field.is_required && !is_constant,
+            is_scalar: is_scalar(&schema),
+            is_list_of_scalars: !is_in_query
+                && matches!(&schema.shape, Shape::Array(Some(element)) if is_scalar(&api.schema(element))),
+        }
     };
-    let is_list = |schema: &Position| matches!(&api.schema(schema).shape, Shape::Array(Some(element)) if is_scalar(element));
-    let is_constant = |schema: &Position| {
-        let schema = api.schema(schema);
-        schema.values.len() == 1 || schema.default.is_some()
-    };
-    let query = operation.parameters.iter();
-    let query = query.filter(|one| one.location == Location::Query);
-    let query = query.map(|one| Input {
-        name: one.name.clone(),
-        is_in_query: true,
-        is_required: one.required && !one.schema.as_ref().is_some_and(is_constant),
-        is_scalar: one.schema.as_ref().is_none_or(is_scalar),
-        is_list_of_scalars: false,
-    });
-    let body = request(operation).map(|schema| infer::flat(api, schema));
-    let properties = body.iter().flat_map(|body| body.properties());
-    let properties = properties.map(|one: &Property| Input {
-        name: one.name.clone(),
-        is_in_query: false,
-        is_required: one.required,
-        is_scalar: is_scalar(&one.schema),
-        is_list_of_scalars: is_list(&one.schema),
-    });
-    query.chain(properties).collect()
-}
-
-pub fn request(operation: &Operation) -> Option<&Position> {
-    operation.body()?.schema.as_ref()
+    query
+        .chain(infer::body_fields(api, operation))
+        .map(input)
+        .collect()
 }
 
 /// The properties that a client may send in the body, without an envelope.
@@ -177,7 +167,7 @@ pub fn in_query(operation: &Operation) -> Names {
 pub struct Object {
     /// Its properties, without an envelope that is known.
     pub own: Names,
-    /// Those and the properties below them.
+    /// `own`, and the properties one level deeper.
     pub all: Names,
 }
 

@@ -1,7 +1,8 @@
-//! Looks for the steps that a resource lacks, after the conventions of REST paths have found it.
+//! Adds a missing read, update or delete to a resource that path conventions found, from the operations that are still
+//! unused.
 
 use super::address::{Address, Producer};
-use super::family::{Families, Kinship, Relative};
+use super::family::{FreeOperations, PathRelation, Relative};
 use super::fields::Object;
 use super::meaning::{Meaning, Route};
 use super::verb::Verb;
@@ -10,7 +11,7 @@ use crate::infer::{Form, Proposal, parameters, score};
 use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method, Operation};
 
-pub fn fill(families: &Families<'_>, proposal: &mut Proposal) {
+pub fn fill(families: &FreeOperations<'_>, proposal: &mut Proposal) {
     let api = families.api;
     let update = proposal.update.filter(|_| !repeats_create(api, proposal));
     let steps = [proposal.read, proposal.delete, update];
@@ -64,7 +65,7 @@ fn repeats_create(api: &Api, proposal: &Proposal) -> bool {
 }
 
 fn relatives<'a>(
-    families: &'a Families<'_>,
+    families: &'a FreeOperations<'_>,
     producer: &Producer<'_>,
     item: &Route,
     form: Form,
@@ -78,13 +79,13 @@ fn relatives<'a>(
             .flat_map(|one| families.in_collection(one)),
     );
     match form {
-        Form::Item => all.extend(families.namesakes(producer, &collections)),
+        Form::Item => all.extend(families.with_same_noun(producer, &collections)),
         Form::Singleton => all.retain(|one| !one.meaning.route.has_item()),
     }
     all
 }
 
-/// A read at another path replaces the search of a list, if the item's path has all that it needs.
+/// Adds a read at another path if the item's path has all its parameters. The read then replaces searching the list.
 fn add_read(
     producer: &Producer<'_>,
     item: &Operation,
@@ -95,7 +96,7 @@ fn add_read(
     let reads = relatives.iter().filter(|one| {
         let address = Address::in_path(one.operation);
         let missing = address.missing(item, producer.create, &producer.noun);
-        (one.meaning.route.has_item() || one.kinship == Kinship::Collection)
+        (one.meaning.route.has_item() || one.relation == PathRelation::Collection)
             && address.parameters.len() <= own.len()
             && address.parameters.last() == own.last()
             && missing.is_some_and(|missing| missing.is_empty())

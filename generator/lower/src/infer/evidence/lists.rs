@@ -1,17 +1,17 @@
-//! The operations that may list the objects of a finished resource, whatever their method.
+//! Finds the operations that may list the objects of a finished resource: GETs, and POSTs that only search.
 
-use super::family::Families;
+use super::family::FreeOperations;
 use super::meaning::Route;
 use super::{fields, verb};
 use crate::infer::wording;
-use crate::naming;
 use crate::openapi::{Api, Method, Operation};
+use gen_search::words;
 
-pub struct Lists<'a>(Families<'a>);
+pub struct Lists<'a>(FreeOperations<'a>);
 
 impl<'a> Lists<'a> {
     pub fn among(api: &'a Api, is_allowed: impl Fn(&Operation) -> bool) -> Self {
-        Self(Families::of(
+        Self(FreeOperations::of(
             api,
             api.operations.iter().map(is_allowed).collect(),
         ))
@@ -43,12 +43,12 @@ impl<'a> Lists<'a> {
 /// Whether nothing suggests that a POST writes, and it accepts an empty body.
 fn is_search(api: &Api, operation: &Operation) -> bool {
     let last = operation.path.trim_end_matches('/').rsplit('/').next();
-    let names = [last, operation.id.as_deref(), Some(&operation.summary)];
-    let mut words = names
-        .into_iter()
-        .flatten()
-        .filter_map(naming::words)
-        .flatten();
+    let names = [
+        last.unwrap_or_default(),
+        words::id(operation),
+        &operation.summary,
+    ];
+    let mut words = names.into_iter().flat_map(words::split);
     let mut inputs = fields::inputs(api, operation).into_iter();
     verb::stated(operation).is_none_or(verb::Verb::is_read)
         // To "index" by a POST is to write.

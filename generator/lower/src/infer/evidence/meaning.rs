@@ -1,14 +1,17 @@
-//! What an operation does to which kind of object, whatever the style of its path.
+//! Reduces an operation to a verb and a REST-style path, whatever the API's style: `POST /v2/GetBucketInfo` becomes a
+//! read of `/v2/bucket`.
 
 use super::verb::{self, Verb};
 use crate::infer::path_template::without_format;
 use crate::infer::version::is_version_segment;
 use crate::naming;
 use crate::openapi::{Method, Operation};
+use gen_search::words::{split, suits};
 
 /// Words after a noun that name no other object: `GetBucketInfo`, `WidgetService`.
 const SUFFIXES: [&str; 6] = ["info", "detail", "details", "service", "api", "controller"];
 
+/// What an operation does (`verb`), and to which objects (`route`).
 #[derive(Clone, Debug)]
 pub struct Meaning {
     pub verb: Verb,
@@ -39,7 +42,7 @@ impl Meaning {
             (Method::Put | Method::Patch, Some(Verb::Delete)) if route.verb.is_none() => {
                 Verb::Other
             }
-            (method, Some(verb)) if verb::suits(verb, method) => verb,
+            (method, Some(verb)) if suits(verb, method) => verb,
             (_, Some(_)) => Verb::Other,
             (Method::Get, None) => Verb::Read,
             (Method::Patch, None) => Verb::Update,
@@ -76,12 +79,13 @@ impl Route {
         route
     }
 
-    /// The verb of the last fixed segment, which may have the noun too: `update`, `UpdateWidget`, `widgetUpdate`.
+    /// Extracts a verb from the last fixed segment, which may hold the noun too: `update`, `UpdateWidget`,
+    /// `widgetUpdate`.
     fn take_last_verb(&mut self, method: Method) -> bool {
         let Some(at) = self.last_fixed(self.segments.len()) else {
             return false;
         };
-        let words = naming::words(&self.segments[at]).unwrap_or_default();
+        let words = split(&self.segments[at]);
         let phrase = verb::phrase(&words);
         // `GetOrCreate` has two verbs, and `PartialUpdate` a word before its verb.
         let is_partial = phrase.first().is_some_and(|word| word == "partial");
@@ -97,7 +101,7 @@ impl Route {
         };
         let is_possible = |verb: Verb| {
             // A GET at `/delete` must not be taken for a read.
-            verb::suits(verb, method) || method == Method::Get && Verb::certain(&words[0]).is_some()
+            suits(verb, method) || method == Method::Get && Verb::certain(&words[0]).is_some()
         };
         let Some((verb, noun)) = leading.or_else(trailing).filter(|one| is_possible(one.0)) else {
             return false;
@@ -122,7 +126,7 @@ impl Route {
         self.verb = Verb::certain(&self.segments[at].to_lowercase());
         self.verb = self
             .verb
-            .filter(|verb| verb::suits(*verb, method) || method == Method::Get);
+            .filter(|verb| suits(*verb, method) || method == Method::Get);
         if self.verb.is_some() {
             self.segments.remove(at);
         }

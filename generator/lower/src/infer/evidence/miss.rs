@@ -1,21 +1,20 @@
-//! Why a create gives no resource.
+//! Explains why a create did not become a resource, for diagnostics and the list of skipped operations.
 
 use super::assemble;
-use super::family::Families;
+use super::family::FreeOperations;
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
 
+/// What a create lacks to become a resource. The numbers are operation indexes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Miss {
     /// Another operation needs a value that the create does not yield.
-    Unknown {
-        operation: usize,
-        key: String,
-    },
+    Unknown { operation: usize, key: String },
     /// This read takes no key.
     Unaddressed(usize),
     /// There is this delete, but no read.
     Unread(usize),
+    /// No related operation reads or deletes the object.
     Alone,
 }
 
@@ -30,7 +29,7 @@ impl Miss {
         }
     }
 
-    /// A clause about the create.
+    /// The explanation, as a clause in which "it" is the create.
     pub fn describe(&self, api: &Api) -> String {
         let call = |index: &usize| api.operations[*index].call();
         match self {
@@ -58,7 +57,7 @@ pub fn nearest(api: &Api) -> Option<(&Operation, Miss)> {
 
 /// The misses of the creates among the operations that are `unused`, by index.
 pub fn misses(api: &Api, unused: Vec<bool>) -> BTreeMap<usize, Miss> {
-    let families = Families::of(api, unused);
+    let families = FreeOperations::of(api, unused);
     let all = (0..api.operations.len()).filter_map(|index| {
         let miss = assemble::propose(&families, index)?.err()?;
         let is_create = miss != Miss::Alone || families.meaning(index)?.is_stated;

@@ -1,7 +1,9 @@
-//! Chooses operations together, in any style of API, where the shape of REST paths has left a step open.
+//! The second pass of inference: finds the operations that REST path conventions missed, as in `POST /GetBucketInfo` or
+//! `POST /users.delete`.
 //!
-//! Each operation gets a verb and a noun. A read, update or delete joins a create of the same noun if the create
-//! yields the values that it needs, as in the producer and consumer analysis of RESTler.
+//! Each unused operation gets a verb and a noun (`meaning`). A read, update or delete joins a create of the same noun
+//! (`family`) if the create takes or returns the values that it needs (`address`), as in RESTler's producer and
+//! consumer analysis. `fill` completes existing resources, and `assemble` builds new ones.
 
 pub mod address;
 mod assemble;
@@ -18,7 +20,7 @@ pub mod values;
 mod verb;
 
 use self::address::Producer;
-use self::family::{Families, Relative};
+use self::family::{FreeOperations, Relative};
 use self::meaning::{Meaning, Route};
 use self::verb::Verb;
 use super::{Form, Proposal, score, wording};
@@ -28,30 +30,38 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 
-/// Adds the resources that `proposals` lack, and the steps that their resources lack.
+/// Adds missing operations to the resources in `proposals`, and adds the resources that they lack.
 pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
     proposals.iter_mut().for_each(|one| drop_link(api, one));
-    let is_settled = Vec::from_iter(proposals.iter().map(|one| is_settled(api, one)));
-    let mut families = Families::beside(
+    let is_working_resource =
+        Vec::from_iter(proposals.iter().map(|one| is_working_resource(api, one)));
+    let mut families = FreeOperations::beside(
         api,
         proposals
             .iter()
-            .zip(&is_settled)
+            .zip(&is_working_resource)
             .filter(|one| *one.1)
             .map(|one| one.0),
     );
-    for (proposal, _) in proposals.iter_mut().zip(&is_settled).filter(|one| *one.1) {
+    for (proposal, _) in proposals
+        .iter_mut()
+        .zip(&is_working_resource)
+        .filter(|one| *one.1)
+    {
         fill::fill(&families, proposal);
         families.claim(proposal.operations());
     }
     let assembled = assemble_all(&mut families, proposals);
-    let mut is_settled = is_settled.into_iter();
-    proposals.retain_mut(|one| is_settled.next() == Some(true) || keep_free(&families, one));
+    let mut is_working_resource = is_working_resource.into_iter();
+    proposals.retain_mut(|one| {
+        is_working_resource.next() == Some(true) || release_claimed(&families, one)
+    });
     proposals.extend(assembled);
 }
 
-/// Takes from a proposal that is no resource the operations that one has now. Whether it is still of use.
-fn keep_free(families: &Families<'_>, proposal: &mut Proposal) -> bool {
+/// Removes from a non-resource the list that a resource has just claimed. Returns whether its main operation is still
+/// unclaimed.
+fn release_claimed(families: &FreeOperations<'_>, proposal: &mut Proposal) -> bool {
     let main = proposal.create.or(proposal.read).or(proposal.list);
     proposal.list = proposal
         .list
@@ -59,7 +69,8 @@ fn keep_free(families: &Families<'_>, proposal: &mut Proposal) -> bool {
     !main.is_some_and(|main| families.is_newly_claimed(main))
 }
 
-/// `POST /teams/{id}/users` with the id of a user links that user, whom `DELETE /users/{id}` must not delete.
+/// Removes the writes of a proposal that only links objects: `POST /teams/{id}/users` with a user's id adds an existing
+/// user, whom `DELETE /users/{id}` must not delete.
 fn drop_link(api: &Api, proposal: &mut Proposal) {
     let Some(create) = proposal
         .create
@@ -80,8 +91,8 @@ fn drop_link(api: &Api, proposal: &mut Proposal) {
     }
 }
 
-/// Whether the paths give a resource that can work.
-fn is_settled(api: &Api, proposal: &Proposal) -> bool {
+/// Whether path conventions alone gave a working resource.
+fn is_working_resource(api: &Api, proposal: &Proposal) -> bool {
     let Some(create) = proposal.create.map(|index| &api.operations[index]) else {
         return false;
     };
@@ -111,16 +122,16 @@ fn lacks_id(api: &Api, proposal: &Proposal) -> bool {
     address.is_some_and(|one| one.parameters.last().is_some_and(|id| !producer.takes(id)))
 }
 
-fn assemble_all(families: &mut Families<'_>, proposals: &[Proposal]) -> Vec<Proposal> {
+fn assemble_all(families: &mut FreeOperations<'_>, proposals: &[Proposal]) -> Vec<Proposal> {
     let api = families.api;
-    // The paths have proposed these, with a doubt that still holds.
+    // The first pass proposed these creates with a doubt, which still holds.
     let doubted = proposals
         .iter()
         .filter(|one| one.read.is_some() && one.form == Form::Item);
     let doubted: HashSet<usize> = doubted.filter_map(|one| one.create).collect();
     let mut order =
         Vec::from_iter((0..super::proposable(api).len()).filter(|index| !doubted.contains(index)));
-    // The plainest create gets the operations that several could have.
+    // The plainest create goes first, so it gets the operations that several creates could claim.
     order.sort_by_cached_key(|index| {
         let (meaning, operation) = (families.meaning(*index), &api.operations[*index]);
         meaning.map(|one| {
@@ -177,7 +188,8 @@ pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
     .into()
 }
 
-/// Whether a write at a subpath sets the property of that name. A POST may add to it instead, unless it says otherwise.
+/// Whether a write at a subpath sets the property of that name. A POST may append instead, unless it is described as an
+/// update.
 pub fn sets_property(operation: &Operation) -> bool {
     let stated = verb::stated(operation);
     let is_wordless =
@@ -196,7 +208,7 @@ pub fn sets_property(operation: &Operation) -> bool {
 pub struct CollectionDeletes(OnceCell<HashMap<String, Vec<usize>>>);
 
 impl CollectionDeletes {
-    /// Those that delete from the collection of `create`.
+    /// The deletes on the collection of `create`.
     pub fn beside<'a>(&self, api: &'a Api, create: &Operation) -> Vec<&'a Operation> {
         let collection = Route::of(create.method, &create.path).collection();
         let writes = self.0.get_or_init(|| writes_by_collection(api));

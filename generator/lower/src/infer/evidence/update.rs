@@ -1,7 +1,7 @@
-//! Scores the candidates for the update of an object.
+//! Scores the unused operations that may update an object, mainly by how many of the create's fields they accept.
 
 use super::address::{Address, Producer};
-use super::family::{Kinship, Relative};
+use super::family::{PathRelation, Relative};
 use super::fields::{self, Names, Object};
 use super::steps;
 use super::values::Values;
@@ -11,11 +11,11 @@ use crate::infer::{self, line, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::openapi::{Method, Operation};
 
-/// An object whose update is searched for.
+/// The context for finding one object's update.
 pub struct Search<'a> {
     pub producer: &'a Producer<'a>,
     pub address: &'a Address,
-    /// What its read returns.
+    /// The object in the read's response.
     pub shown: &'a Object,
 }
 
@@ -24,7 +24,7 @@ impl Search<'_> {
     pub fn ranked(&self, relatives: &[Relative<'_>]) -> Vec<Scored> {
         let all = Vec::from_iter(relatives.iter().filter_map(|one| self.scored(one)));
         let most = all.iter().map(|(covered, _)| *covered).max();
-        // What the update does not take replaces the object.
+        // Prefer the update that accepts most fields: changing any other field replaces the resource.
         score::ranked(all.into_iter().map(|(covered, one)| {
             one.with(
                 Some(covered) < most,
@@ -34,7 +34,7 @@ impl Search<'_> {
         }))
     }
 
-    /// How many fields of the create it accepts, and its score.
+    /// The number of the create's fields that the operation accepts, and its score; `None` if it is not an update.
     fn scored(&self, one: &Relative<'_>) -> Option<(usize, Scored)> {
         let (producer, operation) = (self.producer, one.operation);
         if !matches!(one.meaning.verb, Verb::Update | Verb::Upsert) {
@@ -63,11 +63,11 @@ impl Search<'_> {
         );
         let covered = names.shared(&producer.taken.all);
         let is_stated = one.meaning.states(Verb::Update);
-        let is_update = match (&values, one.kinship) {
+        let is_update = match (&values, one.relation) {
             // A POST without any body is an action, such as an upgrade of the object's software.
             (Values::Undocumented, kinship) => {
                 is_stated
-                    && kinship == Kinship::Collection
+                    && kinship == PathRelation::Collection
                     && (operation.method != Method::Post || operation.request.is_some())
                     && fields::request(producer.create).is_some()
             }
@@ -75,7 +75,7 @@ impl Search<'_> {
                 is_stated && covered > 0 && self.changes_only_listed(one, &values)
             }
             // One shared name may be chance, and a part with other fields is another object.
-            (_, Kinship::Part) => {
+            (_, PathRelation::Part) => {
                 let covered = names.shared(&producer.taken.own);
                 let is_named = names.get(&one.meaning.route.noun()).is_some();
                 let sets = match operation.method {
@@ -93,7 +93,7 @@ impl Search<'_> {
                         && names.shared(&self.shown.all) > 0
             }
         };
-        if !is_update || !steps::reaches(producer, self.address, operation, &keys) {
+        if !is_update || !steps::can_address(producer, self.address, operation, &keys) {
             return None;
         }
         let because = format!(
@@ -125,7 +125,7 @@ impl Search<'_> {
             && Names::of(api, schema) != self.shown.own;
         let text =
             format!("{} {}", one.operation.summary, one.operation.description).to_lowercase();
-        one.kinship == Kinship::Collection
+        one.relation == PathRelation::Collection
             && is_partial
             && required.any(|one| fields::is_same_key(&one.name, id, noun))
             && !["replac", "overwrit", "remov", "delet"]
@@ -134,7 +134,7 @@ impl Search<'_> {
     }
 }
 
-/// What the document leaves open about the chosen update.
+/// The doubt about the chosen update, if its request is undocumented or takes a list.
 pub fn doubt(producer: &Producer<'_>, update: &Operation) -> Option<Doubt> {
     let (rule, because) = match Values::of(producer, update)? {
         Values::Undocumented => (

@@ -1,4 +1,5 @@
-//! Where an update takes the values that the create takes.
+//! Finds where an update request carries the object's fields: at the body's root, in a nested object or list, or in the
+//! query.
 
 use super::address::Producer;
 use super::fields::{self, Names, own_key};
@@ -6,6 +7,7 @@ use crate::infer::{self, json_pointer};
 use crate::openapi::{Operation, Shape};
 use crate::source::Position;
 
+/// The location of the object's fields in an update request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Values {
     /// In the body, at a JSON Pointer.
@@ -61,7 +63,7 @@ fn in_body(producer: &Producer<'_>, root: &Position) -> Option<Values> {
         _ => None,
     };
     let outer = infer::flat(api, root);
-    // An envelope would leave out what is required beside it.
+    // A property is no envelope if other required properties are beside it.
     let is_alone = |name: &str| {
         outer.properties().iter().all(|one| {
             let is_key = own_key(&one.name, &producer.noun).is_some();

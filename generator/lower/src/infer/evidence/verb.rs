@@ -1,22 +1,13 @@
-//! The verb of an operation, from its method and the words of its path, id and summary.
+//! Decides which verb an operation's summary and id state, for the `evidence` pass.
 
 use crate::naming;
-use crate::openapi::{Method, Operation};
+use crate::openapi::Operation;
+use gen_search::words;
 
 pub use crate::naming::Verb;
 
 /// After these, a phrase no longer names the verb or its object.
 const PREPOSITIONS: [&str; 9] = ["by", "for", "from", "if", "in", "of", "on", "to", "with"];
-
-/// Whether an operation with `method` can do this.
-pub fn suits(verb: Verb, method: Method) -> bool {
-    match method {
-        Method::Get => verb.is_read(),
-        Method::Delete => verb == Verb::Delete,
-        Method::Put | Method::Patch => !verb.is_read(),
-        Method::Post => true,
-    }
-}
 
 /// The words before the first preposition.
 pub fn phrase(words: &[String]) -> &[String] {
@@ -45,12 +36,9 @@ fn of_words(words: &[String]) -> Option<Verb> {
 
 /// The verb that the summary and the id state. It is `Other` if one reads and the other writes.
 pub fn stated(operation: &Operation) -> Option<Verb> {
-    let id = operation.id.as_deref().unwrap_or_default();
-    // What precedes a dot or a slash is a namespace, and generated ids repeat the method.
-    let mut id = naming::words(id.rsplit(['.', '/']).next()?).unwrap_or_default();
-    id.retain(|word| !word.eq_ignore_ascii_case(operation.method.as_str()));
-    let summary = operation.summary.split_whitespace().take(6);
-    let summary = naming::words(&Vec::from_iter(summary).join(" ")).unwrap_or_default();
+    let mut id = words::split(words::local_id(operation));
+    id.retain(|word| !words::is_method(word, operation));
+    let summary = words::leading(&operation.summary, 6);
     match (of_words(&summary), of_words(&id)) {
         (Some(one), Some(other)) if one.is_read() != other.is_read() => Some(Verb::Other),
         (summary, id) => summary.or(id),

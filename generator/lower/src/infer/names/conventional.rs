@@ -1,5 +1,5 @@
-//! The names that a provider's author would choose: the document's own term for the object, after its
-//! product area and its parent.
+//! Refines draft names from mapping version 2 on, towards what a provider's author would choose: the document's own
+//! term for the object, prefixed with its product area and its parent.
 
 use super::{Draft, SCOPES, Word};
 use crate::infer::evidence::rest_path;
@@ -17,8 +17,8 @@ pub const ROUTES: [&str; 3] = ["api", "rest", "sy"];
 /// From this many resources on, names have their parents, so that related types sort together.
 pub const LARGE: usize = 8;
 
-/// What is known of a draft's surroundings.
-pub struct Setting<'a> {
+/// What [`refine`] knows about a draft and the rest of the document.
+pub struct Context<'a> {
     pub evidence: Evidence,
     pub provider: &'a str,
     /// Whether another resource has the same noun.
@@ -30,8 +30,8 @@ pub struct Setting<'a> {
     pub is_large: bool,
 }
 
-/// The path without a format suffix, and without a segment that only says which key follows.
-pub fn plain(path: &str) -> String {
+/// The path without a format suffix, and without a segment such as `by-name` that only announces the key.
+pub fn simplified_path(path: &str) -> String {
     let path = without_format(path);
     above_key_segment(path).map_or_else(|| path.to_owned(), |above| above + "/{}")
 }
@@ -39,7 +39,7 @@ pub fn plain(path: &str) -> String {
 /// The draft with its words spelled as the document's schemas have them.
 pub fn draft(api: &Api, proposal: &Proposal, vocabulary: &Vocabulary) -> Draft {
     let path = &rest_path(api, proposal);
-    let mut draft = Draft::of(&plain(path), proposal);
+    let mut draft = Draft::of(&simplified_path(path), proposal);
     if let Some(noun) = draft.words.pop() {
         draft
             .words
@@ -83,16 +83,16 @@ pub fn rivals(
     rivals
 }
 
-pub fn refine(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) {
-    drop_generic_noun(draft, setting);
-    let is_explained = use_own_term(draft, proposal, setting);
-    if setting.is_large {
-        add_parent(draft, setting, is_explained && !setting.has_rivals);
+pub fn refine(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) {
+    drop_generic_noun(draft, context);
+    let is_explained = use_own_term(draft, proposal, context);
+    if context.is_large {
+        add_parent(draft, context, is_explained && !context.has_rivals);
     }
-    lead_with_area(draft, setting);
-    if setting.is_large && !draft.suffix.is_empty() {
+    lead_with_area(draft, context);
+    if context.is_large && !draft.suffix.is_empty() {
         // Both sides are in the name already.
-        draft.suffix = if setting.evidence.attaches() {
+        draft.suffix = if context.evidence.attaches() {
             "_attachment"
         } else {
             ""
@@ -100,12 +100,12 @@ pub fn refine(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) {
     }
 }
 
-/// `/flows/instances` has flows.
-fn drop_generic_noun(draft: &mut Draft, setting: &Setting<'_>) {
+/// Drops a generic last word: the objects of `/flows/instances` are flows.
+fn drop_generic_noun(draft: &mut Draft, context: &Context<'_>) {
     if let [.., group, noun] = draft.words.as_slice()
         && group.is_group
         && ["instance", "item", "entry", "object"].contains(&noun.singular.as_str())
-        && setting.evidence.is_schema(&group.singular)
+        && context.evidence.is_schema(&group.singular)
     {
         draft.words.pop();
         draft.width = 1;
@@ -113,8 +113,8 @@ fn drop_generic_noun(draft: &mut Draft, setting: &Setting<'_>) {
     }
 }
 
-/// Replaces the noun by the document's fuller term. Whether there is one.
-fn use_own_term(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) -> bool {
+/// Replaces the noun by the document's fuller term. Returns whether there is one.
+fn use_own_term(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) -> bool {
     let Some((noun, earlier)) = draft.words.split_last_mut() else {
         return false;
     };
@@ -127,15 +127,15 @@ fn use_own_term(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) -
     }
     let mut known = Vec::from_iter(earlier.iter().map(|word| word.singular.as_str()));
     known.extend([
-        setting.provider,
+        context.provider,
         "org",
         "repo",
         "organization",
         "repository",
     ]);
-    // In a group, the last segment is a kind or is explained by the group.
+    // Below a group segment, the last segment names a subtype or is already clear.
     let is_grouped = draft.width > 1 && earlier.last().is_some_and(|word| word.is_group);
-    let phrase = setting.evidence.phrase(&noun.singular, &known);
+    let phrase = context.evidence.phrase(&noun.singular, &known);
     let Some(phrase) = phrase.filter(|_| !is_grouped && draft.suffix.is_empty()) else {
         return false;
     };
@@ -145,12 +145,12 @@ fn use_own_term(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) -
 }
 
 /// A child is named after its parent, or after the parent's group: `/kubernetes/clusters/{id}/node_pools`.
-fn add_parent(draft: &mut Draft, setting: &Setting<'_>, is_explained: bool) {
+fn add_parent(draft: &mut Draft, context: &Context<'_>, is_explained: bool) {
     let [earlier @ .., parent, noun] = draft.words.as_slice() else {
         return;
     };
     let is_scope = |word: &Word| SCOPES.contains(&word.singular.as_str());
-    if !noun.above.ends_with("{}") || parent.singular == setting.provider {
+    if !noun.above.ends_with("{}") || parent.singular == context.provider {
         return;
     }
     if is_scope(parent) {
@@ -160,21 +160,21 @@ fn add_parent(draft: &mut Draft, setting: &Setting<'_>, is_explained: bool) {
             .filter(|word| !is_scope(word) && parent.above.ends_with("{}"));
         if owner.is_some() && draft.width == 1 {
             draft.words.remove(draft.words.len() - 2);
-        } else if !setting.has_rivals || is_tenant(parent, noun, setting) {
+        } else if !context.has_rivals || is_only_container(parent, noun, context) {
             return;
         }
-    } else if is_explained && draft.width == 1 && setting.evidence.is_tag(&noun.singular) {
+    } else if is_explained && draft.width == 1 && context.evidence.is_tag(&noun.singular) {
         return;
     } else if let Some(group) = earlier.last()
         && group.is_group
         && !is_scope(group)
-        && group.singular != setting.provider
-        && !(setting.is_base)(parent)
+        && group.singular != context.provider
+        && !(context.is_base)(parent)
         && draft.suffix.is_empty()
         && ["cluster", "instance", "check"].contains(&parent.singular.as_str())
     {
         draft.words.remove(draft.words.len() - 2);
-    } else if draft.width == 1 && is_tenant(parent, noun, setting) {
+    } else if draft.width == 1 && is_only_container(parent, noun, context) {
         return;
     }
     if draft.width == 1 {
@@ -183,14 +183,14 @@ fn add_parent(draft: &mut Draft, setting: &Setting<'_>, is_explained: bool) {
     }
 }
 
-/// Whether the object is a topic of its own, which only happens to be stored below `parent`.
-fn is_tenant(parent: &Word, noun: &Word, setting: &Setting<'_>) -> bool {
-    let tag = |word: &Word| setting.evidence.is_tag(&word.singular);
+/// Whether the object has its own tag while `parent` has none, so that the parent is only a container.
+fn is_only_container(parent: &Word, noun: &Word, context: &Context<'_>) -> bool {
+    let tag = |word: &Word| context.evidence.is_tag(&word.singular);
     tag(noun) && !tag(parent)
 }
 
 /// Types of one product area sort together: `/orgs/{org}/actions/secrets` is `actions_organization_secret`.
-fn lead_with_area(draft: &mut Draft, setting: &Setting<'_>) {
+fn lead_with_area(draft: &mut Draft, context: &Context<'_>) {
     let count = draft.words.len();
     let is_area = |index: &usize| {
         let word = &draft.words[*index];
@@ -198,8 +198,8 @@ fn lead_with_area(draft: &mut Draft, setting: &Setting<'_>) {
         let is_scoped = word.above.ends_with("{}") || word.above.ends_with("/user");
         word.is_group
             && is_scoped
-            && !setting.keys.contains(&items)
-            && setting.evidence.is_tag(&word.singular)
+            && !context.keys.contains(&items)
+            && context.evidence.is_tag(&word.singular)
     };
     let Some(area) = (1..count.saturating_sub(1)).find(is_area) else {
         return;
@@ -208,7 +208,7 @@ fn lead_with_area(draft: &mut Draft, setting: &Setting<'_>) {
     if word.is_plural {
         word.singular = naming::plural(&word.singular);
     }
-    if setting.has_rivals {
+    if context.has_rivals {
         draft.words.swap(area - 1, area);
         draft.width = count + 1 - area;
         draft.why = ("name.area", "begins with its tag and its parent");

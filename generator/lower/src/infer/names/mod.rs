@@ -1,5 +1,7 @@
-//! Type names: the noun of the last fixed segment, with more of the path where the noun alone says too
-//! little or two names collide.
+//! Names the proposed types. A name is the singular of the path's last fixed segment (`/pets/{id}` gives `pet`), with
+//! earlier segments added where that noun is too generic or two names collide.
+//!
+//! From mapping version 2, `conventional` refines the choice. `publishable` and `modules` correct finished names.
 
 mod conventional;
 mod modules;
@@ -73,7 +75,7 @@ const LINKS: [&str; 9] = [
 struct Word {
     singular: String,
     is_plural: bool,
-    /// The path before it.
+    /// The part of the path before this segment.
     above: String,
     /// Whether the next segment is a word too, as after `uptime` in `/uptime/checks`.
     is_group: bool,
@@ -82,17 +84,18 @@ struct Word {
 /// The name of one proposal while it is being chosen.
 struct Draft {
     words: Vec<Word>,
-    /// How many of the last words it has.
+    /// How many of the last `words` the name includes.
     width: usize,
     suffix: &'static str,
-    /// Resources come before what can only be read, and that before mere lists.
+    /// Priority for a contested name, lowest first: resources, then data sources with a read, then lists.
     rank: u8,
+    /// The rule and the explanation that `gen explain` prints.
     why: (&'static str, &'static str),
 }
 
-/// Gives every proposal its noun and a name that no other has.
-pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
-    let vocabulary = is_conventional.then(|| Vocabulary::of(api, proposals));
+/// Gives every proposal its noun and a unique name.
+pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
+    let vocabulary = uses_v2_rules.then(|| Vocabulary::of(api, proposals));
     let draft = |one: &Proposal| match &vocabulary {
         Some(vocabulary) => conventional::draft(api, one, vocabulary),
         None => Draft::of(path(api, one), one),
@@ -108,18 +111,18 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
     let keys: BTreeSet<String> = proposals.iter().map(|one| key(path(api, one))).collect();
     let is_large = drafts.iter().filter(|draft| draft.rank == 0).count() >= conventional::LARGE;
     for ((draft, proposal), rivals) in drafts.iter_mut().zip(&*proposals).zip(rivals) {
-        // What most paths begin with tells none of them apart.
+        // A prefix that most paths share does not distinguish them.
         let is_base = |word: &Word| below[&word.above] * 2 > proposals.len();
         let Some(create) = proposal.create else {
             continue;
         };
-        let namesakes = match is_conventional {
+        let namesakes = match uses_v2_rules {
             true => rivals,
             false => by_noun[&draft.name()].len() - 1,
         };
         draft.qualify(proposal, &provider, namesakes, is_base);
-        if is_conventional {
-            let setting = conventional::Setting {
+        if uses_v2_rules {
+            let setting = conventional::Context {
                 evidence: Evidence::of(api, proposal, create),
                 provider: &provider,
                 has_rivals: rivals > 0,
@@ -130,7 +133,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
             conventional::refine(draft, proposal, &setting);
         }
     }
-    while widen(&mut drafts, is_conventional) {}
+    while widen(&mut drafts, uses_v2_rules) {}
     let groups = by_name(&drafts);
     let mut taken: BTreeSet<String> = groups.keys().cloned().collect();
     for (name, same) in groups {
@@ -140,15 +143,15 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
             let (name, (rule, because)) = match position {
                 0 => (name.clone(), drafts[index].why),
                 _ => (
-                    distinct(&name, path(api, proposal), first, &mut taken),
+                    disambiguate(&name, path(api, proposal), first, &mut taken),
                     COLLISION,
                 ),
             };
             proposal
                 .reasons
                 .push(reason(rule, format!("`{name}` {because}")));
-            proposal.noun = match is_conventional {
-                true => noun_of(&conventional::plain(&rest_path(api, proposal))),
+            proposal.noun = match uses_v2_rules {
+                true => noun_of(&conventional::simplified_path(&rest_path(api, proposal))),
                 false => noun(api, proposal),
             };
             proposal.name = name;
@@ -183,7 +186,8 @@ impl Draft {
         }
     }
 
-    /// Adds the word before the noun where people would. `namesakes` counts other paths with the same noun.
+    /// Prefixes the noun with the preceding word where the noun alone is unclear. `namesakes` counts other paths with
+    /// the same noun.
     fn qualify(
         &mut self,
         proposal: &Proposal,
@@ -212,7 +216,7 @@ impl Draft {
         } else if SCOPES.contains(&before.singular.as_str()) {
             return;
         } else if before.is_group {
-            // In `/stages/authenticator/totp`, the collection is the plural; the rest is its kind.
+            // In `/stages/authenticator/totp`, the plural segment is the collection, and the rest names a subtype.
             let is_kind = !noun.is_plural && !before.is_plural;
             let collection = earlier
                 .last()
@@ -245,7 +249,8 @@ impl Draft {
         self.words.iter().map(|word| word.singular.as_str())
     }
 
-    /// Whether it keeps a name that `other` wants too: by rank, or because `other` lies deeper in its parent.
+    /// Whether this draft keeps a name that `other` also wants: by rank, or because `other` is nested deeper below the
+    /// same parent.
     fn precedes(&self, other: &Self) -> bool {
         let nouns = self.words.last().zip(other.words.last());
         let encloses =
@@ -266,8 +271,8 @@ fn by_name(drafts: &[Draft]) -> BTreeMap<String, Vec<usize>> {
     groups
 }
 
-/// Adds one word to names that collide. Whether any grew.
-fn widen(drafts: &mut [Draft], is_conventional: bool) -> bool {
+/// Adds one word to each colliding name. Returns whether any name grew.
+fn widen(drafts: &mut [Draft], uses_v2_rules: bool) -> bool {
     let mut growing = Vec::new();
     for same in by_name(drafts).into_values() {
         let first = &drafts[same[0]];
@@ -275,9 +280,9 @@ fn widen(drafts: &mut [Draft], is_conventional: bool) -> bool {
         let (twins, others): (Vec<usize>, Vec<usize>) = same
             .iter()
             .partition(|index| drafts[**index].singulars().eq(first.singulars()));
-        // A resource keeps its name even from a data source that has no longer one.
+        // A resource keeps its name even against a data source whose name cannot grow.
         let yields = |index: &usize| {
-            can_grow(index) || is_conventional && first.rank == 0 && drafts[*index].rank > 0
+            can_grow(index) || uses_v2_rules && first.rank == 0 && drafts[*index].rank > 0
         };
         if !others
             .iter()
@@ -295,7 +300,7 @@ fn widen(drafts: &mut [Draft], is_conventional: bool) -> bool {
 }
 
 /// A name for a path that differs from `first` only in its version or its parameters.
-fn distinct(name: &str, path: &str, first: &str, taken: &mut BTreeSet<String>) -> String {
+fn disambiguate(name: &str, path: &str, first: &str, taken: &mut BTreeSet<String>) -> String {
     let is_own = |one: &&str| is_version_segment(one) && !fixed_segments(first).contains(one);
     let version = fixed_segments(path).into_iter().find(is_own);
     let parameter = parameters(path)

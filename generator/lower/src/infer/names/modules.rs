@@ -1,4 +1,4 @@
-//! Takes the name of a module, such as `dcim` in `/dcim/racks`, off the type names that are clear without it.
+//! Removes the name of an API module, such as `dcim` in `/dcim/racks`, from type names that are clear without it.
 
 use super::{DEPENDENT, words};
 use crate::infer::evidence::rest_path;
@@ -9,8 +9,8 @@ use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeMap;
 
-/// A segment with fewer kinds of object below it is a part of their name.
-const LEAST: usize = 3;
+/// A segment with fewer types below it than this is part of their names, not a module.
+const MIN_TYPES: usize = 3;
 
 pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
     let parts = Vec::from_iter(proposals.iter().map(|one| split(api, one)));
@@ -19,14 +19,14 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
     for (proposal, part) in proposals.iter().zip(&parts) {
         *wanted.entry(&proposal.name).or_default() += 1;
         if let Some(part) = part {
-            *sizes.entry(&part.module).or_default() += usize::from(part.is_unspoken);
+            *sizes.entry(&part.module).or_default() += usize::from(part.is_module_unmentioned);
             *wanted.entry(&part.rest).or_default() += usize::from(part.rest != proposal.name);
         }
     }
     let is_clear = |part: &&Parts| {
         let rest = part.rest.as_str();
-        part.is_unspoken
-            && sizes[part.module.as_str()] >= LEAST
+        part.is_module_unmentioned
+            && sizes[part.module.as_str()] >= MIN_TYPES
             && wanted[rest] == 1
             && !DEPENDENT.contains(&rest)
     };
@@ -48,7 +48,7 @@ struct Parts {
     module: String,
     rest: String,
     /// Whether the document calls the object by a name without the module.
-    is_unspoken: bool,
+    is_module_unmentioned: bool,
 }
 
 /// `None` unless it is a resource whose plural noun follows a fixed segment.
@@ -63,6 +63,6 @@ fn split(api: &Api, proposal: &Proposal) -> Option<Parts> {
     (module.is_group && noun.is_plural && naming::is_legal(rest)).then(|| Parts {
         module: module.singular.clone(),
         rest: rest.to_owned(),
-        is_unspoken: !vocabulary::may_speak_of(api, proposal, &module.singular),
+        is_module_unmentioned: !vocabulary::may_mention(api, proposal, &module.singular),
     })
 }

@@ -1,6 +1,7 @@
-//! Makes finished names fit to publish: the document's own term, singular, and without a repeated word.
+//! Corrects finished type names so that they are fit to publish: the document's own term, singular, and without a
+//! repeated word.
 //!
-//! Each step proposes a name, which is taken only if no other proposal has it.
+//! Each of `STEPS` gets the name's words and may propose a new name, which is taken if no other proposal has it.
 
 use super::conventional::ROUTES;
 use super::{DEPENDENT, SCOPES, words};
@@ -20,11 +21,11 @@ struct Subject<'a> {
     evidence: Evidence,
     /// The singular words of its path.
     path: Vec<String>,
-    /// The segment before its noun, if no parameter follows that.
+    /// The fixed segment directly before the noun, if any.
     group: Option<String>,
     /// Whether another resource is in the same group.
     has_siblings: bool,
-    /// Whether it is one of many. One object that is called `permissions` is not a permission.
+    /// Whether the object is one of many. A singleton called `permissions` keeps its plural.
     is_item: bool,
     provider: &'a str,
 }
@@ -111,14 +112,14 @@ fn split_compounds(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     Some(Vec::from_iter(name.iter().map(split)).join("_"))
 }
 
-/// The path of an item has a plural, even if the word could be a singular elsewhere.
+/// Makes the last word singular. A collection's segment is a plural, even if the word could be a singular elsewhere.
 fn singular(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let (last, earlier) = name.split_last().filter(|_| subject.is_item)?;
     let one = naming::singular_of_collection(last, |word| subject.evidence.has(word));
     Some([earlier, &[one.as_str()]].concat().join("_"))
 }
 
-/// `/invoices/config/types` has invoice types.
+/// Replaces a leading section word by its subject: `/invoices/config/types` gives `invoice_type`.
 fn subject_for_section(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let (first, rest) = name.split_first()?;
     let at = subject.path.iter().rposition(|word| word == first)?;
@@ -129,7 +130,7 @@ fn subject_for_section(name: &[&str], subject: &Subject<'_>) -> Option<String> {
         .then(|| format!("{owner}_{}", rest.join("_")))
 }
 
-/// `/apps/private` has private apps. Several kinds keep their collection first, so that they sort together.
+/// `/apps/private` gives `private_app`. With several subtypes, the collection stays first so that they sort together.
 fn kind_first(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let [group, kind] = name else {
         return None;
@@ -140,20 +141,21 @@ fn kind_first(name: &[&str], subject: &Subject<'_>) -> Option<String> {
         .then(|| format!("{kind}_{group}"))
 }
 
-/// `/infrastructure/publishers` has publishers, if the document never speaks of their infrastructure.
+/// `/infrastructure/publishers` gives `publisher`, if the schema, summary, id and tag never mention "infrastructure".
 fn without_route(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let group = Vec::from_iter(subject.group.as_ref()?.split('_'));
     let rest = name
         .strip_prefix(group.as_slice())
         .filter(|rest| !rest.is_empty())?;
     let evidence = &subject.evidence;
-    let is_unspoken = !group.iter().any(|word| evidence.has(word)) && evidence.mentions(rest) > 1;
+    let is_unmentioned =
+        !group.iter().any(|word| evidence.has(word)) && evidence.mentions(rest) > 1;
     let is_vague = matches!(rest, [noun] if DEPENDENT.contains(noun) || noun.len() < 6);
     let is_topic = rest.len() > 1 && evidence.is_tag(&rest.join("_"));
-    (subject.is_item && !is_vague && (is_unspoken || is_topic)).then(|| rest.join("_"))
+    (subject.is_item && !is_vague && (is_unmentioned || is_topic)).then(|| rest.join("_"))
 }
 
-/// The name of the schema or the tag, where it says what the name says and more, or says it without stuttering.
+/// The name of the schema or tag, if it extends the name, or replaces one that repeats a word.
 fn own_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let evidence = &subject.evidence;
     if name.len() > 1 && evidence.mentions(name) > 0 || !subject.is_item {
@@ -175,7 +177,7 @@ fn own_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     Some(evidence.terms().find(fits)?.join("_"))
 }
 
-/// The provider's name is the prefix already. As the last word it is the noun.
+/// Removes the provider's name, which is already the prefix, unless it is the last word.
 fn without_provider(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     // An API key is no key of a provider called `api`.
     let provider = Some(subject.provider.replace('-', "")).filter(|name| name != "api")?;
@@ -185,7 +187,7 @@ fn without_provider(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     Some([&name[..run.start], &name[run.end..]].concat().join("_"))
 }
 
-/// The noun stays last, and any other word where it is first. `site_to_site` is one term.
+/// Removes repeated words, keeping the final noun and the first use of any other word. `site_to_site` is one term.
 fn without_repeats(name: &[&str]) -> Option<String> {
     if let Some(by) = name
         .iter()

@@ -1,4 +1,5 @@
-//! Writes on a collection that change the objects in it, and so create none.
+//! Recognises a write on a collection that changes existing objects instead of creating one, such as `PUT
+//! /tickets?status=open`. Terraform must not use it as a create.
 
 use super::upsert;
 use crate::infer::evidence::fields::{self, Input, Names, Object, own_key};
@@ -69,6 +70,7 @@ pub(super) fn edits_elements(api: &Api, write: &Operation, read: &Operation) -> 
         && Object::returned(api, read, &noun).own.shared(&taken) == 0
 }
 
+/// The write under examination, with the `others` that act on the same objects.
 struct Write<'a> {
     api: &'a Api,
     operation: &'a Operation,
@@ -80,6 +82,7 @@ struct Write<'a> {
 }
 
 impl Write<'_> {
+    /// Why the write may change existing objects; `None` if it is a plausible create.
     fn objection(&self) -> Option<String> {
         let (operation, meaning) = (self.operation, &self.meaning);
         let is_post = operation.method == Method::Post;
@@ -87,32 +90,32 @@ impl Write<'_> {
         if meaning.states(Verb::Create) && is_post {
             return None;
         }
-        let is_upsert = upsert::is_described(operation);
+        let is_upsert = upsert::is_described_as_upsert(operation);
         let updates = meaning.states(Verb::Update) && !is_upsert;
         let overwrites = updates || meaning.states(Verb::Upsert) && !is_upsert;
-        let shown = self.shown();
-        if self.takes_many(&shown) && (overwrites || !is_post && (is_upsert || !adds)) {
+        let returned_fields = self.returned_fields();
+        if self.takes_many(&returned_fields) && (overwrites || !is_post && (is_upsert || !adds)) {
             return Some("takes a list, which may replace the objects that exist".to_owned());
         }
         let creates = adds || is_upsert || !overwrites && wording::creates(operation);
         let yields_id = self.yields_id();
         let inputs = fields::inputs(self.api, operation);
-        // "Add a label to all open tickets". A list of ids in the body would be what it adds.
+        // As in "Add a label to all open tickets". A list of ids in the body would instead be the things added.
         let adds_to_others = meaning.states(Verb::Add)
             && !yields_id
             && !wording::has_status(operation, "201")
-            && self.edits()
-            && inputs
-                .iter()
-                .any(|one| self.selects(one, &shown) && (one.is_in_query || !self.lists_keys(one)));
+            && self.shares_update_fields()
+            && inputs.iter().any(|one| {
+                self.selects(one, &returned_fields) && (one.is_in_query || !self.lists_keys(one))
+            });
         if creates && !adds_to_others {
             return None;
         }
         let selector = inputs.iter().find(|one| match is_post && !updates {
-            // It may link those objects, or the new one may keep the condition.
-            true => self.edits() && (self.lists_keys(one) || !yields_id),
+            // A POST may only link the selected objects, or store the condition in the new object.
+            true => self.shares_update_fields() && (self.lists_keys(one) || !yields_id),
             false => true,
-        } && self.selects(one, &shown));
+        } && self.selects(one, &returned_fields));
         if let Some(selector) = selector {
             return Some(format!(
                 "changes the objects that `{}` selects",
@@ -122,18 +125,19 @@ impl Write<'_> {
         if wording::has_status(operation, "201") || self.names_object(&inputs, updates) {
             return None;
         }
-        let is_described = updates || infer::bulk::is_bulk(self.api, operation) && self.edits();
+        let is_described =
+            updates || infer::bulk::is_bulk(self.api, operation) && self.shares_update_fields();
         let is_harmful = match (is_post, yields_id) {
             (true, true) => updates && self.taken.key("id", &self.noun).is_some(),
-            (true, false) => is_described || overwrites || self.repeats_update(&shown),
+            (true, false) => is_described || overwrites || self.repeats_update(&returned_fields),
             (false, true) => is_described || inputs.iter().any(|one| self.may_select(one)),
             (false, false) => true,
         };
         is_harmful.then(|| "identifies no new object, so it may change those that exist".to_owned())
     }
 
-    /// The properties of the object in any read or list.
-    fn shown(&self) -> Names {
+    /// The properties that any read or list returns for the object.
+    fn returned_fields(&self) -> Names {
         let reads = self.others.iter();
         let reads = reads.filter(|one| Meaning::of(one).verb.is_read());
         let objects = Vec::from_iter(reads.flat_map(|read| {
@@ -148,7 +152,7 @@ impl Write<'_> {
     }
 
     /// Whether the body is a list or a map of the objects, or has one in place of their fields.
-    fn takes_many(&self, shown: &Names) -> bool {
+    fn takes_many(&self, returned_fields: &Names) -> bool {
         let api = self.api;
         let holds_objects = |schema: &Position| {
             let schema = api.schema(schema);
@@ -156,18 +160,19 @@ impl Write<'_> {
                 Shape::Array(element) => element.clone(),
                 _ => keywords::map_value(api, &schema).map(|one| one.position.clone()),
             };
-            element.is_some_and(|one| Names::of(api, &one).shared(shown) > 0)
+            element.is_some_and(|one| Names::of(api, &one).shared(returned_fields) > 0)
         };
         fields::request(self.operation).is_some_and(|body| {
             let object = infer::flat(api, body);
             let mut properties = object.properties().iter();
-            self.taken.shared(shown) == 0
+            self.taken.shared(returned_fields) == 0
                 && (holds_objects(body) || properties.any(|one| holds_objects(&one.schema)))
         })
     }
 
-    fn selects(&self, input: &Input, shown: &Names) -> bool {
-        let is_field = shown.get(&input.name).is_some();
+    /// Whether `input` selects existing objects: a filter, a condition or a list of ids.
+    fn selects(&self, input: &Input, returned_fields: &Names) -> bool {
+        let is_field = returned_fields.get(&input.name).is_some();
         let words = naming::words(&input.name).unwrap_or_default();
         let is_word = |word: &String| {
             let word = naming::singular(word);
@@ -185,7 +190,7 @@ impl Write<'_> {
         !self.is_scope(input) && (is_condition || is_filter || self.lists_keys(input))
     }
 
-    /// What the operations on one object take too is a parent or an option.
+    /// Whether operations on a single item take this query parameter too, which makes it a parent or an option.
     fn is_scope(&self, input: &Input) -> bool {
         self.others.iter().any(|other| {
             Route::of(other.method, &other.path).has_item()
@@ -216,13 +221,14 @@ impl Write<'_> {
         writes.map(|one| fields::writable(self.api, one, &self.noun))
     }
 
-    fn edits(&self) -> bool {
+    /// Whether the body shares a field with an update.
+    fn shares_update_fields(&self) -> bool {
         let fields = fields::request(self.operation).map(|body| Object::at(self.api, body).all);
         fields.is_some_and(|own| self.updates().any(|update| update.shared(&own) > 0))
     }
 
     /// Whether it has the body of an update, and the document rules out that its response has the id which reads show.
-    fn repeats_update(&self, shown: &Names) -> bool {
+    fn repeats_update(&self, returned_fields: &Names) -> bool {
         let response = self.operation.success().map(|one| self.api.schema(one));
         let is_documented = response.is_some_and(|one| !self.api.takes_any_object(&one))
             || wording::has_status(self.operation, "204");
@@ -232,7 +238,7 @@ impl Write<'_> {
         let element = Object::listed(self.api, self.operation).filter(|_| is_page);
         is_documented
             && element.is_none_or(|one| one.own.key("id", &self.noun).is_none())
-            && shown.key("id", &self.noun).is_some()
+            && returned_fields.key("id", &self.noun).is_some()
             && !self.taken.is_empty()
             && !self.taken.iter().any(is_label)
             && self.updates().any(|update| update == self.taken)
@@ -245,7 +251,7 @@ impl Write<'_> {
         infer::parameters(&item.path).pop()
     }
 
-    /// Whether the request says which one object it is about. The id in an update is that of an object that exists.
+    /// Whether the request identifies a single new object. An id in an update refers to an existing one.
     fn names_object(&self, inputs: &[Input], updates: bool) -> bool {
         let all = fields::in_query(self.operation);
         let all = Names::from_iter(self.taken.iter().chain(all.iter()));
@@ -280,7 +286,7 @@ impl Write<'_> {
             let schema = infer::flat(api, response);
             let mut inner = schema.properties().iter();
             let is_object = |names: Names| has_id(&names) && names.shared(&self.taken) > 0;
-            // A number may be that of the changed objects.
+            // Except after a POST, an integer may be the count of changed objects.
             schema.shape == Shape::String
                 || schema.shape == Shape::Integer && self.operation.method == Method::Post
                 || has_id(&Object::returned(api, self.operation, &self.noun).own)
@@ -291,7 +297,7 @@ impl Write<'_> {
     }
 }
 
-/// Whether objects differ in a property of this name, so that nobody sets it for many at once.
+/// Whether a property of this name differs between objects, so that nobody sets it for many at once.
 fn is_label(property: &str) -> bool {
     let name = naming::attribute(property).unwrap_or_default();
     let last = name.rsplit('_').next().unwrap_or_default();

@@ -1,8 +1,9 @@
-//! Whether anything in the document calls an operation a search or an action.
+//! Recognises POSTs that are searches, actions or links instead of creates, by their summary, id, path and schemas.
 
 use crate::infer::{self, fixed_segments, wording};
-use crate::naming::{self, Verb};
+use crate::naming::{self, Verb, verbs};
 use crate::openapi::{Api, Method, Operation, Shape};
+use gen_search::{field, words};
 
 /// Properties by which a request selects a page of objects.
 const PAGING: [&str; 14] = [
@@ -26,7 +27,7 @@ const PAGING: [&str; 14] = [
 pub fn is_search(api: &Api, operation: &Operation) -> bool {
     let is_named = || {
         let mut verbs = leading_verbs(operation).chain(last_segment(operation));
-        // The names of some generators are wrong, but not those of an operation that returns 201.
+        // Generated names can mislead, so an operation that returns 201 is never a search by name.
         (verbs.any(|(_, verb)| verb.is_read()) || is_described_as_read(operation))
             && !wording::has_status(operation, "201")
     };
@@ -35,19 +36,11 @@ pub fn is_search(api: &Api, operation: &Operation) -> bool {
 
 /// Whether its summary or its description begins like that of a read, and neither speaks of a new object.
 fn is_described_as_read(operation: &Operation) -> bool {
-    let start = |text: &str| {
-        let sentence = text.split(['.', '\n']).next().unwrap_or_default();
-        Vec::from_iter(
-            naming::words(sentence)
-                .unwrap_or_default()
-                .iter()
-                .map(|word| naming::singular(word)),
-        )
-    };
+    let start = |text: &str| words::singulars(text.split(['.', '\n']).next().unwrap_or_default());
     let texts = [start(&operation.summary), start(&operation.description)];
     let reads = |words: &Vec<String>| match Vec::from_iter(words.iter().map(String::as_str))[..] {
         ["look", "up", ..] => true,
-        // What follows tells a verb from a noun, as in "Search settings".
+        // The second word distinguishes a verb from a noun, as in "Search settings".
         [first, "a" | "all" | "an" | "for" | "the", ..] => {
             first == "return" || Verb::of(first).is_some_and(Verb::is_read)
         }
@@ -62,11 +55,11 @@ fn is_described_as_read(operation: &Operation) -> bool {
         && !wording::creates(operation)
 }
 
-/// Whether it is said to link an object that exists to another.
+/// Whether the operation is described as linking an existing object to another.
 pub fn links_existing(operation: &Operation) -> bool {
     let is_add = leading_verbs(operation).any(|(_, verb)| verb == Verb::Add);
     let sentence = operation.description.split('.').next().unwrap_or_default();
-    let words = naming::words(&format!("{} {sentence}", operation.summary)).unwrap_or_default();
+    let words = words::split(&format!("{} {sentence}", operation.summary));
     let noun = fixed_segments(&operation.path)
         .pop()
         .map(|one| naming::singular(&naming::fold(one)));
@@ -75,13 +68,14 @@ pub fn links_existing(operation: &Operation) -> bool {
     is_add && words.windows(2).any(is_existing)
 }
 
-/// Whether it is said to link objects. "Add" alone may as well create one.
+/// Whether the operation is described as linking objects. "Add" alone may also mean a create.
 pub fn links(operation: &Operation) -> bool {
     leading_verbs(operation).any(|(word, verb)| verb == Verb::Add && word != "add")
         || links_existing(operation)
 }
 
-/// The word that calls it an action. What can be updated or deleted may well be started.
+/// The word that marks the operation as an action. "Start" does not count if the object `is_managed`: it has an update
+/// or a delete.
 pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
     let is_action = |verb| match verb {
         Verb::Act | Verb::Delete | Verb::End => true,
@@ -97,8 +91,7 @@ pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
 }
 
 fn is_shaped_like_search(api: &Api, operation: &Operation) -> bool {
-    let request = operation.body().and_then(|body| body.schema.as_ref());
-    let Some((request, response)) = request.zip(operation.success()) else {
+    let Some((request, response)) = field::request(operation).zip(operation.success()) else {
         return false;
     };
     let request = infer::flat(api, &infer::wrap(api, request, &"".into()).1);
@@ -119,13 +112,11 @@ fn is_shaped_like_search(api: &Api, operation: &Operation) -> bool {
 
 /// The verbs with which its summary and its id begin.
 fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> {
-    let words = |text: &str| naming::words(text).unwrap_or_default();
-    let id = operation.id.as_deref().unwrap_or_default();
-    let mut id = words(id.rsplit(['.', '/']).next().unwrap_or(id));
+    let mut id = words::split(words::local_id(operation));
     // Generated ids repeat the method, and go on with the path.
     if id
         .first()
-        .is_some_and(|word| word.eq_ignore_ascii_case(operation.method.as_str()))
+        .is_some_and(|word| words::is_method(word, operation))
     {
         id.clear();
     }
@@ -137,8 +128,11 @@ fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> 
         true => &operation.description,
         false => &operation.summary,
     };
-    let title = Vec::from_iter(title.split_whitespace().take(8)).join(" ");
-    let path = Vec::from_iter(fixed_segments(&operation.path).into_iter().flat_map(words));
+    let path = Vec::from_iter(
+        fixed_segments(&operation.path)
+            .into_iter()
+            .flat_map(words::split),
+    );
     let of_text = move |text: Vec<String>| {
         let (first, rest) = text.split_first()?;
         let word = naming::singular(first);
@@ -154,18 +148,20 @@ fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> 
             });
         (!is_shared).then_some((word, verb))
     };
-    [words(&title), id].into_iter().filter_map(of_text)
+    [words::leading(title, 8), id]
+        .into_iter()
+        .filter_map(of_text)
 }
 
-/// `/search`, but not `/searches`, nor a `/search` in which a create is named as one.
+/// The last path segment as a verb: `/search`, but not `/searches`, nor a `/search` that is described as a create.
 fn last_segment(operation: &Operation) -> Option<(String, Verb)> {
     let last = operation
         .path
         .trim_end_matches('/')
         .rsplit(['/', ':'])
         .next()?;
-    let [word] = <[String; 1]>::try_from(naming::words(last)?).ok()?;
-    let is_named = wording::mentions(&wording::title(operation), &wording::CREATING);
+    let [word] = <[String; 1]>::try_from(words::split(last)).ok()?;
+    let is_named = wording::mentions(&wording::title(operation), verbs::CREATING);
     let is_open = operation.method == Method::Post && !last.contains('{') && !is_named;
     let verb = Verb::of(&word).filter(|_| is_open)?;
     Some((word, verb))

@@ -1,4 +1,6 @@
-//! Takes from the proposals what would do harm, whichever rule has chosen it. It applies to every mapping version.
+//! Screens proposals for operations that could harm existing objects: a "create" that is a search, an action or a bulk
+//! edit, or a delete that removes more than the create made. Such an operation is dropped, or its resource is held back
+//! by a low-confidence doubt. This applies to every mapping version; `check::harm` rejects a model that bypassed it.
 
 mod collection;
 mod intent;
@@ -13,7 +15,7 @@ use super::{Form, Proposal, line};
 use crate::model::{Confidence, Doubt, Fact, Topic};
 use crate::openapi::Api;
 
-/// The last step of inference.
+/// Screens all proposals. It is the last step of inference.
 pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
     for proposal in proposals {
         let Some(create) = proposal.create.map(|index| &api.operations[index]) else {
@@ -37,27 +39,27 @@ pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
             None if is_on_item && proposal.delete.is_some() && undo::edits_by_id(create) => Some(
                 "updates an object that exists already, which a destroy would delete".to_owned(),
             ),
-            None if undo::outlasts_link(api, create, proposal) => {
+            None if undo::deletes_linked_object(api, create, proposal) => {
                 Some("links an object that exists already, which a destroy would delete".to_owned())
             }
             None => changes_others(api, proposal),
         };
         if found.is_none() {
-            upsert::settle(api, proposal);
+            upsert::correct_update(api, proposal);
         }
         if let Some(because) = found {
             proposal
                 .doubts
                 .retain(|one| !Topic::CREATE.has_rule(&one.rule));
             proposal.doubts.push(doubt(Fact::Harmful.rule(), because));
-        } else if let Some(delete) = undo::weakly_joined(api, create, proposal) {
+        } else if let Some(delete) = undo::unconfirmed_delete(api, create, proposal) {
             let because = format!("has only its noun in common with `{}`", delete.call());
             proposal.doubts.push(doubt("create.weak_delete", because));
         }
     }
 }
 
-/// Why its create is a write on objects that exist.
+/// Why the proposal's create is really a write on existing objects, if it is.
 fn changes_others(api: &Api, proposal: &Proposal) -> Option<String> {
     let create = proposal.create?;
     if proposal.form == Form::Item {

@@ -1,4 +1,5 @@
-//! A delete must undo the create: it has the same parents, and the same object.
+//! Checks that a proposal's delete only undoes its create. The delete must have the same parents, and must not remove
+//! an object that existed before.
 
 use crate::infer::evidence::fields::own_key;
 use crate::infer::{self, Form, Proposal, create, wording};
@@ -6,11 +7,12 @@ use crate::model::{Fact, Topic, crosses_parents};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Method, Operation};
 
-/// At a path without parameters, these are the caller.
+/// At a path without parameters, these nouns mean the authenticated user.
 const CALLERS: [&str; 7] = [
     "account", "current", "me", "member", "profile", "self", "user",
 ];
 
+/// Drops an update or delete below another parent, and the delete of a singleton that the create only edits.
 pub fn drop_foreign_writes(api: &Api, create: &Operation, proposal: &mut Proposal) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let crosses = |other: &Operation| crosses_parents(&create.path, &other.path);
@@ -27,7 +29,7 @@ pub fn drop_foreign_writes(api: &Api, create: &Operation, proposal: &mut Proposa
     }
 }
 
-/// Whether the write of a singleton only edits what its delete would end, such as an account.
+/// Whether the write of a singleton only edits an existing object, such as an account, which the delete would destroy.
 fn existed_before(
     api: &Api,
     write: &Operation,
@@ -52,17 +54,11 @@ fn existed_before(
     };
     let may_only_edit = write.method != Method::Post && !wording::creates(write);
     may_only_edit && is_caller
-        || only_edits(write)
+        || wording::only_edits(write)
             && (is_caller || (is_elsewhere || is_root) && has_own_id() || has_other_create())
 }
 
-fn only_edits(operation: &Operation) -> bool {
-    let title = wording::title(operation);
-    wording::mentions(&title, &["update", "edit", "modify", "change", "rename"])
-        && !wording::creates(operation)
-}
-
-/// Whether a write on an item is called an update, and takes an id, which comes from an object that exists.
+/// Whether a write on an item is described as an update and takes an id, which only an existing object has.
 pub fn edits_by_id(write: &Operation) -> bool {
     let noun = infer::fixed_segments(&write.path)
         .pop()
@@ -80,12 +76,12 @@ pub fn edits_by_id(write: &Operation) -> bool {
         "create a",
     ];
     own_key(&key, &noun) == Some("id")
-        && only_edits(write)
+        && wording::only_edits(write)
         && !may_create.iter().any(|one| description.contains(one))
 }
 
-/// A delete in another collection, which no read shows to have the objects of the create.
-pub fn weakly_joined<'a>(
+/// The delete, if it is in another collection and no read confirms that it acts on the create's objects.
+pub fn unconfirmed_delete<'a>(
     api: &'a Api,
     create: &Operation,
     proposal: &Proposal,
@@ -99,8 +95,8 @@ pub fn weakly_joined<'a>(
     .then_some(delete)
 }
 
-/// Whether the create puts an existing object into a parent, and the delete ends that object everywhere.
-pub fn outlasts_link(api: &Api, create: &Operation, proposal: &Proposal) -> bool {
+/// Whether the create links an existing object to a parent, while the delete destroys the object itself.
+pub fn deletes_linked_object(api: &Api, create: &Operation, proposal: &Proposal) -> bool {
     let Some(delete) = proposal.delete.map(|index| &api.operations[index]) else {
         return false;
     };
@@ -109,10 +105,7 @@ pub fn outlasts_link(api: &Api, create: &Operation, proposal: &Proposal) -> bool
         .map(naming::singular)
         .unwrap_or_default();
     let takes_only_id = || {
-        let request = create
-            .body()
-            .and_then(|body| Some(infer::flat(api, body.schema.as_ref()?)));
-        request.is_some_and(
+        infer::flat_request(api, create).is_some_and(
             |one| matches!(one.properties(), [only] if own_key(&only.name, &noun) == Some("id")),
         )
     };

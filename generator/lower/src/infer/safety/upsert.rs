@@ -1,15 +1,16 @@
-//! Whether a create may be sent again for an object that exists. Without an update, every change deletes the object.
+//! Decides whether a create is an upsert, which may be sent again for an existing object and so can serve as the
+//! update. This matters because a resource without an update is replaced on every change.
 
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::evidence::meaning::Meaning;
 use crate::infer::{self, Form, Proposal, wording};
 use crate::model::Topic;
-use crate::naming::{self, Verb};
+use crate::naming::{Verb, verbs};
 use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
 
-/// Makes an upsert the update, and takes away an update that only creates.
-pub(super) fn settle(api: &Api, proposal: &mut Proposal) {
+/// Makes an upsert the update, and removes an update that only creates.
+pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let item = at(proposal.read).or(at(proposal.delete));
     let Some((create, item)) = at(proposal.create).zip(item) else {
@@ -35,7 +36,7 @@ pub(super) fn settle(api: &Api, proposal: &mut Proposal) {
     if at(proposal.update).is_none_or(sets_part)
         && proposal.form == Form::Item
         && upserts(create)
-        && reaches(api, create, item, &proposal.noun)
+        && body_identifies_object(api, create, item, &proposal.noun)
     {
         proposal.update = proposal.create;
         Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
@@ -51,11 +52,11 @@ pub(super) fn settle(api: &Api, proposal: &mut Proposal) {
 
 fn upserts(create: &Operation) -> bool {
     let meaning = Meaning::of(create);
-    is_described(create) || meaning.verb == Verb::Upsert && !only_creates(create, false)
+    is_described_as_upsert(create) || meaning.verb == Verb::Upsert && !only_creates(create, false)
 }
 
 /// Whether the body has the key of the object and something to change. Without the key, each request adds an object.
-fn reaches(api: &Api, create: &Operation, item: &Operation, noun: &str) -> bool {
+fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun: &str) -> bool {
     let taken = fields::writable(api, create, noun);
     let known = infer::parameters(&create.path).len();
     let keys = Vec::from_iter(infer::parameters(&item.path).into_iter().skip(known));
@@ -87,8 +88,8 @@ fn reaches(api: &Api, create: &Operation, item: &Operation, noun: &str) -> bool 
         && (keys.iter()).all(|key| key_in_body(key).is_some_and(|key| !may_move(key)))
 }
 
-/// Whether the document says that it both creates and updates.
-pub(super) fn is_described(operation: &Operation) -> bool {
+/// Whether the document says that the operation both creates and updates.
+pub(super) fn is_described_as_upsert(operation: &Operation) -> bool {
     let mut sentences = operation.description.split_terminator(['.', '\n']);
     let first = sentences.clone().next().unwrap_or_default();
     let last_segment = infer::fixed_segments(&operation.path).pop();
@@ -143,12 +144,11 @@ fn updates_existing(words: &[String]) -> bool {
 }
 
 fn words(text: &str) -> Vec<String> {
-    let all = naming::words(&text.replace('/', " or ")).unwrap_or_default();
-    all.iter().map(|word| naming::singular(word)).collect()
+    gen_search::words::singulars(&text.replace('/', " or "))
 }
 
-/// Whether a second request for the same object would be refused, or add another. Many documents name only the first
-/// use of a write at the object's own path, so there it takes more than the name.
+/// Whether a second request for the same object would be refused, or would add another. For a write at the object's own
+/// path (`is_at_object`), being named "create" is not enough: many documents name only its first use.
 pub(crate) fn only_creates(operation: &Operation, is_at_object: bool) -> bool {
     let meaning = Meaning::of(operation);
     let is_named = meaning.states(Verb::Create);
@@ -174,7 +174,7 @@ pub(crate) fn only_creates(operation: &Operation, is_at_object: bool) -> bool {
         && !sentences
             .iter()
             .any(|one| offers_both(one) || updates_existing(one))
-        && !wording::mentions(&title, &["update", "edit", "modify"])
+        && !wording::mentions(&title, verbs::UPDATING)
 }
 
 /// "Fails if it already exists."

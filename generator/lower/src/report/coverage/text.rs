@@ -1,4 +1,4 @@
-//! Coverage for a terminal, and as Markdown for a pull request.
+//! Prints the coverage report for a terminal, or as Markdown for a pull request.
 
 use super::{Counts, Coverage, Status};
 use crate::model::{Confidence, Doubt};
@@ -29,7 +29,8 @@ impl Coverage {
         text
     }
 
-    /// Text of the document stands in code spans and indented blocks only, so it is never markup.
+    /// The report as Markdown. Text from the document appears only in code spans and indented blocks, so it is never
+    /// markup.
     pub fn markdown(&self, all: bool) -> String {
         let mut text = format!(
             "## API coverage of `{}`\n\n- {}\n",
@@ -67,7 +68,7 @@ impl Coverage {
             ignored,
             unused,
         } = self.total;
-        let with = |level| {
+        let count = |level| {
             self.types
                 .iter()
                 .filter(|one| one.confidence == Some(level))
@@ -80,9 +81,9 @@ impl Coverage {
             ),
             format!(
                 "resources by confidence: {} high, {} medium, {} low; {} not generated",
-                with(Confidence::High),
-                with(Confidence::Medium),
-                with(Confidence::Low),
+                count(Confidence::High),
+                count(Confidence::Medium),
+                count(Confidence::Low),
                 self.candidates.len()
             ),
         ]
@@ -115,11 +116,11 @@ impl Coverage {
                 "Likely secrets not marked sensitive",
                 self.unmarked_secrets.clone(),
             ),
-            ("Unused operations", self.with(Status::Unused)),
+            ("Unused operations", self.operation_lines(Status::Unused)),
         ];
         if all {
-            lists.push(("Ignored operations", self.with(Status::Ignored)));
-            lists.push(("Used operations", self.with(Status::Used)));
+            lists.push(("Ignored operations", self.operation_lines(Status::Ignored)));
+            lists.push(("Used operations", self.operation_lines(Status::Used)));
         }
         lists.retain(|(_, lines)| !lines.is_empty());
         let most = if all { usize::MAX } else { SHOWN };
@@ -136,7 +137,7 @@ impl Coverage {
         lists.collect()
     }
 
-    fn with(&self, status: Status) -> Vec<String> {
+    fn operation_lines(&self, status: Status) -> Vec<String> {
         let operations = self.operations.iter().filter(|one| one.status == status);
         operations
             .map(|one| {

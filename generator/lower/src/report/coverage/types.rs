@@ -1,4 +1,4 @@
-//! The provider's types with their attribute trees.
+//! Describes the provider's types and their attribute trees for the coverage report.
 
 use crate::model::{Confidence, Doubt, Reason, Reasons};
 use crate::report::entity::{Entity, Member, Mode};
@@ -38,7 +38,7 @@ pub fn describe(entities: &[Entity<'_>]) -> (Vec<Type>, Vec<Vec<Attribute>>) {
     (types.collect(), schemas.all)
 }
 
-/// Each shared object once: spelled out in every place, large documents have millions of attributes.
+/// Lists each shared object once: fully expanded, large documents have millions of attributes.
 #[derive(Default)]
 struct Schemas {
     all: Vec<Vec<Attribute>>,

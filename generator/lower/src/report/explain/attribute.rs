@@ -1,4 +1,4 @@
-//! The decisions about one attribute, and the mapping lines that reverse them.
+//! Builds `gen explain` for one attribute: the rules that shaped it, and the mapping lines that override them.
 
 use super::{Decision, Explanation, Location, origin, resource, stated};
 use crate::mapping::AttributeMapping;
@@ -17,7 +17,7 @@ pub fn explain(
     let attribute = member.attribute;
     let entry = resource::entry(analysis, entity);
     let mut known = chain.to_vec();
-    // A list may call a property otherwise than its resource, or have one that the resource lacks.
+    // A list data source may name a property differently from its resource, or have one that the resource lacks.
     let counterpart = entry
         .resource
         .filter(|resource| !resource.attributes.contains_key(chain[0].name))
@@ -153,7 +153,7 @@ fn key(entries: Option<&BTreeMap<String, AttributeMapping>>, chain: &[Member<'_>
     })
 }
 
-/// What the attribute's entry would say to decide otherwise than `rule` did.
+/// The settings of the attribute's mapping entry that would override `rule`.
 fn settings(
     rule: &str,
     attribute: &Attribute,

@@ -1,5 +1,5 @@
-//! Where the document describes an attribute. The model keeps no positions, since they would change
-//! with every edit of the document; they are found again by the names on the wire.
+//! Finds where the document describes an attribute, for `gen explain`. The model keeps no positions, since they would
+//! change with every edit of the document; they are found again by the API's property names.
 
 use super::Location;
 use crate::model::{Operation, Returned};
@@ -8,10 +8,10 @@ use crate::report::Analysis;
 use crate::report::entity::{Entity, Member};
 use crate::source::{Pointer, Position};
 
-/// Collections inside collections, and unions inside unions, that are looked through.
-const DEEPEST: usize = 4;
+/// How many nested collections are searched for a property.
+const MAX_DEPTH: usize = 4;
 
-/// Each place once, with the requests and responses that have the attribute there.
+/// The attribute's positions in the document, each with the requests and responses that use it.
 pub fn of(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>]) -> Vec<Location> {
     let resource = analysis.model.resources.get(entity.name);
     let element = resource.and_then(|resource| resource.element.as_ref());
@@ -87,7 +87,7 @@ fn wire_path(chain: &[Member<'_>], sent: bool) -> Vec<String> {
         .collect()
 }
 
-/// Of a property's name or a JSON pointer.
+/// The steps of a property name or a JSON Pointer.
 fn segments(place: &str) -> Vec<String> {
     match place.is_empty() || place.starts_with('/') {
         true => Pointer::parse(place).segments().collect(),
@@ -97,7 +97,7 @@ fn segments(place: &str) -> Vec<String> {
 
 fn descend(api: &Api, schema: &Position, path: &[String]) -> Option<Position> {
     path.iter().try_fold(schema.clone(), |schema, name| {
-        property(api, &schema, name, DEEPEST)
+        property(api, &schema, name, MAX_DEPTH)
     })
 }
 

@@ -1,4 +1,5 @@
-//! The decisions about a whole resource, data source, action or ephemeral resource.
+//! Builds `gen explain` for a whole resource, data source, action or ephemeral resource: the rules that shaped it, and
+//! the mapping lines that override them.
 
 use super::{Decision, Explanation, Location, stated};
 use crate::mapping::AttributeMapping;
@@ -10,7 +11,7 @@ use crate::source::Position;
 use crate::{infer, naming};
 use std::collections::BTreeMap;
 
-/// What a family of rules decides.
+/// How to present a family of rules: their operation, and the mapping keys and lines that override them.
 struct Topic {
     /// Words of the rules' names.
     rules: &'static [&'static str],
@@ -21,7 +22,7 @@ struct Topic {
     change: &'static [&'static str],
 }
 
-/// The first that has a word of the rule counts.
+/// A rule belongs to the first topic that has a word of its name.
 #[rustfmt::skip]
 const TOPICS: &[Topic] = &[
     Topic { rules: &["version_field", "if_match"], role: "update", keys: &["etag"], change: &["etag: never"] },
@@ -164,7 +165,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
             .iter()
             .flat_map(|topic| topic.change)
             .filter(|_| entry.under[0] != "data_sources");
-        // What is absent cannot be switched off.
+        // Do not suggest switching off something that is already absent.
         let switches_off = |line: &str| line.contains("none") || line.starts_with("skip");
         let change = change.filter(|line| !(words.contains(&"none") && switches_off(line)));
         Decision {

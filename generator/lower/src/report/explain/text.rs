@@ -1,4 +1,4 @@
-//! An explanation for a terminal.
+//! Prints the result of `gen explain` for a terminal.
 
 use super::{Explanation, Location};
 use crate::report::one_line;

@@ -1,4 +1,5 @@
-//! The names of shared objects. They become modules of the crate, which hooks may import, so the lock keeps them.
+//! Names the nested objects that several attributes share. The names become Rust modules that hooks may import, so
+//! those of the previous model (the lock) are kept.
 
 use super::Object;
 use crate::model::{AttributeMap, Presence, Provider};
@@ -66,7 +67,7 @@ impl Walk {
 /// Names the objects with several places: as the lock does, else as the document does if that is unambiguous, else
 /// by their first owner and attribute.
 pub fn assign(provider: &str, objects: &BTreeMap<usize, Object>, locked: &Names) -> Names {
-    let mut shared = Vec::from_iter(objects.iter().filter(|(_, one)| one.places > 1));
+    let mut shared = Vec::from_iter(objects.iter().filter(|(_, one)| one.uses > 1));
     shared.sort_by_key(|(_, one)| one.order);
     let mut claims: BTreeMap<String, usize> = BTreeMap::new();
     for name in shared.iter().filter_map(|(_, one)| documented(one)) {

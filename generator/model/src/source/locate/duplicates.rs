@@ -1,11 +1,11 @@
-//! Where keys stand twice in one object. Looked for only when the parser has met one.
+//! Finds the positions of duplicate keys in YAML or JSON text. It runs only after the parser has met one.
 
 use super::{bytes, range};
 use saphyr_parser::{Event, Parser};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A key that stands twice in one object, and the bytes of its first and its last place.
+/// A duplicate key, with the byte ranges of its first and its repeated occurrence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repetition {
     pub key: String,
@@ -35,7 +35,7 @@ pub fn repetitions(text: &str) -> Vec<Repetition> {
             Event::SequenceStart(..) => frames.push(Frame::default()),
             Event::MappingEnd | Event::SequenceEnd => {
                 frames.pop();
-                turn(&mut frames);
+                advance(&mut frames);
             }
             Event::Scalar(key, ..) => {
                 let keys = frames.last_mut().filter(|frame| !frame.value_is_next);
@@ -48,9 +48,9 @@ pub fn repetitions(text: &str) -> Vec<Repetition> {
                         }
                     }
                 }
-                turn(&mut frames);
+                advance(&mut frames);
             }
-            Event::Alias(..) => turn(&mut frames),
+            Event::Alias(..) => advance(&mut frames),
             _ => {}
         }
     }
@@ -70,8 +70,8 @@ pub fn repetitions(text: &str) -> Vec<Repetition> {
         .collect()
 }
 
-/// A key or a value has ended.
-fn turn(frames: &mut [Frame]) {
+/// Switches between key and value after one of them has ended.
+fn advance(frames: &mut [Frame]) {
     if let Some(frame) = frames.last_mut() {
         frame.value_is_next = frame.keys.is_some() && !frame.value_is_next;
     }

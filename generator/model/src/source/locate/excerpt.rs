@@ -1,12 +1,13 @@
-//! A long YAML text without the entries that hold no wanted node, so that the parser reads little of it.
+//! Cuts a long YAML text down to the entries that contain the nodes a diagnostic points at, so that locating them
+//! parses little.
 
 use crate::source::parse::chunks::starts;
 use crate::source::{Pointer, canonical};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// Mappings within mappings that are thinned out.
-const DEEPEST: usize = 4;
+/// How many levels of nested mappings are cut down.
+const MAX_DEPTH: usize = 4;
 
 pub(super) struct Excerpt<'a> {
     pub text: String,
@@ -19,7 +20,7 @@ pub(super) struct Excerpt<'a> {
 }
 
 impl<'a> Excerpt<'a> {
-    /// Among the `wanted` nodes are all that contain one.
+    /// `wanted` must include the ancestors of each wanted node.
     pub fn new(whole: &'a str, wanted: &'a BTreeSet<Pointer>, length: usize) -> Self {
         let mut excerpt = Self {
             text: String::new(),
@@ -34,7 +35,7 @@ impl<'a> Excerpt<'a> {
         excerpt
     }
 
-    /// Where a part of one of its lines is in the whole text.
+    /// Maps a range within one line of the excerpt back to the whole text.
     pub fn origin(&self, range: Range<usize>) -> Range<usize> {
         let after = self.parts.partition_point(|(own, _)| *own <= range.start);
         let (own, whole) = self.parts[after - 1];
@@ -47,7 +48,7 @@ impl<'a> Excerpt<'a> {
     }
 
     fn mapping(&mut self, range: Range<usize>, pointer: &Pointer, depth: usize) {
-        let is_long = range.len() > self.length && depth < DEEPEST;
+        let is_long = range.len() > self.length && depth < MAX_DEPTH;
         let Some(mut starts) = is_long
             .then(|| starts(&self.whole[range.clone()]))
             .flatten()
@@ -63,7 +64,7 @@ impl<'a> Excerpt<'a> {
             };
             let child = pointer.child(&key);
             let is_wanted = self.wanted.contains(&child);
-            // The first key is where the mapping itself stands.
+            // Keep the first key, which marks the position of the mapping itself.
             if !is_wanted && pair[0] > 0 {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! Finds the text of nodes of a JSON document. What no wanted node is in is skipped unread.
+//! Finds the byte ranges of nodes in a JSON text, for diagnostics, and skips every value that contains none of them.
 //!
 //! A YAML parser would buffer all tokens of the outermost object.
 
@@ -7,8 +7,8 @@ use crate::source::Pointer;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// The bytes of the `wanted` nodes, among which are all that contain one; none when the text is no
-/// JSON object or array.
+/// The byte ranges of the `wanted` nodes, which must include their ancestors; `None` if the text is not a JSON object
+/// or array.
 pub(crate) fn find(text: &str, wanted: &BTreeSet<Pointer>) -> Option<BTreeMap<Pointer, Found>> {
     let mut walk = Walk {
         text,
@@ -35,7 +35,7 @@ impl<'t> Walk<'t> {
         self.text.as_bytes().get(self.place).copied()
     }
 
-    /// The next byte that is no space, which stays where it is.
+    /// Skips whitespace, and returns the next byte without consuming it.
     fn next(&mut self) -> Option<u8> {
         while matches!(self.peek()?, b' ' | b'\t' | b'\r' | b'\n') {
             self.place += 1;
@@ -130,7 +130,7 @@ impl<'t> Walk<'t> {
         Some(start..self.place)
     }
 
-    /// Passes a value.
+    /// Skips a value.
     fn skip(&mut self) -> Option<()> {
         let mut depth = 0_usize;
         loop {

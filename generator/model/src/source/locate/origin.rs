@@ -1,21 +1,21 @@
-//! Nodes that stand written elsewhere than they are: an overlay put them there, or moved them by
-//! taking away an element before them.
+//! Tracks where the nodes of a document were written after an OpenAPI Overlay has inserted or shifted them, so that
+//! diagnostics point at the right file and line.
 
 use crate::source::Position;
 use std::collections::BTreeMap;
 
-/// By where a node is: where it stands written. What is inside it follows.
+/// Maps a node's position in the modified tree to its position in the source text. Descendants follow their ancestor.
 #[derive(Clone, Debug, Default)]
 pub struct Grafts(BTreeMap<Position, Position>);
 
 impl Grafts {
-    /// The node `here` stands written at `origin`.
+    /// Records that the node `here` was written at `origin`.
     pub fn add(&mut self, here: Position, origin: Position) {
         self.forget(&here);
         self.0.insert(here, origin);
     }
 
-    /// Where a node stands written: the innermost graft around it decides.
+    /// Where a node was written, according to its nearest recorded ancestor.
     pub fn origin(&self, position: &Position) -> Position {
         if self.0.is_empty() {
             return position.clone();
@@ -36,7 +36,7 @@ impl Grafts {
         }
     }
 
-    /// An element of a list that had `length` of them is gone; the later ones move up.
+    /// Records the removal of an element from a list of `length`; the later elements move up.
     pub fn remove_element(&mut self, list: &Position, index: usize, length: usize) {
         let at = |index: usize| list.child(&index.to_string());
         self.forget(&at(index));
@@ -59,7 +59,7 @@ impl Grafts {
         }
     }
 
-    /// Takes out, and hands over, what is known of a node and of all in it.
+    /// Removes and returns the records of `node` and its descendants.
     pub fn forget(&mut self, node: &Position) -> Vec<(Position, Position)> {
         let inside: Vec<Position> = self
             .0

@@ -1,4 +1,5 @@
-//! YAML or JSON → `Tree`, whatever the text tries.
+//! Builds a [`Tree`] from a YAML or JSON parser, as a serde visitor. It interns short strings, applies YAML merge keys,
+//! records duplicate keys, and enforces size limits against hostile input.
 
 use super::digits::Digits;
 use crate::source::limits::{self, Limit};
@@ -18,25 +19,25 @@ pub enum MergeKeys {
     Keep,
 }
 
-/// Longer texts are not looked for among those that were read before.
+/// Longer strings are not interned.
 const SHORT: usize = 64;
 
 /// The table of shared strings stops growing here.
 const MOST_SHARED: usize = 400_000;
 
-/// What the trees of one document share while they are built.
+/// The state for building one document.
 pub struct Builder<'t> {
     merge_keys: MergeKeys,
-    /// Those of a JSON text, whose parser rounds.
+    /// The exact digits of a JSON text's numbers, which its parser rounds.
     digits: Option<Digits<'t>>,
     /// Bytes that may still be built: aliases let a short text stand for an endless document.
     budget: Cell<usize>,
     /// How many more values may be built.
     values: Cell<usize>,
     exceeded: Cell<Option<Limit>>,
-    /// Keys that stand twice in one object.
+    /// Duplicate keys.
     repeated: RefCell<Vec<Box<str>>>,
-    /// Short ones that were read before.
+    /// Interned strings.
     texts: RefCell<HashSet<Text>>,
 }
 
@@ -61,7 +62,7 @@ impl<'t> Builder<'t> {
         }
     }
 
-    /// The tree, and the keys of which only the last one counts.
+    /// The tree, and its duplicate keys.
     ///
     /// # Errors
     /// Those of the parser, and a document that its aliases make too large.
@@ -93,7 +94,7 @@ impl<'t> Builder<'t> {
         }
     }
 
-    /// The keys of which only the last one counts.
+    /// The duplicate keys. The tree has the last value of each.
     pub fn into_repeated(self) -> Vec<Box<str>> {
         self.repeated.into_inner()
     }

@@ -1,21 +1,20 @@
-//! A long YAML text, parsed a piece at a time: the parser keeps all events of what it is given, which
-//! are ten times the text.
+//! Parses a long YAML text in pieces, on several threads. This saves memory: the parser buffers all events of its
+//! input, which take ten times the size of the text.
 //!
-//! A block mapping is cut where lines begin keys of its own depth. The parser is between two entries
-//! there, unless a quoted text or brackets were left open; a piece that ends inside them is an error.
-//! Whatever is odd (an error, an alias of an anchor elsewhere, a merge key) makes the caller parse the
-//! whole text.
+//! A block mapping is cut at lines that begin a key of its own depth. The parser is between two entries there, unless a
+//! quoted string or a bracket is open; a piece that ends inside one is an error. Anything unusual (an error, an alias
+//! of an anchor elsewhere, a merge key) makes the caller parse the whole text.
 
 use super::build::{Builder, Member};
 use crate::source::{Tree, limits};
 use serde::de::DeserializeSeed as _;
 use std::thread;
 
-/// Entries are put together until they are so long.
+/// The target length of a piece, in bytes.
 const LENGTH: usize = 64 << 10;
-/// Mappings within mappings that are cut.
-const DEEPEST: usize = 6;
-const MOST_THREADS: usize = 4;
+/// How many levels of nested mappings are cut.
+const MAX_DEPTH: usize = 6;
+const MAX_THREADS: usize = 4;
 const STACK: usize = 8 << 20;
 
 /// The tree of `text`; `None` when it has to be parsed as a whole.
@@ -54,7 +53,7 @@ fn mapping(length: usize, builder: &Builder<'_>, text: &str, depth: usize) -> Op
     Some(Tree::Object(builder.distinct(members)))
 }
 
-/// Where the entries of a block mapping begin; the first takes what stands before it.
+/// The offsets at which the entries of a block mapping begin. The first includes any text before it.
 pub(in crate::source) fn starts(text: &str) -> Option<Vec<usize>> {
     let mut starts = Vec::new();
     let mut column = None;
@@ -77,7 +76,7 @@ pub(in crate::source) fn starts(text: &str) -> Option<Vec<usize>> {
             std::cmp::Ordering::Equal => {}
         }
         match first {
-            // A list may stand as deep as its key.
+            // A list may have the same indentation as its key.
             '-' if !starts.is_empty() && !line.starts_with("---") => {}
             '"' | '\'' if may_merge(&line[indent + 1..]) => return None,
             '.' if line.starts_with("...") => return None,
@@ -100,7 +99,7 @@ fn may_merge(quoted: &str) -> bool {
 fn entry(length: usize, builder: &Builder<'_>, text: &str, depth: usize) -> Option<Vec<Member>> {
     let (head, body) = text.split_once('\n')?;
     let is_key = head.trim_end().ends_with(':');
-    if !is_key || depth == DEEPEST {
+    if !is_key || depth == MAX_DEPTH {
         return piece(builder, text);
     }
     let mut members = piece(builder, head)?;
@@ -124,24 +123,22 @@ fn deeper(head: &str, body: &str) -> bool {
     first.is_some_and(|line| indent(line) > indent(head))
 }
 
-/// If the threads fail for any reason, this one does it all, so the result never depends on their number.
+/// Parses `texts` in parallel. If that fails for any reason, this thread parses them all, so the result never depends
+/// on the number of threads.
 fn pieces(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
-    in_parallel(builder, texts).or_else(|| in_turn(builder, texts))
+    in_parallel(builder, texts).or_else(|| in_sequence(builder, texts))
 }
 
 fn in_parallel(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
-    if texts.len() < MOST_THREADS || builder.exceeded().is_some() {
+    if texts.len() < MAX_THREADS || builder.exceeded().is_some() {
         return None;
     }
-    let count = thread::available_parallelism()
-        .ok()?
-        .get()
-        .min(MOST_THREADS);
+    let count = thread::available_parallelism().ok()?.get().min(MAX_THREADS);
     let mut groups = texts.chunks(texts.len().div_ceil(count));
     let (count, first) = (groups.len(), groups.next()?);
     let job = |texts| {
         let share = builder.share(count);
-        move || Some((in_turn(&share, texts)?, share))
+        move || Some((in_sequence(&share, texts)?, share))
     };
     let built = thread::scope(|scope| {
         let start = |texts| {
@@ -160,7 +157,7 @@ fn in_parallel(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
     Some(members.into_iter().flatten().collect())
 }
 
-fn in_turn(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
+fn in_sequence(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
     let mut members = Vec::new();
     for text in texts {
         members.extend(piece(builder, text)?);

@@ -1,14 +1,14 @@
-//! The digits of JSON numbers that the parser would round.
+//! Recovers the exact digits of JSON numbers that the parser would round to `f64`.
 
 use std::cell::Cell;
 
-/// Walks over the numbers of a JSON text that the parser hands over as floating point, in the
-/// text's order, as far as somebody asks for their digits.
+/// A cursor over the numbers of a JSON text that the parser yields as floats. It scans the text only when a number
+/// needs its digits.
 pub struct Digits<'t> {
     text: &'t str,
-    /// How many of these numbers the parser has handed over.
-    handed: Cell<usize>,
-    /// How many of them were passed in the text, and where the last of them ended.
+    /// How many floats the parser has yielded.
+    yielded: Cell<usize>,
+    /// How many floats the scan has passed, and the offset after the last.
     passed: Cell<(usize, usize)>,
 }
 
@@ -16,14 +16,14 @@ impl<'t> Digits<'t> {
     pub fn new(text: &'t str) -> Self {
         Self {
             text,
-            handed: Cell::new(0),
+            yielded: Cell::new(0),
             passed: Cell::new((0, 0)),
         }
     }
 
-    /// The digits of the number that the parser has just handed over as `value`.
+    /// The digits of the number that the parser has just yielded as `value`.
     pub fn of(&self, value: f64) -> String {
-        self.handed.set(self.handed.get() + 1);
+        self.yielded.set(self.yielded.get() + 1);
         let short = value.to_string();
         let figures = short.bytes().filter(u8::is_ascii_digit).count();
         // What a float holds without rounding needs no second look.
@@ -47,7 +47,7 @@ impl<'t> Digits<'t> {
         let bytes = self.text.as_bytes();
         let (mut passed, mut place) = self.passed.get();
         let mut last = None;
-        while passed < self.handed.get() {
+        while passed < self.yielded.get() {
             match bytes.get(place)? {
                 b'"' => place = after_string(bytes, place + 1),
                 b'-' | b'0'..=b'9' => {

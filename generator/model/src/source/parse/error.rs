@@ -1,4 +1,4 @@
-//! Syntax errors, described by their cause rather than by the state of the parser.
+//! Turns YAML and JSON parser errors into messages that name the likely cause, rather than the state of the parser.
 
 use super::surrogates;
 use crate::diagnostic::{Code, Diagnostic};
@@ -9,7 +9,7 @@ const LONGEST_KEY: usize = 1_024;
 
 pub(crate) struct SyntaxError {
     pub message: String,
-    /// Where, the most telling place first, and what there is to say of it.
+    /// Byte offsets with their annotations, the most useful first.
     pub labels: Vec<(usize, &'static str)>,
     pub help: String,
     /// The text may be valid, but exceeds a limit.
@@ -206,7 +206,7 @@ fn without_place(message: &str) -> &str {
     message.split(" at line ").next().unwrap_or(message)
 }
 
-/// Where a bracket or quote was opened that the parser misses the end of.
+/// The offset of the bracket or quote that the parser found unclosed.
 fn opened(text: &str, words: &str) -> Option<usize> {
     let (_, context) = words.split_once(", while ")?;
     let (what, place) = context.split_once(" at line ")?;
@@ -219,7 +219,7 @@ fn opened(text: &str, words: &str) -> Option<usize> {
     Some(offset(text, line.parse().ok()?, column.parse().ok()?))
 }
 
-/// A place that the parser counted from one. Past the end means after the last character.
+/// The byte offset of a 1-based line and column, at most the end of the text.
 fn offset(text: &str, line: usize, column: usize) -> usize {
     let lines = text.split_inclusive('\n').take(line.saturating_sub(1));
     let start: usize = lines.map(str::len).sum();

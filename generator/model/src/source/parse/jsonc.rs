@@ -1,4 +1,4 @@
-//! JSON as editors save it: with comments, trailing commas and pasted spaces.
+//! Converts JSON with comments, trailing commas and pasted Unicode spaces into standard JSON.
 
 use super::spaces::is_unusual;
 use saphyr_parser::{Event, Parser, ScalarStyle};

@@ -1,7 +1,7 @@
-//! Unicode spaces in YAML that was pasted from a web page or a chat.
+//! Repairs Unicode spaces in YAML that was pasted from a web page or a chat.
 //!
-//! YAML treats them as letters, so a key that is indented with them silently moves to another object.
-//! They are replaced between tokens and kept inside strings.
+//! YAML treats them as letters, so a key that is indented with them silently moves to another object. They are replaced
+//! between tokens and kept inside strings.
 
 /// Whether a character looks like a space, or like nothing, and is not whitespace in YAML or JSON.
 pub fn is_unusual(character: char) -> bool {

@@ -1,4 +1,4 @@
-//! Characters that JSON spells as two escapes, which YAML knows as one.
+//! Rewrites JSON's UTF-16 surrogate pairs, which YAML rejects, as single `\U` escapes.
 
 use std::ops::RangeInclusive;
 

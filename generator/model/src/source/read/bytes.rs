@@ -1,4 +1,4 @@
-//! The bytes of a file, a pipe or standard input.
+//! Reads the bytes of a file, a pipe or standard input, up to the size limit.
 
 use super::unreadable;
 use crate::diagnostic::Diagnostic;

@@ -1,4 +1,4 @@
-//! Bytes → text, with diagnostics.
+//! Decodes a file's bytes into text, and reports binary files and invalid encodings.
 
 use super::unreadable;
 use crate::diagnostic::Diagnostic;

@@ -1,4 +1,4 @@
-//! Files that a mapping names and that must stay inside its folder.
+//! Finds and reads the files that a mapping names by path or glob, which must stay inside the mapping's folder.
 
 use super::within::is_within;
 use super::{bytes, encoding};

@@ -1,24 +1,24 @@
-//! Addresses of documents: what a reference leads to, and how an address is shown.
+//! Resolves a `$ref` to a local file or a URL, and prints URLs without credentials.
 
 use crate::source::{SourceFile, normal, percent_decoded};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use url::Url;
 
-/// What a reference leads to, without what follows its `#`.
+/// The target of a reference, without its `#` fragment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Destination {
     /// A file of this machine.
     File(PathBuf),
-    /// A document on another one.
+    /// A document at a URL.
     Remote(Url),
     /// A `file:` URL, which is never opened.
     FileUrl,
-    /// No address: the parser's words.
+    /// An invalid URL, with the parser's message.
     Wrong(String),
 }
 
-/// Where `reference` leads from `base`: relative to its address when it was fetched.
+/// The target of `reference` in the file `base`, relative to its URL if it was fetched.
 pub fn destination(base: &SourceFile, reference: &str) -> Destination {
     let read = |url: Result<Url, _>| match url {
         Ok(url) => Destination::Remote(url),
@@ -40,7 +40,7 @@ pub fn destination(base: &SourceFile, reference: &str) -> Destination {
     Destination::File(normal(&folder.join(percent_decoded(reference))))
 }
 
-/// The address that a path from the command line is, unless it names a file.
+/// The URL, if a command-line argument is one.
 pub(in crate::source) fn of_path(path: &Path) -> Option<Url> {
     let text = path.to_str()?;
     let is_url = starts_with(text, "https://") || starts_with(text, "http://");
@@ -63,7 +63,7 @@ pub fn is_loopback(url: &Url) -> bool {
     }
 }
 
-/// An address without what may be secret in it: a login, and the values of its query.
+/// The URL without its login and query, which may be secret.
 pub fn shown(url: &Url) -> String {
     let mut url = url.clone();
     let _ = url.set_username("");

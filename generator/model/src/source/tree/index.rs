@@ -1,24 +1,25 @@
-//! Objects with very many members, by key. A document of 20,000 paths looks for each of them.
+//! A hash index for the members of large objects. Without it, looking up each of a document's 20,000 paths takes
+//! quadratic time.
 
 use crate::source::{Text, Tree};
 use foldhash::HashMap;
 use std::cell::RefCell;
 
-/// Fewer members are looked through from the first to the last.
+/// Objects with at most this many members are searched linearly.
 const FEW: usize = 32;
 
-/// Where the members of crowded objects are, found out when one is first asked for.
+/// The positions of members by object pointer and key, built on first use.
 #[derive(Debug, Default)]
-pub(crate) struct Crowds(RefCell<HashMap<Box<str>, HashMap<Text, usize>>>);
+pub(crate) struct MemberIndex(RefCell<HashMap<Box<str>, HashMap<Text, usize>>>);
 
-/// A file whose tree was changed begins anew.
-impl Clone for Crowds {
+/// A clone starts empty, because its tree may be changed.
+impl Clone for MemberIndex {
     fn clone(&self) -> Self {
         Self::default()
     }
 }
 
-impl Crowds {
+impl MemberIndex {
     /// The member `key` of the object whose pointer is `place`.
     pub(crate) fn member<'t>(&self, place: &str, object: &'t Tree, key: &str) -> Option<&'t Tree> {
         let members = object.members();

@@ -1,4 +1,5 @@
-//! Where the schema of a response has the object, and each of its values.
+//! Builds the simulated server's responses: finds where a response schema holds the object and each of its values, and
+//! fills them in.
 
 use crate::document::{self, Family, Input, Kind, Operation};
 use crate::tree::{self, Steps};
@@ -8,22 +9,23 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::{envelope, fold};
 
-/// The property that has the last parameter of a create, unless the body has one of this name.
+/// The property that stores the create's last path parameter, unless the body has a property named like that parameter.
 pub const NAME: &str = "name";
 
+/// Where one operation's response has the object's values.
 pub struct Layout {
-    /// Whether it has more than half of the create's fields.
+    /// Whether the response has more than half of the create's fields.
     pub has_object: bool,
     /// The folded names of the object's keys that the create does not require.
     pub keys: Vec<String>,
-    /// The one place of each field and key.
+    /// The one position of each field and key.
     values: Vec<Input>,
 }
 
 impl Layout {
     pub fn of(api: &Api, family: &Family, operation: &Operation) -> Self {
         let all = document::shown(api, &api.operations[operation.index]);
-        let home = family.create.home();
+        let home = family.create.main_object();
         let near = family
             .create
             .body()
@@ -55,7 +57,7 @@ impl Layout {
         };
         let keys = values.iter().filter(|one| is_key(one)).map(name);
         Self {
-            has_object: 2 * found > fields.len() && !is_another(family, &all, &place),
+            has_object: 2 * found > fields.len() && !may_be_referenced_object(family, &all, &place),
             keys: keys.filter(|name| !is_chosen(name)).collect(),
             values,
         }
@@ -81,7 +83,8 @@ impl Layout {
     }
 }
 
-/// The one name of a field: `name` for `pet_name`. An id keeps its own, because `pet_id` may be chosen beside `id`.
+/// The canonical name of a field: `name` for `pet_name`. An id keeps its name, because a client may choose `pet_id`
+/// beside `id`.
 pub fn field(family: &Family, name: &str) -> String {
     match family.names_id(name) {
         true => name.to_owned(),
@@ -89,7 +92,7 @@ pub fn field(family: &Family, name: &str) -> String {
     }
 }
 
-/// The object that has most of the fields, or else a key; the outermost of several.
+/// The path of the object with most of the fields, or else with a key; the outermost of several.
 fn place(
     all: &[Input],
     is_field: &dyn Fn(&Input) -> bool,
@@ -107,8 +110,9 @@ fn place(
     best.map(|(steps, _)| steps.to_vec()).unwrap_or_default()
 }
 
-/// Whether the place has an id inside an object with another, so that it may be an object that ours refers to.
-fn is_another(family: &Family, all: &[Input], place: &[String]) -> bool {
+/// Whether the object at `place` has an id and is nested in another with an id, so that it may be only a referenced
+/// object.
+fn may_be_referenced_object(family: &Family, all: &[Input], place: &[String]) -> bool {
     let ids = all
         .iter()
         .filter(|one| one.name == "id" && place.starts_with(one.parent()));

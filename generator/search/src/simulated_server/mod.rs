@@ -1,4 +1,5 @@
-//! The same search without a server: on one that does what the schemas say, and pairs values by their names.
+//! A simulated server, on which inference runs the search without a network. It stores one object, matches values by
+//! their names, and responds as the document's schemas describe.
 
 mod layout;
 
@@ -16,16 +17,16 @@ use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 use tfsdk_conventions::fold;
 
-/// Long enough to be no other value.
+/// The first generated key, large enough to differ from every other value.
 const FIRST_KEY: u64 = 7_000_000_000_000;
 
-/// The structure that the document gives the family's objects.
+/// Runs the search against a simulated server, and returns the structure that the schemas imply.
 pub fn rehearse(api: &Api, family: &Family) -> Option<Structure> {
-    let family = &family.plainest()?;
+    let family = &family.without_uncertain_writes()?;
     let layouts = family
         .operations()
         .map(|one| (one.index, Layout::of(api, family, one)));
-    let mut paper = Paper {
+    let mut server = SimulatedServer {
         family,
         layouts: layouts.collect(),
         has_location: api.operations[family.create.index]
@@ -42,26 +43,27 @@ pub fn rehearse(api: &Api, family: &Family) -> Option<Structure> {
     family
         .reads
         .iter()
-        .find(|one| paper.layouts[&one.index].has_object)?;
-    // Nothing here waits.
-    let search = std::pin::pin!(probe(family, &mut paper));
+        .find(|one| server.layouts[&one.index].has_object)?;
+    // The simulated server never waits, so one poll completes the search.
+    let search = std::pin::pin!(probe(family, &mut server));
     match search.poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(log) => conclude(family, &log).ok(),
         Poll::Pending => None,
     }
 }
 
-struct Paper<'a> {
+struct SimulatedServer<'a> {
     family: &'a Family,
     /// By the index of the operation.
     layouts: BTreeMap<usize, Layout>,
     has_location: bool,
-    /// Those of its only object by their folded names; empty while there is none.
+    /// The values of the one stored object, by folded name; empty while there is none.
     values: BTreeMap<String, Json>,
+    /// How many samples have been made.
     count: u8,
 }
 
-impl Paper<'_> {
+impl SimulatedServer<'_> {
     fn store(&mut self, call: &Call) {
         let sent = tree::leaves(&call.request).into_iter();
         for (steps, value) in
@@ -74,7 +76,7 @@ impl Paper<'_> {
         }
     }
 
-    /// The names of the keys that the server makes up, its own id first.
+    /// The names of the keys that the server generates, the object's own id first.
     fn assigned(&self) -> Vec<&String> {
         let reads = self.family.reads.iter().chain([&self.family.create]);
         let mut all = Vec::from_iter(reads.flat_map(|one| &self.layouts[&one.index].keys));
@@ -97,7 +99,7 @@ impl Paper<'_> {
                 .own_parameter()
                 .map(|own| alike(&fold(own)).unwrap_or_else(|| NAME.to_owned()))
         };
-        // An input that is only called like the object takes what the other operations take.
+        // An input named only after the object, such as `pet`, takes the key that the other operations take.
         let usual = || {
             family
                 .operations()
@@ -148,7 +150,7 @@ impl Paper<'_> {
     }
 }
 
-impl Server for Paper<'_> {
+impl Server for SimulatedServer<'_> {
     async fn sample(&mut self) -> Option<Sample> {
         self.count += 1;
         let (marker, mut request) = (format!("paperobject{}", self.count), json!({}));
