@@ -2,6 +2,7 @@
 //! other and with the type.
 
 use super::findings::{Findings, literal_words, type_words};
+use super::is_scalar;
 use crate::model::{
     Attribute, AttributeMap, Clear, Equality, Form, Kind, Literal, OnDestroy, PlanRule, Presence,
     Resource, Sent,
@@ -222,11 +223,6 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
             ));
         }
     }
-}
-
-pub(super) fn is_scalar(kind: &Kind) -> bool {
-    let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
-    numbers || kind.is_text() && *kind != Kind::Json
 }
 
 fn fits(default: &Literal, kind: &Kind) -> bool {

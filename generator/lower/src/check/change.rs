@@ -1,8 +1,8 @@
 //! Validates conditional replacement (`replace` with `when` in the mapping): each condition must be a change that its
 //! attribute can undergo.
 
-use super::attribute::is_scalar;
 use super::findings::{Findings, type_words};
+use super::is_scalar;
 use crate::model::{Attribute, Change, Equality, Kind, Literal, Presence};
 
 pub(super) fn check(place: &str, attribute: &Attribute, findings: &mut Findings) {

@@ -29,7 +29,7 @@ pub use findings::Origins;
 
 use crate::diagnostic::Sink;
 use crate::model::{Argument, Operation};
-use crate::model::{AttributeMap, DataSource, Lookup, Presence, Provider, Resource, Sent};
+use crate::model::{AttributeMap, DataSource, Kind, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
 use crate::source::Tree;
 use findings::Findings;
@@ -90,6 +90,11 @@ fn check_all(provider: &Provider, mut findings: Findings) {
         check_data_source(name, data_source, &mut findings);
     }
     action::check(provider, &mut findings);
+}
+
+fn is_scalar(kind: &Kind) -> bool {
+    let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
+    numbers || kind.is_text() && *kind != Kind::Json
 }
 
 fn check_type_name(provider: &Provider, name: &str, findings: &mut Findings) {

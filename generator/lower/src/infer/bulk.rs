@@ -1,6 +1,6 @@
 //! Requests that create several objects at once.
 
-use super::{operations, wording};
+use super::{is_single, wording};
 use crate::naming;
 use crate::openapi::{Api, Branch, Operation, Schema, Shape};
 use crate::source::Position;
@@ -30,7 +30,7 @@ pub fn takes_only_a_list(api: &Api, operation: &Operation) -> bool {
 }
 
 fn is_list_of_scalars(api: &Api, schema: &Schema) -> bool {
-    matches!(&schema.shape, Shape::Array(Some(element)) if operations::is_single(&api.schema(element).shape))
+    matches!(&schema.shape, Shape::Array(Some(element)) if is_single(&api.schema(element).shape))
 }
 
 /// For a request with one variant for a single object (`name`) and one for several (`names`): the single variant, and

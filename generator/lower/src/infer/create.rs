@@ -1,8 +1,8 @@
 //! Chooses the create operation of an item such as `/pets/{id}`: scores the POSTs and PUTs near its path, and records a
 //! doubt if the best one may do something else.
 
-use super::operations::{Around, Group, takes_list, takes_object};
-use super::request_fields::RequestFields;
+use super::paths::{Around, Group};
+use super::request_fields::{RequestFields, takes_list, takes_object};
 use super::safety::is_search;
 use super::score::{self, Scored};
 use super::wording::{self, mentions, only_updates};

@@ -33,3 +33,11 @@ pub fn enum_values(api: &Api, schema: &Position) -> Vec<String> {
     });
     values.collect()
 }
+
+/// Whether `shape` is a scalar: a string, a number or a boolean.
+pub fn is_single(shape: &Shape) -> bool {
+    matches!(
+        shape,
+        Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
+    )
+}

@@ -55,12 +55,13 @@ pub use envelope::{
     wrap,
 };
 pub use json_patch::commands;
+pub use keywords::is_single;
 pub use names::noun;
 pub(crate) use names::{drop_modules, polish};
-pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
+pub use request_fields::takes_object;
 pub use safety::changes_existing;
 pub(crate) use slashes::keep_slashes;
 
@@ -236,7 +237,7 @@ fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
         let Some(above) = key.strip_suffix("/{}") else {
             continue;
         };
-        if paths.below(key).is_some() && operations::is_collection(api, item) {
+        if paths.below(key).is_some() && paths::is_collection(api, item) {
             continue;
         }
         for (item, around) in paths.variants(key, item) {

@@ -2,48 +2,13 @@
 //! path is an item (`/pets/{id}`), a singleton (`/settings`) or a read-only collection.
 
 use super::evidence::fields::is_same_key;
-use super::request_fields::RequestFields;
+use super::paths::{Around, Group};
+use super::request_fields::{RequestFields, takes_object};
 use super::score::{self, Scored};
-use super::{Form, Proposal, create, reason, safety, wording};
+use super::{Form, Proposal, create, is_single, reason, safety, wording};
 use crate::model::Reason;
 use crate::openapi::{Api, Location, Method, Shape};
-use std::collections::{BTreeMap, BTreeSet};
-
-/// The operations of one path.
-pub type Group = BTreeMap<Method, usize>;
-
-/// The operations near an item's path, as indexes.
-#[derive(Clone, Copy, Debug)]
-pub struct Around<'a> {
-    /// Whether [`super::Conventions::operations`] applies.
-    pub uses_v2_rules: bool,
-    /// The POST of the collection.
-    pub post: Option<usize>,
-    /// The GET of the collection.
-    pub list: Option<usize>,
-    /// Operations at other paths with the same noun.
-    pub elsewhere: &'a [usize],
-    /// The items below this one. If there are any, the last parameter is a parent's key, and a POST on this path
-    /// creates a child.
-    pub below: Option<&'a Group>,
-    /// A POST at `…/create`, beside the items.
-    pub create_verb: Option<usize>,
-    /// A POST at `…/update`, below the item.
-    pub update_verb: Option<usize>,
-    /// A POST at `…/delete` or `…:delete`, below the item.
-    pub delete_verb: Option<usize>,
-}
-
-/// Whether a path that ends in a parameter and has items below it is only their collection.
-pub fn is_collection(api: &Api, group: &Group) -> bool {
-    let of_one = [Method::Put, Method::Patch, Method::Delete];
-    let lists = |index: &usize| {
-        let response = api.operations[*index].success();
-        response.is_some_and(|response| super::elements(api, response).is_some())
-    };
-    !of_one.iter().any(|method| group.contains_key(method))
-        && group.get(&Method::Get).is_none_or(lists)
-}
+use std::collections::BTreeSet;
 
 /// The proposal for an item path, from its own operations and those of its collection.
 pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
@@ -284,17 +249,6 @@ fn takes_commands(api: &Api, index: usize, wanted: &BTreeSet<String>) -> bool {
     super::commands(api, &api.operations[index], |name| wanted.contains(name)).is_some()
 }
 
-/// Whether the request body is an object.
-pub fn takes_object(api: &Api, index: usize) -> bool {
-    super::flat_request(api, &api.operations[index])
-        .is_some_and(|body| matches!(body.shape, Shape::Object(_)))
-}
-
-pub fn takes_list(api: &Api, index: usize) -> bool {
-    gen_search::field::request(&api.operations[index])
-        .is_some_and(|schema| matches!(api.schema(schema).shape, Shape::Array(_)))
-}
-
 fn returns_object(api: &Api, index: usize) -> bool {
     api.operations[index]
         .success()
@@ -311,12 +265,4 @@ fn lists_scalars(api: &Api, index: usize) -> bool {
     let response = api.operations[index].success();
     let element = response.and_then(|response| super::elements(api, response));
     element.is_some_and(|(_, element)| is_single(&super::flat(api, &element).shape))
-}
-
-/// Whether `shape` is a scalar: a string, a number or a boolean.
-pub fn is_single(shape: &Shape) -> bool {
-    matches!(
-        shape,
-        Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
-    )
 }

@@ -1,7 +1,6 @@
 //! Groups a document's operations by path, and finds the operations near an item's path: its collection, action paths
 //! such as `…/delete`, and creates elsewhere. A *key* is a path with blanked parameters: `/pets/{}`.
 
-use super::operations::{self, Around, Group};
 use super::path_template::{self, fragment, without_format};
 use super::{key, names};
 use crate::naming::{self, verbs};
@@ -11,6 +10,31 @@ use tfsdk_conventions::id;
 
 /// A noun with more stray creates than this is too general to match an item.
 const MAX_STRAYS: usize = 8;
+
+/// The operations of one path.
+pub type Group = BTreeMap<Method, usize>;
+
+/// The operations near an item's path, as indexes.
+#[derive(Clone, Copy, Debug)]
+pub struct Around<'a> {
+    /// Whether [`super::Conventions::operations`] applies.
+    pub uses_v2_rules: bool,
+    /// The POST of the collection.
+    pub post: Option<usize>,
+    /// The GET of the collection.
+    pub list: Option<usize>,
+    /// Operations at other paths with the same noun.
+    pub elsewhere: &'a [usize],
+    /// The items below this one. If there are any, the last parameter is a parent's key, and a POST on this path
+    /// creates a child.
+    pub below: Option<&'a Group>,
+    /// A POST at `…/create`, beside the items.
+    pub create_verb: Option<usize>,
+    /// A POST at `…/update`, below the item.
+    pub update_verb: Option<usize>,
+    /// A POST at `…/delete` or `…:delete`, below the item.
+    pub delete_verb: Option<usize>,
+}
 
 pub struct Paths<'a> {
     api: &'a Api,
@@ -171,7 +195,7 @@ impl<'a> Paths<'a> {
             !outer.ends_with("{}")
                 && self.at(key, Method::Delete).is_some()
                 && self.at(outer, Method::Post).is_some()
-                && between.is_none_or(|group| operations::is_collection(self.api, group))
+                && between.is_none_or(|group| is_collection(self.api, group))
         });
         let keyed = self.collection_by_key_segment(key);
         let outer = outer.or(keyed.as_deref());
@@ -221,4 +245,15 @@ fn stems(api: &Api) -> BTreeMap<String, String> {
         stems.retain(|_, stem| !plain.contains(stem));
     }
     stems
+}
+
+/// Whether a path that ends in a parameter and has items below it is only their collection.
+pub fn is_collection(api: &Api, group: &Group) -> bool {
+    let of_one = [Method::Put, Method::Patch, Method::Delete];
+    let lists = |index: &usize| {
+        let response = api.operations[*index].success();
+        response.is_some_and(|response| super::elements(api, response).is_some())
+    };
+    !of_one.iter().any(|method| group.contains_key(method))
+        && group.get(&Method::Get).is_none_or(lists)
 }

@@ -59,3 +59,14 @@ impl RequestFields {
         }
     }
 }
+
+/// Whether the request body is an object.
+pub fn takes_object(api: &Api, index: usize) -> bool {
+    super::flat_request(api, &api.operations[index])
+        .is_some_and(|body| matches!(body.shape, Shape::Object(_)))
+}
+
+pub fn takes_list(api: &Api, index: usize) -> bool {
+    gen_search::field::request(&api.operations[index])
+        .is_some_and(|schema| matches!(api.schema(schema).shape, Shape::Array(_)))
+}

@@ -1,7 +1,7 @@
 //! Recognises a resource that manages a whole set of links: one `PUT` of ids replaces the set, and a `GET` at the same
 //! path lists it, as in `/repos/{id}/topics`.
 
-use super::operations::Group;
+use super::paths::Group;
 use super::{Form, Proposal, bulk, takes_object, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::naming::{self, verbs};
