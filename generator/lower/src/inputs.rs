@@ -1,5 +1,4 @@
-//! Loads the input files of one run: the OpenAPI documents, overlays, the mapping and the lock (the previous
-//! `model.yaml`).
+//! Loads a run's inputs: the OpenAPI documents, overlays, the mapping and the lock (the previous `model.yaml`).
 
 use crate::diagnostic::Sink;
 use crate::mapping::version::Version;

@@ -1,5 +1,4 @@
-//! For a provider that is served beside an old one during a migration, removes from the model the types that the old
-//! provider still serves.
+//! While an old provider runs beside the generated one, removes from the model the types that the old one still serves.
 //!
 //! Those types do not enter the lock (the stored `model.yaml`) either. So a type that changes before it is taken over
 //! gets no state upgrade, which would wrongly be applied to the old provider's states.

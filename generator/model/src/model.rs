@@ -91,7 +91,6 @@ pub use wire_form::WireForm;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A provider.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, remote = "Self")] // `format` wraps the derived code.
 pub struct Provider {
@@ -128,16 +127,12 @@ pub struct Provider {
     pub extensions: Extensions,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub headers: BTreeMap<String, String>,
-    /// By type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub resources: BTreeMap<String, Resource>,
-    /// By type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub data_sources: BTreeMap<String, DataSource>,
-    /// By type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub actions: BTreeMap<String, Action>,
-    /// By type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub ephemeral: BTreeMap<String, Ephemeral>,
     /// Additions to registry pages, by type name.
@@ -175,7 +170,6 @@ pub struct Skipped {
     pub deliberate: bool,
 }
 
-/// A managed resource.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Resource {
@@ -230,7 +224,6 @@ pub struct Resource {
     pub reasons: Vec<Reason>,
 }
 
-/// The operations of a resource.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Operations {
@@ -250,7 +243,6 @@ pub struct Operations {
     pub then: Vec<Then>,
 }
 
-/// One attribute.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Attribute {

@@ -1,5 +1,4 @@
-//! Validates a model's attributes: their names, and that presence, plan rule, default and equality agree with each
-//! other and with the type.
+//! Validates a model's attributes: names, and that presence, plan rule, default, equality and type agree.
 
 use super::findings::{Findings, literal_words, type_words};
 use super::is_scalar;

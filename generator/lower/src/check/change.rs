@@ -1,5 +1,4 @@
-//! Validates conditional replacement (`replace` with `when` in the mapping): each condition must be a change that its
-//! attribute can undergo.
+//! Validates conditional replacement (`replace` with `when`): each condition must be possible for its attribute.
 
 use super::findings::{Findings, type_words};
 use super::is_scalar;

@@ -13,8 +13,7 @@ mod overlap;
 pub(crate) mod placeholder_path;
 mod state;
 
-/// Exempts an attribute that an update sends, and the objects around it, from the rule that a change must force
-/// replacement.
+/// Exempts an attribute that an update sends, and the objects around it, from forcing replacement.
 fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
     let outer = address.match_indices('.').map(|(at, _)| &address[..at]);
     for address in outer.chain([address]) {

@@ -1,5 +1,4 @@
-//! Resolves the dotted path of a mapping placeholder, such as `{spec.ports.0}`, to the type of the attribute or part
-//! that it selects.
+//! Resolves a mapping placeholder such as `{spec.ports.0}` to the type of the attribute or part that it selects.
 
 use super::findings::type_words;
 use crate::model::{AttributeMap, Kind};

@@ -1,5 +1,4 @@
-//! Writes the changes between two models into the provider's `CHANGELOG.md`, in the style of Keep a Changelog. It only
-//! ever adds lines.
+//! Adds the changes between two models to the provider's `CHANGELOG.md` (Keep a Changelog). No line is removed.
 
 use super::{Change, Rule};
 
@@ -105,8 +104,7 @@ fn heading_of(rule: Rule) -> &'static str {
     }
 }
 
-/// The changelog line for `change`. Request changes are omitted if harmless, and otherwise described without the
-/// model's field names.
+/// The changelog line for `change`. It omits harmless request changes, and never names a field of the model.
 fn entry(change: &Change) -> Option<String> {
     let mut sentence = match (change.rule, change.breaking) {
         (Rule::Request, false) => return None,

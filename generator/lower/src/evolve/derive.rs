@@ -86,8 +86,7 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
 }
 
 impl Derived {
-    /// Derives the steps for an object's attributes. `at` is its path in the new schema, `was` in the old; both end
-    /// with a dot.
+    /// Derives an object's steps. `at` is its path in the new schema, `was` in the old; both end with a dot.
     fn object(&mut self, old: &Attributes, new: &Attributes, at: &str, was: &str) {
         if equivalence::attributes(old, new) {
             return;

@@ -5,8 +5,7 @@ use crate::naming;
 use crate::openapi::{Api, Method, Shape};
 use std::collections::BTreeMap;
 
-/// The actions among the unused operations `open`, as sorted pairs of name and index. A name grows by one path word
-/// until it is unique.
+/// The actions among the unused operations `open`, sorted by name. A name grows by path words until it is unique.
 pub fn actions(api: &Api, open: Vec<usize>) -> Vec<(String, usize)> {
     let verbs = open
         .into_iter()

@@ -33,8 +33,7 @@ fn is_list_of_scalars(api: &Api, schema: &Schema) -> bool {
     matches!(&schema.shape, Shape::Array(Some(element)) if is_single(&api.schema(element).shape))
 }
 
-/// For a request with one variant for a single object (`name`) and one for several (`names`): the single variant, and
-/// the name of the list.
+/// For a request with variants for one object (`name`) and for several (`names`): the former, and the list's name.
 pub fn single_variant(api: &Api, request: &Position) -> Option<(Position, String)> {
     let schema = api.schema(request);
     let Shape::Union(choice) = &schema.shape else {

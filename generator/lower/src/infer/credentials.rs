@@ -1,5 +1,4 @@
-//! Finds credentials that the document declares as ordinary parameters, such as an `X-Api-Key` header, and turns them
-//! into security schemes.
+//! Turns credentials that the document declares as ordinary parameters, such as `X-Api-Key`, into security schemes.
 
 use crate::naming;
 use crate::openapi::{Api, Location, Parameter, SecurityScheme};

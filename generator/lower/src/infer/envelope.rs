@@ -1,5 +1,4 @@
-//! Finds envelopes: wrappers around the resource's object in a request or response, as in `{"drink": {…}}` and
-//! `{"data": {…}, "errors": []}`.
+//! Finds envelopes: wrappers around the object in a body, as in `{"drink": {…}}` and `{"data": {…}, "errors": []}`.
 
 use super::{Proposal, json_pointer};
 use crate::naming::fold;
@@ -8,8 +7,7 @@ use crate::source::{Pointer, Position, Tree};
 use tfsdk_conventions::envelope::{is_generic, is_metadata, is_report, is_short_report};
 use tfsdk_conventions::id;
 
-/// Clues for recognising the object inside an envelope: its noun, and the schemas that operations use for it without an
-/// envelope.
+/// Clues for recognising the object inside an envelope: its noun, and its schemas where it has no envelope.
 #[derive(Clone, Debug, Default)]
 pub struct Inside<'a> {
     pub noun: &'a str,
@@ -193,8 +191,7 @@ pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
         && has_id()
 }
 
-/// The payload of a response that otherwise has only a status code and reports. Here the payload may be called
-/// `metadata`.
+/// The payload of a response that otherwise has only a status code and reports. It may be called `metadata`.
 fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a Property> {
     let is_code = |property: &Property| fold(&property.name) == "statuscode";
     let mut others = properties.iter().filter(|property| {
@@ -209,8 +206,7 @@ fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a P
     (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
 }
 
-/// A property that may hold the object, by name and type alone: the only object with a fitting name, or else the only
-/// object.
+/// A property that may hold the object: the only object with a fitting name, or else the only object.
 pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
     let outer = api.schema(schema);
     let objects = || {
@@ -286,8 +282,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
     }
 }
 
-/// Whether the only array has a metadata name such as `links`, but is the payload because the response has nothing
-/// else.
+/// Whether the only array is the payload despite a name such as `links`, because the response has nothing else.
 fn is_payload_named_like_metadata(object: &Object, arrays: &[(&String, Position)]) -> bool {
     const LISTED: [&str; 3] = ["actions", "links", "messages"];
     let [(name, _)] = arrays else { return false };

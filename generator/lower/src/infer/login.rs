@@ -1,5 +1,4 @@
-//! Infers from a login operation's schemas where the request has the user name and password, and where the response has
-//! the token.
+//! Infers where a login operation's request has the user name and password, and where its response has the token.
 
 use super::json_pointer;
 use crate::infer;

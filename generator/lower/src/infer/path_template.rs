@@ -1,5 +1,4 @@
-//! Parses and compares path templates such as `/pets/{id}`, ignoring parameter names, trailing slashes and `#variant`
-//! suffixes.
+//! Parses and compares path templates such as `/pets/{id}`, ignoring parameter names, final slashes and `#variant`.
 
 use crate::openapi::catch_all;
 use std::borrow::Cow;

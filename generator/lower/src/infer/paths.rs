@@ -25,8 +25,7 @@ pub struct Around<'a> {
     pub list: Option<usize>,
     /// Operations at other paths with the same noun.
     pub elsewhere: &'a [usize],
-    /// The items below this one. If there are any, the last parameter is a parent's key, and a POST on this path
-    /// creates a child.
+    /// The items below this one, if any. The last parameter is then a parent's key, and a POST here creates a child.
     pub below: Option<&'a Group>,
     /// A POST at `…/create`, beside the items.
     pub create_verb: Option<usize>,

@@ -1,5 +1,4 @@
-//! Finds where a response may hold the resource's object: ranks the nested objects by how many of the request's fields
-//! each has.
+//! Finds the resource's object in a response, by ranking nested objects by how many of the request's fields they have.
 
 use super::{flat, json_pointer, keywords};
 use crate::naming::fold;

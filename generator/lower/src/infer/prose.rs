@@ -1,5 +1,4 @@
-//! Recognises English phrases in a property's description that say that the value is read-only, immutable, unordered,
-//! generated or defaulted.
+//! Recognises phrases in a property's description: read-only, immutable, unordered, generated or defaulted.
 
 fn mentions(description: &str, phrases: &[&str]) -> bool {
     let text = description.to_ascii_lowercase().replace('\n', " ");

@@ -1,5 +1,4 @@
-//! Infers a wait for a write whose response is only a receipt for a task, such as `{"taskId": 7}` beside `GET
-//! /tasks/{taskId}`.
+//! Infers a wait for a write that returns only a task's id, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
 
 use super::key;
 use super::long_running;

@@ -1,5 +1,4 @@
-//! Locates the resource's object in responses that a plain envelope does not explain: pages, batches, and undocumented
-//! responses.
+//! Locates the resource's object where no plain envelope has it: in pages, batches and undocumented responses.
 
 use super::{json_pointer, keywords};
 use crate::openapi::{Api, Operation, Property, Schema, Shape};

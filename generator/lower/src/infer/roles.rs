@@ -4,8 +4,7 @@ use super::Proposal;
 use crate::openapi::{self, Api, Operation, Shape};
 use crate::{infer, naming};
 
-/// Whether a proposal is an association: created and deleted at one path, with no request body, no object to read and
-/// no update.
+/// Whether a proposal is an association: created and deleted at one path, with no body, object or update.
 pub fn is_association(api: &Api, proposal: &Proposal) -> bool {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let (Some(create), Some(delete)) = (at(proposal.create), at(proposal.delete)) else {
@@ -18,8 +17,7 @@ pub fn is_association(api: &Api, proposal: &Proposal) -> bool {
     same && !sends && !reads.is_some_and(is_object) && at(proposal.update).is_none()
 }
 
-/// Nouns for temporary credentials. They must match the whole segment: `rotate_token` changes a credential that others
-/// use.
+/// Nouns for temporary credentials. Only a whole segment counts: `rotate_token` changes one that others use.
 const NOUNS: [&str; 7] = [
     "access_token",
     "auth_token",

@@ -1,5 +1,4 @@
-//! Scores the operations that compete for one role in a resource (create, read, update or delete), and records why the
-//! winner won.
+//! Scores the operations that compete to be a resource's create, read, update or delete, and records why one won.
 
 use crate::model::{Fact, Reason};
 use crate::openapi::Api;

@@ -23,8 +23,7 @@ pub fn is_stable(name: &str) -> bool {
     STABLE.contains(&name) || id::ASSIGNED.contains(&name) || name == "guid"
 }
 
-/// Whether the server sets this property on every change. An ambiguous name such as `updated` must have the format
-/// `date-time`.
+/// Whether the server sets this property on every change. An ambiguous name (`updated`) must be a `date-time`.
 pub fn is_touched(name: &str, schema: &Schema, kind: &Kind) -> bool {
     const CERTAIN: [&str; 12] = [
         "updated_at",

@@ -63,8 +63,7 @@ pub fn doubt(
     }
 }
 
-/// Whether the path belongs to the authenticated user: `/user/blocks/{name}`, `/profile`, or a subscription to
-/// notifications.
+/// Whether the path is the authenticated user's own: `/user/blocks/{name}`, `/profile`, or a subscription.
 pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
     let mut segments = path.split('/').take_while(|one| !one.contains('{'));
     let own = segments.find(|one| ["user", "me", "profile"].contains(one));

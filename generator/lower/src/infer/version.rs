@@ -1,12 +1,10 @@
-//! Handles a leading path parameter such as `/{apiVersion}/pets`, which selects the API's version and is not a parent
-//! object.
+//! Handles a leading path parameter that selects the API's version and is not a parent: `/{apiVersion}/pets`.
 
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Operation};
 use std::borrow::Cow;
 
-/// Replaces the parameter by its default in all paths, unless it is among the parameters `provided` by the provider
-/// block.
+/// Replaces the parameter by its default in all paths, unless it is `provided` by the provider block.
 pub fn pin_versions<'a>(api: &mut Api, provided: impl IntoIterator<Item = &'a String>) {
     if provided.into_iter().any(|name| is_version(name)) {
         return;

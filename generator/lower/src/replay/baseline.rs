@@ -1,5 +1,4 @@
-//! Reads the previous run's `model.yaml` (the lock) quickly: as a stream, skipping the documentation that makes up most
-//! of it.
+//! Reads the previous run's `model.yaml` (the lock) quickly: as a stream, skipping its bulky documentation.
 
 use super::{Faults, nesting};
 use crate::diagnostic::Sink;

@@ -1,5 +1,4 @@
-//! Reads and validates a `model.yaml`, for `--model` and for the lock. Anyone may have edited the file, so nothing in
-//! it is trusted.
+//! Reads and validates a `model.yaml`, for `--model` and the lock. It may have been edited, so nothing is trusted.
 
 mod baseline;
 mod nesting;

@@ -17,8 +17,7 @@ struct Extent {
     depth: usize,
 }
 
-/// The top-level attributes of all types, with their pointers in the file. A data source that reuses a resource's
-/// attributes is left out.
+/// The top-level attributes of all types, with their pointers, except where a data source reuses a resource's.
 pub(super) fn roots(model: &Provider) -> Vec<(Pointer, &AttributeMap)> {
     let mut all: Vec<(Pointer, &AttributeMap)> = Vec::new();
     for (name, one) in &model.resources {

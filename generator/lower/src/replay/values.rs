@@ -1,5 +1,4 @@
-//! Validates the literals and validators of a stored `model.yaml`: numbers, JSON and patterns are stored as strings,
-//! which must parse.
+//! Validates the numbers, JSON and patterns in a stored `model.yaml`, which keeps them as strings.
 
 use super::nesting::{object_in, roots};
 use super::{Faults, entry};

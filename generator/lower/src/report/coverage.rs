@@ -1,5 +1,4 @@
-//! Builds the report of `gen coverage`: which operations of the document the provider uses, and why it does not use the
-//! others.
+//! Builds the report of `gen coverage`: which operations the provider uses, and why it does not use the others.
 
 mod text;
 mod types;

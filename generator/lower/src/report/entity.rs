@@ -1,5 +1,4 @@
-//! One view, [`Entity`], of resources, data sources, actions and ephemeral resources, so that reports can treat them
-//! alike.
+//! Gives reports one view, [`Entity`], of resources, data sources, actions and ephemeral resources.
 
 use crate::model::{Attribute, AttributeMap, Confidence, Doubt, Operation, Provider, Reason};
 use serde::Serialize;

@@ -2,17 +2,14 @@
 
 macro_rules! codes {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// The code of a message.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Code {
             $($(#[$doc])* $name,)*
         }
 
         impl Code {
-            /// All codes there are.
             pub const ALL: &[Code] = &[$(Code::$name,)*];
 
-            /// As it is printed.
             pub fn as_str(self) -> &'static str {
                 match self {
                     $(Code::$name => $text,)*

@@ -42,7 +42,6 @@ pub struct Label {
     pub text: String,
 }
 
-/// One message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
     pub code: Code,

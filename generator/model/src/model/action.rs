@@ -4,7 +4,6 @@ use super::{Attributes, Operation, Reason, Wait};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// An action.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Action {
@@ -30,7 +29,6 @@ pub struct Action {
     pub reasons: Vec<Reason>,
 }
 
-/// An ephemeral resource.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ephemeral {

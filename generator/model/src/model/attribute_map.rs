@@ -1,12 +1,10 @@
-//! A map of attributes by name, stored as a sorted vector: most objects have few attributes, so the nodes of a B-tree
-//! would be mostly empty.
+//! Attributes by name in a sorted vector: most objects have few, so the nodes of a B-tree would be mostly empty.
 
 use super::Attribute;
 use litemap::LiteMap;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::{Deref, DerefMut, Index};
 
-/// Attributes by name.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct AttributeMap(LiteMap<String, Attribute>);
 
@@ -33,7 +31,6 @@ impl AttributeMap {
         }
     }
 
-    /// The attributes, to change them.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut Attribute> {
         self.0.iter_mut().map(|(_, attribute)| attribute)
     }

@@ -1,5 +1,4 @@
-//! The model of a provider's authentication schemes: API keys, bearer tokens, basic authentication, and tokens that are
-//! fetched first.
+//! The model of a provider's authentication: API keys, bearer tokens, basic authentication and fetched tokens.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,5 +1,4 @@
-//! The model of an old provider that runs beside the generated one during a migration, and serves the types that this
-//! one lacks.
+//! The model of an old provider that runs beside the generated one, and serves the types not yet migrated.
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

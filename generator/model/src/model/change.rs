@@ -1,5 +1,4 @@
-//! Conditional replacement: the kinds of change that force a new object, for an attribute that is otherwise updated in
-//! place.
+//! Conditional replacement: the changes that force a new object, for an attribute otherwise updated in place.
 
 use super::AttributeMap;
 use serde::{Deserialize, Serialize};

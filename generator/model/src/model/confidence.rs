@@ -1,5 +1,4 @@
-//! How sure inference is of a resource. Each uncertain guess is a [`Doubt`], and the gravest one sets the
-//! [`Confidence`].
+//! How sure inference is of a resource. Each guess is a [`Doubt`], and the gravest sets the [`Confidence`].
 
 use serde::{Deserialize, Serialize};
 

@@ -15,7 +15,6 @@ pub struct Custom {
 }
 
 impl Custom {
-    /// Whether there is nothing.
     pub fn is_empty(&self) -> bool {
         self.resources.is_empty() && self.data_sources.is_empty() && self.functions.is_empty()
     }

@@ -4,7 +4,6 @@ use super::{AttributeMap, Attributes, Operation, Reason, Search};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A data source.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DataSource {

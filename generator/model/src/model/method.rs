@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// An HTTP method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum Method {
@@ -14,7 +13,6 @@ pub enum Method {
 }
 
 impl Method {
-    /// As HTTP writes it.
     pub fn as_str(self) -> &'static str {
         match self {
             Method::Get => "GET",

@@ -88,7 +88,6 @@ impl Operation {
         several.into_iter().flat_map(BTreeMap::values)
     }
 
-    /// The same, to change them.
     pub fn arguments_mut(&mut self) -> impl Iterator<Item = &mut Argument> {
         let several = [&mut self.query, &mut self.headers, &mut self.cookies];
         several.into_iter().flat_map(BTreeMap::values_mut)

@@ -1,5 +1,4 @@
-//! The content of a type's Terraform Registry page besides its schema: the author's additions, and terms that lowering
-//! found in the document.
+//! The content of a type's Terraform Registry page besides its schema: the author's additions, the document's terms.
 
 use super::{Attribute, BYTES, Fact, Reason, Resource};
 use serde::{Deserialize, Serialize};

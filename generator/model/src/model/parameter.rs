@@ -35,7 +35,6 @@ impl Argument {
         }
     }
 
-    /// The same, to rename it.
     pub fn attribute_mut(&mut self) -> Option<&mut String> {
         match self {
             Argument::Attribute(name)
@@ -83,14 +82,12 @@ pub enum Whole {
 }
 
 impl Whole {
-    /// The attribute.
     pub fn attribute(&self) -> &String {
         match self {
             Whole::Text(name) | Whole::Bytes(name) => name,
         }
     }
 
-    /// The same, to rename it.
     pub fn attribute_mut(&mut self) -> &mut String {
         match self {
             Whole::Text(name) | Whole::Bytes(name) => name,

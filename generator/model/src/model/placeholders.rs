@@ -4,7 +4,6 @@ use super::{Argument, Body, Method, Operation, Told, Whole};
 use tfsdk_conventions::placeholder;
 
 impl Operation {
-    /// Its body template.
     pub fn template(&self) -> Option<&str> {
         match &self.body {
             Body::Fixed(text) => Some(text),

@@ -12,8 +12,7 @@ impl Provider {
 }
 
 impl Resource {
-    /// The list operation, if a `list` block can supply its parents. It cannot supply a nested one, such as
-    /// `metadata.namespace`.
+    /// The list operation, if a `list` block can supply its parents, which excludes `metadata.namespace`.
     pub fn queryable_list(&self) -> Option<&Operation> {
         let list = self.operations.list.as_ref()?;
         let mut parents = list.path_parameters.values();

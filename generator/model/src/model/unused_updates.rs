@@ -1,5 +1,4 @@
-//! Finds the skipped operations that might update a resource in place. The provider names them when a plan replaces the
-//! object.
+//! Finds skipped operations that might update a resource. The provider names them when a plan replaces the object.
 
 use super::{Fact, Provider, Resource, Skipped};
 use crate::naming::fold;

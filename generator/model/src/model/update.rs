@@ -1,5 +1,4 @@
-//! The model of request bodies and updates: which attributes are sent, update masks, clearing removed values, and
-//! further (`then`) requests.
+//! The model of request bodies and updates: what is sent, update masks, cleared values and further (`then`) requests.
 
 use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
@@ -107,8 +106,7 @@ impl Then {
         }
     }
 
-    /// The set attribute of which it adds or removes one element, through the placeholder `NAME.added` or
-    /// `NAME.removed`.
+    /// The set of which it adds or removes one element, through the placeholder `NAME.added` or `NAME.removed`.
     pub fn edited(&self) -> Option<&str> {
         let in_body = match &self.call.body {
             Body::Fixed(text) => text.as_str(),

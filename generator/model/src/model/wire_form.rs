@@ -1,5 +1,4 @@
-//! How the API encodes an attribute's scalars where that differs from Terraform: a number as a string, or `true` as
-//! `"on"`.
+//! How the API encodes an attribute's scalars, if not as Terraform does: a number as a string, or `true` as `"on"`.
 
 use super::{Attribute, Fact};
 use crate::source::Pointer;
@@ -40,8 +39,7 @@ impl Attribute {
         })
     }
 
-    /// The attribute's pointers in responses and in requests, in the runtime's syntax; `None` if `wire` alone is
-    /// enough.
+    /// The pointers in responses and in requests, in the runtime's syntax; `None` if `wire` alone is enough.
     pub fn places(&self) -> Option<[String; 2]> {
         let [read, sent] = self.wire_forms();
         if self.sent_at.is_empty() && read.or(sent).is_none() {

@@ -56,8 +56,7 @@ fn ends_acronym(characters: &[char], index: usize) -> bool {
     version || many
 }
 
-/// `text` in ASCII: accents are removed, `ß` is `ss`, and umlauts get their usual two letters. `None` for other
-/// scripts.
+/// `text` in ASCII: without accents, with `ß` as `ss` and umlauts as two letters. `None` for other scripts.
 fn ascii(text: &str) -> Option<String> {
     if text.is_ascii() {
         return Some(text.to_owned());

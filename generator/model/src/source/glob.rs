@@ -1,5 +1,4 @@
-//! Matches glob patterns: `*` stands for any characters of a name or of one path segment, and `**` for any number of
-//! segments.
+//! Matches globs: `*` stands for any characters of a name or of one path segment, `**` for any number of segments.
 //!
 //! Not `globset`: here `{`, `[` and `?` are literals, `/a/**` matches `/a`, and the separator may be a dot.
 

@@ -9,12 +9,10 @@ use std::sync::Arc;
 pub struct Pointer(Arc<str>);
 
 impl Pointer {
-    /// The root.
     pub fn root() -> Self {
         Self::default()
     }
 
-    /// From the text form.
     pub fn parse(text: &str) -> Self {
         Self(text.into())
     }
@@ -122,7 +120,6 @@ impl Pointer {
         self.parts().last().unwrap_or_default().into_owned()
     }
 
-    /// The text form.
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -1,5 +1,4 @@
-//! [`Sources`] holds the input files of a run. It reads and parses each file or URL once, and finds the source text of
-//! nodes for diagnostics.
+//! Reads and parses each input file or URL once, and finds the source text of its nodes for diagnostics.
 
 pub(super) mod bytes;
 mod encoding;

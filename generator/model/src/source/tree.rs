@@ -122,7 +122,6 @@ impl Tree {
         }
     }
 
-    /// As JSON text.
     pub fn to_json(&self) -> String {
         let mut text = String::new();
         self.write_json(&mut text);

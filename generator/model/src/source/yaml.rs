@@ -1,5 +1,4 @@
-//! A serde serializer for `model.yaml`. Its output is that of `serde_yaml`, but it is faster because most strings need
-//! no quotes.
+//! A serde serializer for `model.yaml`: the output of `serde_yaml`, but faster, because most strings need no quotes.
 
 use super::visible::visible_yaml;
 use serde::de::value::Error;

@@ -160,8 +160,7 @@ fn with_wildcards(subject: &TestObject, body: &Json, place: &[String]) -> Steps 
     place.iter().enumerate().map(step).collect()
 }
 
-/// The request's envelope: the leading steps of the path to the body's main object that the read's object does not
-/// have.
+/// The request's envelope: the steps to the body's main object that the read's object does not have.
 fn wrap(subject: &TestObject, call: &Call, read: &Reading) -> Steps {
     let (home, object) = (call.operation.content(), read.sighting.object);
     let mut wrap = Vec::from_iter(

@@ -5,8 +5,7 @@ use super::{BODY, Family, Input, Operation, PATH};
 use gen_model::naming::Verb;
 
 impl Family {
-    /// The create's input that supplies `input`: the path parameter at the same position, or else an input of the same
-    /// name.
+    /// The create's input that supplies `input`: the path parameter at the same position, or else one of its name.
     pub(crate) fn source_of(&self, operation: &Operation, input: &Input) -> Option<&Input> {
         let before = |operation: &Operation, one: &Input| {
             let (start, _) = operation

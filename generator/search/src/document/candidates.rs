@@ -11,8 +11,7 @@ use gen_model::naming::Verb;
 const MIN_SHARED_ARGUMENTS: usize = 3;
 
 impl Family {
-    /// The family of `create`. `own` has the path words that name its objects, and `near` the operations that share
-    /// them.
+    /// The family of `create`. `own` has the path words that name its objects; the operations `near` share them.
     pub(super) fn of(create: &Operation, own: &Topic, near: &[&Operation]) -> Self {
         let mut topic = create.wording.topic.clone();
         topic.retain(|word| own.contains(word.as_str()));
@@ -150,8 +149,7 @@ impl Family {
         }
     }
 
-    /// The deletes to try. If there is a plain "delete", even one that cannot be tried, a rarer verb such as "retire"
-    /// means something else.
+    /// The deletes to try. Beside a plain "delete", even an unusable one, a verb like "retire" means something else.
     fn deletes_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let is_of_object = |one: &Operation| {
             let words = self.extra_words(one);

@@ -1,5 +1,4 @@
-//! A [`Family`]: one create, and the operations that may read, update and delete its objects. A search tests one
-//! family.
+//! A [`Family`] is what one search tests: a create, and the operations that may read, update and delete its objects.
 
 use super::Operation;
 use gen_model::naming;

@@ -90,8 +90,7 @@ fn creates<'a>(
     by_topic.iter().filter_map(create).collect()
 }
 
-/// A create without a known verb: the one operation that takes most of the fields that the topic's reads return or its
-/// other writes take.
+/// A create without a known verb: the one operation that takes most fields of the topic's reads and other writes.
 fn unknown_create<'a>(
     by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
     own: &Topic<'a>,

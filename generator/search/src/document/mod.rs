@@ -93,8 +93,7 @@ impl Operation {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }
 
-    /// The path of the main object if it can be the content of an envelope, because only scalars lie outside it;
-    /// otherwise the body's root.
+    /// The main object's path if only scalars lie outside it, as in an envelope; otherwise the body's root.
     pub(crate) fn content(&self) -> Steps {
         let main_object = self.main_object();
         let is_option =

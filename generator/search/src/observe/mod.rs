@@ -1,5 +1,4 @@
-//! Interprets the recorded responses for one test object: where they contain the object, which values are its keys, and
-//! what each write did.
+//! Interprets the responses for one test object: where it is in them, what its keys are, and what each write did.
 //!
 //! The object is recognised by its *tracers*: the distinct strings that were sent as its arguments, each containing the
 //! object's unique *marker*.
@@ -180,8 +179,7 @@ impl<'a> TestObject<'a> {
         (!places.iter().any(is_sibling)).then_some(FoundObject { envelope, object })
     }
 
-    /// Accepts a response without tracers as the object, if its key is a tracer and a read with an unused key got an
-    /// error.
+    /// Accepts a response without tracers as the object, if its key is a tracer and an unused key got an error.
     fn object_without_tracers(&self, call: &Call, body: &'a Json) -> Option<FoundObject<'a>> {
         let mut unused = self.record.all(Purpose::Unused);
         let is_refused = unused.any(|one| {

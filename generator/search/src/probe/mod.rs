@@ -30,8 +30,7 @@ pub struct Creation {
     pub is_rejected: bool,
 }
 
-/// Evidence that a write's key belongs to the test object: a read that returned the object's marker together with that
-/// key.
+/// Evidence that a write's key is the test object's: a read that returned its marker together with that key.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Proof {

@@ -1,5 +1,4 @@
-//! Looks for the newly created test object: tries each candidate list, and each read with every value that may be the
-//! object's key.
+//! Looks for the new test object: tries each candidate list, and each read with every value that may be its key.
 
 use super::{Prober, Server, pauses};
 use crate::call::Call;

@@ -1,5 +1,4 @@
-//! Builds the simulated server's responses: finds where a response schema holds the object and each of its values, and
-//! fills them in.
+//! Builds the simulated server's responses: finds where a response schema holds each value, and fills it in.
 
 use crate::document::{self, Family, Input, Kind, Operation};
 use crate::tree::{self, Steps};
@@ -83,8 +82,7 @@ impl Layout {
     }
 }
 
-/// The canonical name of a field: `name` for `pet_name`. An id keeps its name, because a client may choose `pet_id`
-/// beside `id`.
+/// A field's canonical name: `name` for `pet_name`. An id keeps its own: a client may choose `pet_id` beside `id`.
 pub fn field(family: &Family, name: &str) -> String {
     match family.names_id(name) {
         true => name.to_owned(),
@@ -110,8 +108,7 @@ fn place(
     best.map(|(steps, _)| steps.to_vec()).unwrap_or_default()
 }
 
-/// Whether the object at `place` has an id and is nested in another with an id, so that it may be only a referenced
-/// object.
+/// Whether the object at `place` and one around it both have an id, so that it may be only a referenced object.
 fn may_be_referenced_object(family: &Family, all: &[Input], place: &[String]) -> bool {
     let ids = all
         .iter()

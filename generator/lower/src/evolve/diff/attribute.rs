@@ -1,5 +1,4 @@
-//! Compares the attributes of an old and a new model at any depth, and records which changes break existing
-//! configurations.
+//! Compares the attributes of two models at any depth, and records which changes break configurations.
 
 use super::validation::Siblings;
 use super::{ChangeLog, Rule, code, request, validation};

@@ -17,7 +17,6 @@ use crate::model::{DataSource, Lookup, Provider};
 use attribute::Usage;
 use serde::Serialize;
 
-/// What kind of change it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Rule {
@@ -39,7 +38,6 @@ pub enum Rule {
     Request,
 }
 
-/// One difference.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Change {
     /// `provider`, `resource`, `data source`, `action`, `ephemeral resource` or `function`.

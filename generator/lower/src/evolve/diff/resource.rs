@@ -1,5 +1,4 @@
-//! Compares two versions of a managed resource: its attributes, import formats, identity, destroy behaviour and state
-//! upgrades.
+//! Compares two versions of a resource: attributes, import formats, identity, destroy behaviour and upgrades.
 
 use super::attribute::{self, Usage};
 use super::{ChangeLog, Rule, code, request};

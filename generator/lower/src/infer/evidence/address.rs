@@ -1,8 +1,6 @@
-//! Finds the parameters that address one object, and checks that the create *yields* their values: takes them in its
-//! request or returns them.
+//! Finds the parameters that address one object, and checks that the create *yields* (takes or returns) their values.
 //!
-//! A key in the query or the body is treated as a further path parameter, so that one set of rules chooses the id in
-//! any style of API.
+//! A key in the query or the body counts as a further path parameter, so the same rules choose the id in any API.
 
 use super::fields::{self, Input, Object, is_same_key, own_key};
 use crate::infer::{self, id_names, parameters, shared_parameters};
@@ -200,8 +198,7 @@ impl Address {
         }
     }
 
-    /// The address parameters that the path of `other` lacks; `None` if that path needs a value that neither the item
-    /// nor `create` has.
+    /// The address parameters missing from the path of `other`; `None` if it needs one that the item and `create` lack.
     pub fn missing(
         &self,
         other: &Operation,

@@ -38,8 +38,7 @@ pub fn propose(families: &FreeOperations<'_>, index: usize) -> Option<Result<Pro
 fn may_create(families: &FreeOperations<'_>, index: usize, meaning: &Meaning) -> bool {
     let (api, route) = (families.api, &meaning.route);
     let create = &api.operations[index];
-    // Without a stated verb, only the response shows that a POST is not an action, and a PUT on an item may only
-    // update.
+    // Without a verb, only the response shows that a POST is not an action; a PUT on an item may only update.
     let responds = || {
         wording::has_status(create, "201")
             || !Object::returned(api, create, &route.noun()).own.is_empty()
@@ -90,8 +89,7 @@ impl<'a> Assembly<'a> {
         }
     }
 
-    /// Gathers them from the parent collection, for a special create such as `/sources/create_custom` or
-    /// `/workflows/launch`.
+    /// Gathers them from the parent collection, for a create such as `/sources/create_custom` or `/workflows/launch`.
     fn of_owner(
         families: &'a FreeOperations<'a>,
         index: usize,

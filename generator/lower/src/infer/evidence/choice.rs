@@ -1,5 +1,4 @@
-//! Lists the ways in which the operations related to a create can read and delete its object. `assemble` takes the
-//! best.
+//! Lists the ways in which a create's related operations can read and delete its object. `assemble` takes the best.
 
 use super::address::Address;
 use super::assemble::Assembly;

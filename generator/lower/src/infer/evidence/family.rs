@@ -11,8 +11,7 @@ use crate::naming;
 use crate::openapi::{Api, Operation};
 use std::collections::{HashMap, HashSet};
 
-/// A noun or collection with more free operations than this is too general to identify an object. The limit keeps
-/// inference linear.
+/// A noun or collection with more free operations than this is too general. The limit keeps inference linear.
 const MAX_RELATED: usize = 40;
 
 /// How an operation's path relates to the object's; the closest first.
@@ -106,8 +105,7 @@ impl<'a> FreeOperations<'a> {
         self.meanings.contains_key(&index) && !self.is_free[index]
     }
 
-    /// Whether a resource already reads from `collection`. No other create may then take that collection's unused
-    /// operations.
+    /// Whether a resource reads from `collection`, so that no other create may take its unused operations.
     pub fn is_occupied(&self, collection: &str) -> bool {
         self.occupied.contains(collection)
     }

@@ -1,5 +1,4 @@
-//! Collects the property and parameter names that an operation takes and returns, and matches names of keys such as
-//! `id` and `widgetId`.
+//! Collects the names that an operation takes and returns, and matches names of keys such as `id` and `widgetId`.
 
 use crate::infer::{self, is_single, keywords};
 use crate::naming::{self, fold};

@@ -1,5 +1,4 @@
-//! Adds a missing read, update or delete to a resource that path conventions found, from the operations that are still
-//! unused.
+//! Adds a missing read, update or delete to a resource that path conventions found, from the unused operations.
 
 use super::address::{Address, Producer};
 use super::family::{FreeOperations, PathRelation, Relative};

@@ -1,5 +1,4 @@
-//! Reduces an operation to a verb and a REST-style path, whatever the API's style: `POST /v2/GetBucketInfo` becomes a
-//! read of `/v2/bucket`.
+//! Reduces an operation to a verb and a REST-style path: `POST /v2/GetBucketInfo` becomes a read of `/v2/bucket`.
 
 use super::verb::{self, Verb};
 use crate::infer::path_template::without_format;
@@ -79,8 +78,7 @@ impl Route {
         route
     }
 
-    /// Extracts a verb from the last fixed segment, which may hold the noun too: `update`, `UpdateWidget`,
-    /// `widgetUpdate`.
+    /// Extracts a verb from the last fixed segment: `update`, `UpdateWidget`, `widgetUpdate`.
     fn take_last_verb(&mut self, method: Method) -> bool {
         let Some(at) = self.last_fixed(self.segments.len()) else {
             return false;

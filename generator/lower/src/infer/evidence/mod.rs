@@ -1,5 +1,4 @@
-//! The second pass of inference: finds the operations that REST path conventions missed, as in `POST /GetBucketInfo` or
-//! `POST /users.delete`.
+//! The second pass of inference: finds operations that REST path conventions missed, such as `POST /users.delete`.
 //!
 //! Each unused operation gets a verb and a noun (`meaning`). A read, update or delete joins a create of the same noun
 //! (`family`) if the create takes or returns the values that it needs (`address`), as in RESTler's producer and
@@ -59,8 +58,7 @@ pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
     proposals.extend(assembled);
 }
 
-/// Removes from a non-resource the list that a resource has just claimed. Returns whether its main operation is still
-/// unclaimed.
+/// Removes a newly claimed list from a non-resource. Returns whether its main operation is still unclaimed.
 fn release_claimed(families: &FreeOperations<'_>, proposal: &mut Proposal) -> bool {
     let main = proposal.create.or(proposal.read).or(proposal.list);
     proposal.list = proposal
@@ -188,8 +186,7 @@ pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
     .into()
 }
 
-/// Whether a write at a subpath sets the property of that name. A POST may append instead, unless it is described as an
-/// update.
+/// Whether a write at a subpath sets the property of that name. A POST may append, unless described as an update.
 pub fn sets_property(operation: &Operation) -> bool {
     let stated = verb::stated(operation);
     let is_wordless =

@@ -85,8 +85,7 @@ pub fn delete(producer: &Producer<'_>, address: &Address, one: &Relative<'_>) ->
     })
 }
 
-/// Whether a read or delete can belong to a singleton. With a key or a body, it addresses a part or one of many
-/// objects.
+/// Whether a read or delete can be a singleton's. With a key or a body, it addresses a part or one of many.
 pub fn takes_no_key(producer: &Producer<'_>, step: &Relative<'_>) -> bool {
     let mut inputs = fields::inputs(producer.api, step.operation).into_iter();
     inputs.all(|one| one.is_in_query && fields::own_key(&one.name, &producer.noun).is_none())

@@ -1,5 +1,4 @@
-//! Finds where an update request carries the object's fields: at the body's root, in a nested object or list, or in the
-//! query.
+//! Finds where an update carries the object's fields: at the body's root, in a nested object or list, or in the query.
 
 use super::address::Producer;
 use super::fields::{self, Names, own_key};

@@ -186,8 +186,7 @@ impl Draft {
         }
     }
 
-    /// Prefixes the noun with the preceding word where the noun alone is unclear. `namesakes` counts other paths with
-    /// the same noun.
+    /// Prefixes an unclear noun with the preceding word. `namesakes` counts other paths with the same noun.
     fn qualify(
         &mut self,
         proposal: &Proposal,
@@ -249,8 +248,7 @@ impl Draft {
         self.words.iter().map(|word| word.singular.as_str())
     }
 
-    /// Whether this draft keeps a name that `other` also wants: by rank, or because `other` is nested deeper below the
-    /// same parent.
+    /// Whether this draft keeps a name that `other` also wants: by rank, or because `other` is nested deeper.
     fn precedes(&self, other: &Self) -> bool {
         let nouns = self.words.last().zip(other.words.last());
         let encloses =

@@ -1,5 +1,4 @@
-//! Corrects finished type names so that they are fit to publish: the document's own term, singular, and without a
-//! repeated word.
+//! Corrects finished type names for publishing: the document's own term, singular, and without a repeated word.
 //!
 //! Each of `STEPS` gets the name's words and may propose a new name, which is taken if no other proposal has it.
 

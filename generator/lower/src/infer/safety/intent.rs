@@ -74,8 +74,7 @@ pub fn links(operation: &Operation) -> bool {
         || links_existing(operation)
 }
 
-/// The word that marks the operation as an action. "Start" does not count if the object `is_managed`: it has an update
-/// or a delete.
+/// The word that marks the operation as an action. "Start" does not count if an update or delete exists.
 pub fn action(operation: &Operation, is_managed: bool) -> Option<String> {
     let is_action = |verb| match verb {
         Verb::Act | Verb::Delete | Verb::End => true,

@@ -29,8 +29,7 @@ impl Coverage {
         text
     }
 
-    /// The report as Markdown. Text from the document appears only in code spans and indented blocks, so it is never
-    /// markup.
+    /// Text from the document appears only in code spans and indented blocks, so it is never markup.
     pub fn markdown(&self, all: bool) -> String {
         let mut text = format!(
             "## API coverage of `{}`\n\n- {}\n",

@@ -1,5 +1,4 @@
-//! Cuts a long YAML text down to the entries that contain the nodes a diagnostic points at, so that locating them
-//! parses little.
+//! Cuts a long YAML text down to the entries that a diagnostic points into, so that locating them parses little.
 
 use crate::source::parse::chunks::starts;
 use crate::source::{Pointer, canonical};

@@ -7,8 +7,7 @@ use crate::source::Pointer;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// The byte ranges of the `wanted` nodes, which must include their ancestors; `None` if the text is not a JSON object
-/// or array.
+/// The byte ranges of the `wanted` nodes, which must include their ancestors; `None` unless the text is JSON.
 pub(crate) fn find(text: &str, wanted: &BTreeSet<Pointer>) -> Option<BTreeMap<Pointer, Found>> {
     let mut walk = Walk {
         text,

@@ -2,8 +2,7 @@
 
 use std::cell::Cell;
 
-/// A cursor over the numbers of a JSON text that the parser yields as floats. It scans the text only when a number
-/// needs its digits.
+/// A cursor over the floats of a JSON text. It scans the text only when a number needs its digits.
 pub struct Digits<'t> {
     text: &'t str,
     /// How many floats the parser has yielded.

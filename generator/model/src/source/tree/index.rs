@@ -1,5 +1,4 @@
-//! A hash index for the members of large objects. Without it, looking up each of a document's 20,000 paths takes
-//! quadratic time.
+//! A hash index for large objects. Without it, looking up each of a document's 20,000 paths takes quadratic time.
 
 use crate::source::{Text, Tree};
 use foldhash::HashMap;
