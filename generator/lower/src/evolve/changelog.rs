@@ -1,8 +1,8 @@
-//! Changes as a section in the style of Keep a Changelog. Lines are only ever added to a changelog.
+//! Adds the changes between two models to the provider's `CHANGELOG.md` (Keep a Changelog). No line is removed.
 
 use super::{Change, Rule};
 
-/// The file in the crate. It has no marker: it is the author's too.
+/// The file's name in the crate. It has no "generated" marker, because the author edits it too.
 pub const FILE: &str = "CHANGELOG.md";
 
 const UNRELEASED: &str = "## [Unreleased]";
@@ -104,7 +104,7 @@ fn heading_of(rule: Rule) -> &'static str {
     }
 }
 
-/// Users do not know the model's fields, and need not hear of another request with the same effect.
+/// The changelog line for `change`. It omits harmless request changes, and never names a field of the model.
 fn entry(change: &Change) -> Option<String> {
     let mut sentence = match (change.rule, change.breaking) {
         (Rule::Request, false) => return None,

@@ -1,4 +1,4 @@
-//! What a property's description says of its value.
+//! Recognises phrases in a property's description: read-only, immutable, unordered, generated or defaulted.
 
 fn mentions(description: &str, phrases: &[&str]) -> bool {
     let text = description.to_ascii_lowercase().replace('\n', " ");

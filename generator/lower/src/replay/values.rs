@@ -1,4 +1,4 @@
-//! Literals and validators: what the model keeps as text must be a number, JSON or a pattern.
+//! Validates the numbers, JSON and patterns in a stored `model.yaml`, which keeps them as strings.
 
 use super::nesting::{object_in, roots};
 use super::{Faults, entry};

@@ -1,4 +1,4 @@
-//! Changes that an update cannot make, of an attribute that it can change otherwise.
+//! Conditional replacement: the changes that force a new object, for an attribute otherwise updated in place.
 
 use super::AttributeMap;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! What the provider's author writes by hand, beside what is generated.
+//! Names the resources, data sources and functions that the provider's author writes by hand.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,6 @@ pub struct Custom {
 }
 
 impl Custom {
-    /// Whether there is nothing.
     pub fn is_empty(&self) -> bool {
         self.resources.is_empty() && self.data_sources.is_empty() && self.functions.is_empty()
     }

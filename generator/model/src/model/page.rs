@@ -1,4 +1,4 @@
-//! What a registry page has besides the schema: the author's additions, and what lowering has found in the document.
+//! The content of a type's Terraform Registry page besides its schema: the author's additions, the document's terms.
 
 use super::{Attribute, BYTES, Fact, Reason, Resource};
 use serde::{Deserialize, Serialize};

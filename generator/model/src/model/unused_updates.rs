@@ -1,4 +1,4 @@
-//! Operations that may update an object, and that the provider does not use. The plan of a replacement names them.
+//! Finds skipped operations that might update a resource. The provider names them when a plan replaces the object.
 
 use super::{Fact, Provider, Resource, Skipped};
 use crate::naming::fold;
