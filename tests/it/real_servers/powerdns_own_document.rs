@@ -96,6 +96,7 @@ const RECORD_SET: Object = Object {
         r#"{"rrsets":[{"name":"{name}","type":"A","ttl":5,"changetype":"REPLACE","records":[{"content":"192.0.2.7"}]}]}"#,
     )),
     read: "/api/v1/servers/localhost/zones/{zone_id}",
+    gone: Gone::Without("www.parent.example."),
     remove: &[(
         "PATCH",
         "",

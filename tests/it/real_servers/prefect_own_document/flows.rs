@@ -1,6 +1,6 @@
 //! Flows, their deployments and runs, and what belongs to these.
 
-use tests::real_lifecycle::Object;
+use tests::real_lifecycle::{Gone, Object};
 
 pub const ALL: &[Object] = &[
     FLOW,
@@ -110,6 +110,7 @@ const SCHEDULE: Object = Object {
         r#"{"active":true}"#,
     )),
     read: "/api/deployments/{deployment_id}/schedules",
+    gone: Gone::Without("deployment_id"),
     remove: &[(
         "DELETE",
         "/api/deployments/{deployment_id}/schedules/{id}",
