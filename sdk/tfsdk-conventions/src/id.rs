@@ -19,6 +19,9 @@ pub const IN_PATHS: &[&str] = &["uid", "uuid", "id", "key", "slug", "name"];
 pub const UNIQUE: &[&str] = &["name", "slug", "key", "code", "identifier"];
 /// Attributes by which people recognise an object.
 pub const DISPLAYED: &[&str] = &["display_name", "name", "title", "label"];
+/// The single words of [`DISPLAYED`].
+#[doc(hidden)]
+pub const TITLES: &[&str] = DISPLAYED.split_at(1).1;
 
 /// The id of a referenced object in a document, as it is spelled there.
 pub const OF_REFERENCES: &[&str] = &["id", "Id", "ID", "_id", "uuid", "pk"];
@@ -28,6 +31,12 @@ pub const OF_ELEMENTS: &[&str] = &["id", "Id", "ID", "uuid", "uid"];
 /// Ids that a response may show, and that may be tried in a URL. `key` is missing because it is often a secret.
 pub fn in_responses() -> impl Iterator<Item = &'static str> {
     OPAQUE.iter().copied().chain(["identifier", "slug"])
+}
+
+/// Endings of the [folded](crate::fold) names of properties that the live test tries as an id.
+#[doc(hidden)]
+pub fn endings() -> impl Iterator<Item = &'static str> {
+    "id key name slug number pk href self url code ref handle".split(' ')
 }
 
 /// Arguments that a server may accept in place of an id.

@@ -1,10 +1,12 @@
 //! Conventions that the generator, the runtime, `gen import` and the live test share: the names by which HTTP APIs mark
-//! secrets, ids, envelopes and statuses, the arguments that every provider has, the format of suggested mapping lines,
+//! secrets, ids, timestamps, envelopes, statuses and absence, the arguments that every provider has, the format of suggested mapping lines,
 //! and the encodings of users' files.
 //!
 //! Similar lists have separate names where the schemas of released providers depend on their differences. Before
 //! changing an entry that the generator uses, put the change behind a mapping version.
 
+#[doc(hidden)]
+pub mod absence;
 pub mod control;
 pub mod default_values;
 pub mod envelope;
@@ -21,7 +23,8 @@ pub mod text;
 pub const WITHOUT_OLD_PROVIDER: &str = "TFSDK_WITHOUT_OLD_PROVIDER";
 
 /// Whether `word` is in a space-separated list.
-fn is_listed(word: &str, list: &str) -> bool {
+#[doc(hidden)]
+pub fn is_listed(word: &str, list: &str) -> bool {
     // By bytes: the words are too short for the searchers of `str` to pay.
     let mut words = list.as_bytes().split(|byte| *byte == b' ');
     words.any(|listed| listed.first() == word.as_bytes().first() && listed == word.as_bytes())

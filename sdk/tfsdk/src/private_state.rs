@@ -43,21 +43,6 @@ impl PrivateState {
         self.entries.is_empty()
     }
 
-    #[allow(dead_code, reason = "for the engine")]
-    /// The JSON text under a key of the framework's own.
-    pub(crate) fn reserved(&self, key: &str) -> Option<&[u8]> {
-        self.entries.get(key).map(Vec::as_slice)
-    }
-
-    #[allow(dead_code, reason = "for the engine")]
-    /// Stores `json` under a key of the framework's own; an empty value removes the key.
-    ///
-    /// # Errors
-    /// A value that is not UTF-8 or not JSON.
-    pub(crate) fn set_reserved(&mut self, key: &str, json: &[u8]) -> Result<(), Diagnostics> {
-        self.store(key, json)
-    }
-
     /// The bytes for Terraform to store: a JSON object, or no bytes if the private state is empty.
     pub fn encode(&self) -> Vec<u8> {
         if self.entries.is_empty() {
@@ -160,7 +145,7 @@ mod tests {
     #[test]
     fn the_frameworks_own_keys_are_stored_and_hidden() {
         let mut private = PrivateState::new();
-        private.set_reserved(".etag", br#""abc""#).expect("JSON");
+        private.store(".etag", br#""abc""#).expect("JSON");
         private.set_key("own", b"[1, 2]").expect("JSON");
         assert!(private.get_key(".etag").is_err());
 
@@ -168,9 +153,12 @@ mod tests {
         assert_eq!(bytes, br#"{".etag":"abc","own":[1, 2]}"#);
         let mut again = PrivateState::decode(&bytes).expect("what was written");
         assert_eq!(again, private);
-        assert_eq!(again.reserved(".etag"), Some(&br#""abc""#[..]));
-        assert!(again.set_reserved(".etag", b"{").is_err());
-        again.set_reserved(".etag", b"").expect("a removal");
-        assert_eq!(again.reserved(".etag"), None);
+        assert_eq!(
+            again.entries.get(".etag").map(Vec::as_slice),
+            Some(&br#""abc""#[..])
+        );
+        assert!(again.store(".etag", b"{").is_err());
+        again.store(".etag", b"").expect("a removal");
+        assert_eq!(again.entries.get(".etag").map(Vec::as_slice), None);
     }
 }

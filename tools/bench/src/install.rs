@@ -101,12 +101,11 @@ pub fn executable(installed: &Json, name: &str) -> Result<PathBuf> {
 
 fn compare(root: &Path, generator: &Path, case: &Case) -> Result<()> {
     let scratch = tempfile::tempdir()?;
+    let document = case.document(root)?;
     let command = |words: &[&str]| {
         let mut command = Command::new(generator);
         command.args(words).args(["--name", case.name, "--spec"]);
-        command
-            .arg(case.document(root)?)
-            .current_dir(scratch.path());
+        command.arg(&document).current_dir(scratch.path());
         command
     };
     let compiled = compile(root, case.name, command(&["provider", "--no-lock"]))?;

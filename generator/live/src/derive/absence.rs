@@ -9,6 +9,7 @@ use crate::table::{Deletion, Response};
 use gen_model::model::Presence;
 use gen_search::tree;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::absence::{AFTER_DELETE, IN_CODES};
 
 /// Proposes `gone` if a deleted object is read with another status than 404 or 410.
 pub fn gone(facts: &Facts) -> Vec<Need> {
@@ -76,11 +77,7 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
             .all(|one: &&Response| !one.body.to_string().contains(text))
     };
     let code = members(&after.body).into_iter().find(|one| {
-        let says_missing = |text: &str| {
-            ["notfound", "nosuch", "notexist"]
-                .iter()
-                .any(|word| normalised(text).contains(word))
-        };
+        let says_missing = |text: &str| IN_CODES.iter().any(|word| normalised(text).contains(word));
         one.value
             .as_str()
             .is_some_and(|text| !text.contains(' ') && says_missing(text) && is_own(text))
@@ -130,16 +127,7 @@ fn not_found_phrase(error: &Json, token: &str) -> Option<String> {
     let mut all = word_sequences(error, token);
     all.retain(|run| {
         let run = run.to_lowercase();
-        let is_plain = [
-            "not found",
-            "not exist",
-            "n't exist",
-            "no such",
-            "not find",
-            "unknown ",
-        ]
-        .iter()
-        .any(|words| run.contains(words));
+        let is_plain = AFTER_DELETE.iter().any(|words| run.contains(words));
         // "No mount at" and "invalid handle" mean absence only if the error goes on to name something.
         let is_pointing = ["no ", "invalid "]
             .iter()

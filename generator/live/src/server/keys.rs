@@ -147,7 +147,7 @@ pub fn put(target: &mut Json, pointer: &str, value: Json) {
         return *target = value;
     };
     let (step, rest) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-    let key = step.replace("~1", "/").replace("~0", "~");
+    let key = gen_model::source::Pointer::unescape(step).into_owned();
     match target {
         Json::Object(all) if rest.is_empty() && value.is_null() => drop(all.remove(&key)),
         Json::Object(all) => put(all.entry(key).or_insert(Json::Null), rest, value),

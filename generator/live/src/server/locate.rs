@@ -7,6 +7,7 @@ use crate::body::{self, elements, members};
 use crate::marks;
 use gen_model::model::Told;
 use serde_json::Value as Json;
+use tfsdk_conventions::absence::OF_TEST_OBJECTS;
 
 const MOST_GUESSES: usize = 10;
 const MOST_PAGES: usize = 50;
@@ -37,19 +38,11 @@ pub(super) fn has_content(read: &Exchange) -> bool {
 
 /// Whether the status or the text says that an object of the run is gone. This is too weak to prove a name free.
 pub(super) fn is_absence(read: &Exchange) -> bool {
-    let phrases = [
-        "not found",
-        "notfound",
-        "not_found",
-        "not exist",
-        "no such",
-        "unknown",
-    ];
     match read.status {
         404 | 410 | 400 | 422 => true,
         200..300 => !has_content(read),
         0 | 401 | 429 => false,
-        _ => phrases
+        _ => OF_TEST_OBJECTS
             .iter()
             .any(|phrase| body::mentions(&read.body, phrase)),
     }
@@ -210,13 +203,9 @@ impl Server {
         let rank = |key: &str, text: &str| match () {
             () if key == body::normalised(last.rsplit('.').next().unwrap_or(last)) => Some(0),
             () if key == "id" || text.to_lowercase().contains(&object.marker) => Some(1),
-            () => [
-                "id", "key", "name", "slug", "number", "pk", "href", "self", "url", "code", "ref",
-                "handle",
-            ]
-            .iter()
-            .any(|end| key.ends_with(end))
-            .then_some(2),
+            () => tfsdk_conventions::id::endings()
+                .any(|end| key.ends_with(end))
+                .then_some(2),
         };
         values.retain(|(_, key, text)| rank(key, text).is_some());
         values.sort_by_key(|(depth, key, text)| (*depth, rank(key, text)));

@@ -6,6 +6,7 @@ use crate::body::{self, members, normalised};
 use serde_json::{Map, Value as Json};
 use std::collections::BTreeSet;
 use std::time::Duration;
+use tfsdk_conventions::stamp::changes_with_writes;
 use tokio::time::{Instant, sleep};
 
 /// How long an accepted write may take to show.
@@ -32,7 +33,9 @@ impl Original {
     /// The JSON pointers at which `now` has another value.
     fn lost(&self, now: &Json) -> Vec<String> {
         let mut all = differences(&self.body, now, "");
-        all.retain(|pointer| !self.volatile.contains(pointer) && !pointer.split('/').any(is_stamp));
+        all.retain(|pointer| {
+            !self.volatile.contains(pointer) && !pointer.split('/').any(changes_with_writes)
+        });
         all
     }
 }
@@ -196,7 +199,9 @@ fn restoring(original: &Json, now: &Json, added: Added) -> Map<String, Json> {
         .filter_map(Json::as_object)
         .flat_map(Map::keys);
     let value = |name: &String| match (original.get(name), &now[name]) {
-        (_, current) if is_stamp(name) => Some(current.clone()).filter(|one| !one.is_null()),
+        (_, current) if changes_with_writes(name) => {
+            Some(current.clone()).filter(|one| !one.is_null())
+        }
         // Writing a mask back would replace the secret.
         (Some(Json::String(text)), _) if is_mask(text) => None,
         (Some(before @ Json::Object(_)), current) => Some(restoring(before, current, added).into()),
@@ -240,25 +245,6 @@ fn differences(before: &Json, after: &Json, at: &str) -> Vec<String> {
         _ if before == after || body::is_empty(before) && body::is_empty(after) => Vec::new(),
         _ => vec![at.to_owned()],
     }
-}
-
-/// Whether the server changes such a property with every write.
-fn is_stamp(name: &str) -> bool {
-    let name = normalised(name);
-    let rest = ["updated", "modified", "changed"]
-        .iter()
-        .find_map(|word| name.trim_start_matches("last").strip_prefix(word));
-    rest.is_some_and(|rest| ["", "at", "on", "by", "time", "date"].contains(&rest))
-        || [
-            "etag",
-            "version",
-            "resourceversion",
-            "revision",
-            "generation",
-            "updatetime",
-            "managedfields",
-        ]
-        .contains(&name.as_str())
 }
 
 fn is_mask(text: &str) -> bool {

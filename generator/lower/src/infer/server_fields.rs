@@ -2,60 +2,17 @@
 
 use crate::model::Kind;
 use crate::openapi::Schema;
-use tfsdk_conventions::id;
+use tfsdk_conventions::{id, stamp};
 
 /// Whether the server sets a property of this name once, at creation.
 pub fn is_stable(name: &str) -> bool {
-    const STABLE: [&str; 12] = [
-        "created",
-        "created_at",
-        "created_on",
-        "created_by",
-        "creation_time",
-        "creation_date",
-        "date_created",
-        "opened",
-        "url",
-        "self_link",
-        "arn",
-        "metadata",
-    ];
-    STABLE.contains(&name) || id::ASSIGNED.contains(&name) || name == "guid"
+    stamp::is_set_once(name) || id::ASSIGNED.contains(&name) || name == "guid"
 }
 
-/// Whether the server sets this property on every change. An ambiguous name (`updated`) must be a `date-time`.
+/// Whether the server sets this property on every change.
 pub fn is_touched(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    const CERTAIN: [&str; 12] = [
-        "updated_at",
-        "updated_on",
-        "modified_at",
-        "modified_on",
-        "last_modified_at",
-        "last_modified_on",
-        "last_updated_at",
-        "last_updated_on",
-        "date_modified",
-        "date_updated",
-        "etag",
-        "e_tag",
-    ];
-    const OF_TIMES: [&str; 12] = [
-        "updated",
-        "modified",
-        "changed",
-        "changed_at",
-        "last_modified",
-        "last_updated",
-        "last_changed",
-        "update_time",
-        "updated_time",
-        "modified_time",
-        "modification_date",
-        "modification_time",
-    ];
-    let single = matches!(kind, Kind::String | Kind::Integer | Kind::Number);
-    let is_time = schema.format == "date-time";
-    single && (CERTAIN.contains(&name) || is_time && OF_TIMES.contains(&name))
+    matches!(kind, Kind::String | Kind::Integer | Kind::Number)
+        && stamp::is_set_by_changes(name, schema.format == "date-time")
 }
 
 /// Names of a version that an update sends back for optimistic locking.
@@ -106,20 +63,7 @@ pub fn is_free_text(name: &str) -> bool {
         .is_some_and(|noun| NOUNS.contains(&noun))
 }
 
-/// Folded names of properties that carry the version that an update applies to.
-const VERSIONS: [&str; 8] = [
-    "concurrencytoken",
-    "etag",
-    "fingerprint",
-    "lockversion",
-    "resourceversion",
-    "revision",
-    "rowversion",
-    "version",
-];
-
+/// Whether a property carries the version that an update applies to.
 pub fn is_version(wire: &str) -> bool {
-    let letters = wire.chars().filter(char::is_ascii_alphanumeric);
-    let joined: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
-    VERSIONS.contains(&joined.as_str())
+    stamp::is_version(&wire.replace(|letter: char| !letter.is_ascii(), ""))
 }

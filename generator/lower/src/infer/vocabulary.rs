@@ -2,10 +2,11 @@
 //! them to spell type names.
 
 use super::{Proposal, path};
-use crate::naming::{self, is_listed};
+use crate::naming;
 use crate::openapi::Api;
 use gen_search::words::{local_id, singulars};
 use std::collections::BTreeMap;
+use tfsdk_conventions::is_listed;
 
 const ABBREVIATIONS: [(&str, &str); 2] = [("org", "organization"), ("repo", "repository")];
 /// Compounds that are one word, however a schema name capitalises them.

@@ -7,7 +7,6 @@
 //!
 //! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource` lists its passes.
 //!
-//! - `word_list`: constant lists of words
 //! - `previous`: the names of types that the previous model pins
 //! - `schema`: validators, formats and values of one schema
 //! - `reference`: operations and response properties that the mapping names
@@ -53,7 +52,6 @@ mod resource;
 mod schema;
 mod selection;
 mod union;
-mod word_list;
 
 use self::assembly::custom;
 use self::attribute::cache::Objects;

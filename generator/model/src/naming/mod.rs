@@ -23,12 +23,6 @@ pub use verb::Verb;
 pub use verb::verbs;
 pub use words::{transliterated, words};
 
-/// Whether `word` is in a space-separated list.
-#[doc(hidden)]
-pub fn is_listed(word: &str, list: &str) -> bool {
-    list.split_whitespace().any(|one| one == word)
-}
-
 /// A name that cannot be converted to a Terraform name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unnameable(pub String);

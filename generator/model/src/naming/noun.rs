@@ -96,7 +96,7 @@ const KEPT_PLURALS: &str =
 pub fn singular_of_collection(word: &str, is_used: impl Fn(&str) -> bool) -> String {
     let is_plural = |stem: &&str| {
         let may_be = stem.len() > 2 && !stem.ends_with('s') && !UNCOUNTABLE.contains(&word);
-        super::is_listed(word, KEPT_PLURALS) || may_be && is_used(stem)
+        tfsdk_conventions::is_listed(word, KEPT_PLURALS) || may_be && is_used(stem)
     };
     word.strip_suffix('s')
         .filter(is_plural)

@@ -180,7 +180,7 @@ impl Verb {
     #[doc(hidden)]
     pub fn for_search(word: &str) -> Option<Self> {
         match (word, Self::of(word)) {
-            (_, Some(_)) if super::is_listed(word, verbs::UNSAFE_TO_TRY) => None,
+            (_, Some(_)) if tfsdk_conventions::is_listed(word, verbs::UNSAFE_TO_TRY) => None,
             ("all" | "load", _) | (_, Some(Self::List)) => Some(Self::Read),
             ("replace", _) => Some(Self::Update),
             ("store", _) => Some(Self::Upsert),

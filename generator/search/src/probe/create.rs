@@ -81,7 +81,8 @@ impl<S: Server> Prober<'_, S> {
 
     /// Whether `input` is required, or is the object's name.
     fn is_needed(&self, input: &Input) -> bool {
-        let is_name = ["name", "title", "label"].contains(&self.family.stem(&input.name).as_str());
+        let is_name =
+            tfsdk_conventions::id::TITLES.contains(&self.family.stem(&input.name).as_str());
         is_name && self.family.own_parameter().is_none()
             || input.is_required && self.server.may_set(tree::name(&input.steps))
     }

@@ -3,6 +3,7 @@
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::model::Provider;
+use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
 use tfsdk_rest::declaration::{Attribute, Body, Kind, Lookup, Operation, Resource, Told, When};
@@ -312,7 +313,9 @@ fn place(attribute: &Attribute) -> (String, Option<String>) {
     let parts = wire
         .strip_suffix('}')
         .and_then(|open| open.rsplit_once("/{as "));
-    let (wire, form) = parts.map_or((wire, None), |(wire, form)| (wire, Some(unescaped(form))));
+    let (wire, form) = parts.map_or((wire, None), |(wire, form)| {
+        (wire, Some(Pointer::unescape(form).into_owned()))
+    });
     match wire {
         _ if attribute.inline => (String::new(), form),
         "" => (pointer(attribute.name), form),
@@ -327,14 +330,10 @@ fn pointer(place: &str) -> String {
     }
 }
 
-fn unescaped(step: &str) -> String {
-    step.replace("~1", "/").replace("~0", "~")
-}
-
 /// A JSON pointer in the dotted form of a mapping.
 fn dotted(place: &str) -> String {
     match place.strip_prefix('/').filter(|_| !place.contains('.')) {
-        Some(steps) => Vec::from_iter(steps.split('/').map(unescaped)).join("."),
+        Some(steps) => Vec::from_iter(steps.split('/').map(Pointer::unescape)).join("."),
         None => place.to_owned(),
     }
 }

@@ -5,17 +5,8 @@ use crate::declaration::{Gone, Operation};
 use crate::failure::{Failure, Observation};
 use crate::wire::response::{Response, parse_quietly, reports_error};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::absence::{AFTER_SUBJECT, BEFORE_SUBJECT};
 use tfsdk_conventions::suggestion::Value;
-
-/// A suggestion quotes only these phrases and the object's noun, so that it has no secret and fits every object.
-const AFTER_SUBJECT: [&str; 5] = [
-    "not found",
-    "notfound",
-    "not_found",
-    "does not exist",
-    "doesn't exist",
-];
-const BEFORE_SUBJECT: [&str; 2] = ["no such", "could not find"];
 
 const FILLERS: [&str; 11] = [
     "a",
@@ -100,6 +91,7 @@ impl Exchange<'_> {
 }
 
 /// The words of `text` which say that the `noun` or the object `id` is missing.
+/// Only these words and the noun are quoted, so that the suggestion has no secret and fits every object.
 fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     let lower = text.to_ascii_lowercase();
     let words = |part: &'_ str| {

@@ -5,6 +5,7 @@ use super::Exchange;
 use crate::declaration::Method;
 use crate::wire::request::Request;
 use crate::wire::response::{Response, says_gone};
+use tfsdk_conventions::absence::WITH_ID;
 
 impl Exchange<'_> {
     pub(super) fn note_not_found(&self, request: &Request, response: &Response) {
@@ -47,13 +48,6 @@ impl Exchange<'_> {
 }
 
 fn says_missing(message: &str, id: &str) -> bool {
-    const PHRASES: [&str; 5] = [
-        "not found",
-        "not exist",
-        "doesn't exist",
-        "no such",
-        "could not find",
-    ];
     const OF_THE_CALLER: [&str; 5] = ["token", "credential", "permission", "header", "parameter"];
     let (message, id) = (message.to_lowercase(), id.to_lowercase());
     let is_part = |one: char| one.is_alphanumeric() || matches!(one, '-' | '_');
@@ -64,7 +58,7 @@ fn says_missing(message: &str, id: &str) -> bool {
         let path = rest.split(' ').next().unwrap_or_default();
         rest.starts_with(&id) || path.contains(&format!("/{id}"))
     };
-    let is_absent = PHRASES.iter().any(|phrase| message.contains(phrase))
+    let is_absent = WITH_ID.iter().any(|phrase| message.contains(phrase))
         || message.starts_with("no ") && message.split(" at ").skip(1).any(is_its_path);
     !id.is_empty()
         && names_id

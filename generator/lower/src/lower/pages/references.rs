@@ -2,12 +2,12 @@
 //! that resource's schema.
 
 use crate::lower::locked::{Body, Index};
-use crate::lower::word_list::is_in;
 use crate::model::{Attribute, Fact, Provider, Resource};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
+use tfsdk_conventions::is_listed;
 
 /// Words by which a schema's name distinguishes the representations of one object, as in `BriefSiteRequest`.
 const REPRESENTATIONS: &str = "abridged base basic brief compact detail details dto full info link mini minimal nested \
@@ -85,7 +85,7 @@ fn entity(api: &Api, body: &Body) -> Option<String> {
         return None;
     };
     let mut words = naming::words(&name(api, schema).filter(|_| !schema.properties().is_empty())?)?;
-    let is_representation = |word: &String| is_in(REPRESENTATIONS, word);
+    let is_representation = |word: &String| is_listed(word, REPRESENTATIONS);
     while words.pop_if(|last| is_representation(last)).is_some() {}
     let own = Vec::from_iter(words.into_iter().skip_while(is_representation));
     (!own.is_empty()).then(|| own.concat())

@@ -1,10 +1,10 @@
 //! Derives the provider's name from the document: the product in the title, confirmed by the host name.
 
-use crate::lower::word_list::is_in;
 use crate::openapi::Api;
 use crate::source::{Pointer, Tree};
 use crate::{infer, naming};
 use std::collections::BTreeSet;
+use tfsdk_conventions::is_listed;
 
 /// Words of a title that describe the document or the kind of product.
 const GENERIC: &str = "admin administration apache api apis application backend client definition developer doc \
@@ -34,13 +34,13 @@ pub fn conventional(api: &Api) -> String {
     let labels = labels(api);
     let in_title = |name: &&String| {
         let mut runs = (1..=3).flat_map(|length| words.windows(length));
-        !is_in(GENERIC, name) && runs.any(|run| run.concat() == **name)
+        !is_listed(name, GENERIC) && runs.any(|run| run.concat() == **name)
     };
     let prefixes = extension_prefixes(api);
     if let Some(name) = labels.iter().chain(&prefixes).find(in_title) {
         return name.clone();
     }
-    words.retain(|word| !is_in(GENERIC, word));
+    words.retain(|word| !is_listed(word, GENERIC));
     let of_title = naming::provider(&words.join(" "));
     match labels.into_iter().next() {
         Some(label) if of_title.is_empty() && naming::words(&title).is_some() => label,
@@ -57,12 +57,14 @@ pub fn publishable(api: &Api) -> String {
     let is_default = DEFAULT_TITLES.contains(&words.concat().as_str());
     let (nouns, hosts) = (path_nouns(api), hosts(api, words.first()));
     let is_common = |word: &String| {
-        is_in(GENERIC, word) || is_in(TOPICS, word) || nouns.contains(&naming::singular(word))
+        is_listed(word, GENERIC)
+            || is_listed(word, TOPICS)
+            || nouns.contains(&naming::singular(word))
     };
     let mut vendors = hosts.iter().filter_map(|labels| labels.first());
     let in_title = |name: &String| {
         let mut runs = (1..=3).flat_map(|length| words.windows(length));
-        !is_default && !is_in(GENERIC, name) && runs.any(|run| run.concat() == *name)
+        !is_default && !is_listed(name, GENERIC) && runs.any(|run| run.concat() == *name)
     };
     // A subdomain such as `keys` names a part of the vendor's API.
     let is_name = |name: &String| !is_common(name) || vendors.clone().any(|one| one == name);
@@ -99,7 +101,7 @@ pub fn publishable(api: &Api) -> String {
 fn phrases(title: &str) -> Vec<Vec<String>> {
     let is_own = |word: &String| {
         let mut number = word.trim_start_matches('v').chars();
-        !is_in(GENERIC, word) && !number.all(|one| one.is_ascii_digit())
+        !is_listed(word, GENERIC) && !number.all(|one| one.is_ascii_digit())
     };
     let word = |written: &str| {
         let parts = naming::words(written).unwrap_or_default();
@@ -117,7 +119,7 @@ fn phrases(title: &str) -> Vec<Vec<String>> {
     let phrases = parts.flat_map(|words| {
         Vec::from_iter(
             words
-                .split(|word| is_in(CONNECTIVES, word))
+                .split(|word| is_listed(word, CONNECTIVES))
                 .map(<[_]>::to_vec),
         )
     });
@@ -165,10 +167,11 @@ fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
     let own = all.filter(|labels| {
         !labels
             .iter()
-            .any(|label| is_in(HOSTING, label) && Some(label) != first_word)
+            .any(|label| is_listed(label, HOSTING) && Some(label) != first_word)
     });
     let is_name = |label: &String| {
-        !is_in(GENERIC, label) && !is_in("ac edu gov your yourdomain domain mycompany", label)
+        !is_listed(label, GENERIC)
+            && !is_listed(label, "ac edu gov your yourdomain domain mycompany")
     };
     own.map(|labels| labels.into_iter().filter(is_name).collect())
         .collect()
@@ -187,7 +190,7 @@ fn labels_of(address: &str) -> Vec<String> {
     let authority = address.split(['/', ':']).next();
     let labels = authority.unwrap_or_default().rsplit('.').skip(1);
     let labels = labels.map(|label| label.to_ascii_lowercase().replace('-', ""));
-    let is_name = |label: &String| naming::is_provider_name(label) && !is_in(LABELS, label);
+    let is_name = |label: &String| naming::is_provider_name(label) && !is_listed(label, LABELS);
     labels.filter(is_name).collect()
 }
 

@@ -4,11 +4,11 @@ use super::by_content;
 use super::variant::{self, Variant};
 use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::word_list::is_in;
 use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::is_listed;
 
 /// Words in a schema name that only say which request or response it is for.
 const MESSAGES: &str =
@@ -66,7 +66,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
 /// A leading verb is the request's only beside a word for the message, as in `create_disk_request`.
 fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
-    let is_message = |word: &str| is_in(MESSAGES, word);
+    let is_message = |word: &str| is_listed(word, MESSAGES);
     let is_write = |word: &str| {
         Verb::certain(word).is_some_and(|verb| verb.may_create() || verb == Verb::Update)
     };

@@ -302,8 +302,9 @@ impl RestResource {
     /// A configured value by which a person can find the object, formatted for messages, such as `name` = "Tea".
     pub(super) fn label(&self, creation: &Creation<'_>) -> String {
         let attributes = self.declaration.attributes;
-        let names = ["name", "title", "label"]
-            .into_iter()
+        let names = tfsdk_conventions::id::TITLES
+            .iter()
+            .copied()
             .chain(attributes.iter().map(|one| one.name));
         let mut shown =
             names.filter(|name| declared(attributes, name).is_some_and(|one| !one.sensitive));

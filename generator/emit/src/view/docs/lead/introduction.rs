@@ -6,6 +6,7 @@
 use crate::naming::{self, Verb};
 use crate::view::docs::markdown::{Block, sentences, unformatted};
 use std::collections::BTreeSet;
+use tfsdk_conventions::is_listed;
 
 /// Words of sentences that are about messages and code, and not about the object.
 const PROTOCOL_WORDS: &str = "api apis array class dto endpoint http json mixin oneof openapi param parameter payload request \
@@ -122,10 +123,10 @@ impl Filter<'_> {
         let new = Vec::from_iter(
             words
                 .iter()
-                .filter(|word| !self.known.contains(*word) && !has_word(FILLERS, word)),
+                .filter(|word| !self.known.contains(*word) && !is_listed(word, FILLERS)),
         );
         let is_about_messages =
-            new.iter().any(|word| has_word(PROTOCOL_WORDS, word)) || has_request(&text);
+            new.iter().any(|word| is_listed(word, PROTOCOL_WORDS)) || has_request(&text);
         let is_sentence = match self.follows_kept {
             true => {
                 (words.len() > 3 || text.ends_with(':'))
@@ -151,17 +152,11 @@ fn drop_announcement(kept: &mut Vec<Block>) {
     }
 }
 
-fn has_word(list: &str, word: &str) -> bool {
-    list.as_bytes()
-        .split(|byte| *byte == b' ')
-        .any(|one| one == word.as_bytes())
-}
-
 /// Splits text into lower-case, singular words.
 pub fn stems(text: &str) -> Vec<String> {
     let ascii = text.replace(|one: char| !one.is_ascii(), " ");
     let words = naming::words(&ascii).unwrap_or_default();
-    let stem = |word: String| match has_word("has is its this", &word) {
+    let stem = |word: String| match is_listed(&word, "has is its this") {
         true => word,
         false => naming::singular(&word),
     };
@@ -170,7 +165,7 @@ pub fn stems(text: &str) -> Vec<String> {
 
 fn has_request(text: &str) -> bool {
     text.split(|one: char| !one.is_ascii_alphabetic())
-        .any(|word| has_word("DELETE GET PATCH POST PUT", word))
+        .any(|word| is_listed(word, "DELETE GET PATCH POST PUT"))
 }
 
 fn describes_operation(words: &[String], subject: &BTreeSet<String>) -> bool {
@@ -185,19 +180,19 @@ fn has_main_verb(words: &[String], subject: &BTreeSet<String>) -> bool {
     let main = Vec::from_iter(
         words
             .iter()
-            .take_while(|word| !has_word(SUBORDINATORS, word)),
+            .take_while(|word| !is_listed(word, SUBORDINATORS)),
     );
     // In "to allow" and "access control list", the word is no finite verb.
     let is_finite = |at: usize| {
-        let is_ambiguous = has_word("control help hold offer", main[at]);
-        has_word(VERBS, main[at])
-            && !has_word("a an and for of or the to", main[at - 1])
+        let is_ambiguous = is_listed(main[at], "control help hold offer");
+        is_listed(main[at], VERBS)
+            && !is_listed(main[at - 1], "a an and for of or the to")
             && !subject.contains(main[at])
             && (!is_ambiguous || subject.contains(main[at - 1]) && main.len() > at + 2)
     };
     let has_subject = main
         .first()
-        .is_some_and(|first| subject.contains(*first) || !has_word(VERBS, first));
+        .is_some_and(|first| subject.contains(*first) || !is_listed(first, VERBS));
     has_subject
         && !describes_operation(words, subject)
         && (1..main.len()).any(|at| at + 1 < words.len() && is_finite(at))

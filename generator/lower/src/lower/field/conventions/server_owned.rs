@@ -4,10 +4,10 @@
 use super::row::Row;
 use super::{Table, noise};
 use crate::lower::field::Occurrence;
-use crate::lower::word_list::is_in;
 use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
+use tfsdk_conventions::is_listed;
 
 const CREATION: [&str; 9] = [
     "created_at",
@@ -99,7 +99,9 @@ pub(super) fn withhold(table: &mut Table<'_>) {
 /// The fact and the reason, if `name` only records when or by whom the object was created or changed.
 fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
     const CIRCUMSTANCES: &str = "at by date datetime id last name on time timestamp ts user utc";
-    let mut others = name.split('_').filter(|word| !is_in(CIRCUMSTANCES, word));
+    let mut others = name
+        .split('_')
+        .filter(|word| !is_listed(word, CIRCUMSTANCES));
     let word = others.next().filter(|_| others.next().is_none())?;
     match word {
         // Alone, a noun may be a section of settings.
