@@ -1,7 +1,7 @@
 //! A server that answers like PowerDNS does for zones, in this process, so that its time counts for nobody.
 
 use anyhow::Result;
-use axum::extract::{DefaultBodyLimit, Path, Query, Request, State};
+use axum::extract::{Path, Query, Request, State};
 use axum::http::{HeaderName, StatusCode, header};
 use axum::middleware::{Next, from_fn};
 use axum::response::AppendHeaders;
@@ -24,7 +24,6 @@ pub type Calls = BTreeMap<String, usize>;
 /// A running server; it ends with the process.
 pub struct Api {
     address: SocketAddr,
-    zones: Zones,
     calls: Arc<Mutex<Calls>>,
     limit: Arc<Mutex<Option<RateLimit>>>,
 }
@@ -46,12 +45,6 @@ impl RateLimit {
 impl Api {
     /// Listens at a free port of this machine.
     pub fn start() -> Result<Self> {
-        Self::slow(Duration::ZERO)
-    }
-
-    /// The same with answers that take so long at least.
-    pub fn slow(latency: Duration) -> Result<Self> {
-        let zones = Zones::default();
         let calls = Arc::<Mutex<Calls>>::default();
         let limit = Arc::<Mutex<Option<RateLimit>>>::default();
         let (counted, limited) = (calls.clone(), limit.clone());
@@ -64,9 +57,6 @@ impl Api {
             async move {
                 if let Some(turn) = turn {
                     tokio::time::sleep_until(turn).await;
-                }
-                if latency > Duration::ZERO {
-                    tokio::time::sleep(latency).await;
                 }
                 next.run(request).await
             }
@@ -83,12 +73,10 @@ impl Api {
                 get(read).delete(remove),
             )
             .layer(from_fn(count))
-            .layer(DefaultBodyLimit::disable())
-            .with_state(Arc::clone(&zones));
+            .with_state(Zones::default());
         std::thread::spawn(move || runtime.block_on(axum::serve(listener, router).into_future()));
         Ok(Self {
             address,
-            zones,
             calls,
             limit,
         })
@@ -110,14 +98,6 @@ impl Api {
     /// How often each method was called since this was last asked.
     pub fn calls(&self) -> Calls {
         std::mem::take(&mut *self.calls.lock().unwrap_or_else(PoisonError::into_inner))
-    }
-
-    /// How many zones it has.
-    pub fn zones(&self) -> usize {
-        self.zones
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .len()
     }
 }
 

@@ -1,14 +1,13 @@
 //! The benchmarks that `docs/measurements.md` reports: `cargo run --release --package bench -- PART...`.
 //!
-//! Each part measures its own baseline in the same run. To compare two commits, set `BASELINE` to a folder with the other
-//! commit's programs for `generation` and `lifecycle`, or `BASELINE_SOURCES` to its checkout for `build`.
+//! Each part measures its baseline in the same run. For `generation` and `lifecycle` that is another commit, whose programs
+//! are in the folder `BASELINE`; for `build`, it is the checkout `BASELINE_SOURCES`.
 
 mod api;
 mod baseline;
 mod beside;
 mod build;
 mod corpus;
-mod generation;
 mod growth;
 mod install;
 mod live;
@@ -22,7 +21,8 @@ use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const PARTS: &str = "generation, growth, refresh, lifecycle, build, corpus, faults, takeover, beside, install, live";
+const PARTS: &str =
+    "generation, growth, refresh, lifecycle, build, corpus, takeover, beside, install, live";
 
 fn main() -> Result<ExitCode> {
     match share::stand_in() {
@@ -35,7 +35,6 @@ fn bench() -> Result<()> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.first().map(String::as_str) {
         Some("measured") => process::run_measured(&arguments[1..]),
-        Some("parse") => generation::parse(Path::new(&arguments[1])),
         Some(_) => {
             let root = root()?;
             arguments.iter().try_for_each(|part| run(part, &root))
@@ -46,10 +45,7 @@ fn bench() -> Result<()> {
 
 fn run(part: &str, root: &Path) -> Result<()> {
     match part {
-        "generation" => match baseline::folder() {
-            Some(other) => baseline::generation(root, &other),
-            None => generation::measure(root),
-        },
+        "generation" => baseline::generation(root, &baseline::folder().context("set BASELINE")?),
         "lifecycle" => baseline::lifecycle(root, &baseline::folder().context("set BASELINE")?),
         "build" => {
             let other = std::env::var_os("BASELINE_SOURCES").context("set BASELINE_SOURCES")?;
@@ -58,28 +54,12 @@ fn run(part: &str, root: &Path) -> Result<()> {
         "growth" => growth::measure(root),
         "refresh" => refresh::measure(root),
         "corpus" => corpus::measure(root),
-        "faults" => faults(),
         "takeover" => takeover::measure(root),
         "beside" => beside::measure(root),
         "install" => install::measure(root),
         "live" => live::measure(root),
         other => anyhow::bail!("`{other}` is not a part: choose from {PARTS}"),
     }
-}
-
-/// Prints the fault matrix.
-fn faults() -> Result<()> {
-    // Most cells wait for time to pass: all of them take minutes.
-    let bar = corpus::bar(0)?;
-    let matrix = faults::run(|done, all| {
-        bar.set_length(all as u64);
-        bar.set_position(done as u64);
-    })?;
-    bar.finish_and_clear();
-    println!("{}", matrix.text);
-    anyhow::ensure!(matrix.wrong.is_empty(), "{}", matrix.wrong.join("\n"));
-    println!("{} cells, none of them wrong", matrix.cells);
-    Ok(())
 }
 
 fn root() -> Result<PathBuf> {

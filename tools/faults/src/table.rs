@@ -21,11 +21,11 @@ pub struct Matrix {
     pub cells: usize,
 }
 
-/// Runs all cells. After each, `progress` gets the number finished and the total.
+/// Runs all cells.
 ///
 /// # Errors
 /// The harness itself fails, or a cell times out.
-pub fn run(progress: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
+pub fn run() -> Result<Matrix> {
     let mut cells = Vec::new();
     for operation in Operation::ALL {
         for fault in Fault::ALL {
@@ -41,7 +41,7 @@ pub fn run(progress: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
             }
         }
     }
-    let (next, ended) = (AtomicUsize::new(0), AtomicUsize::new(0));
+    let next = AtomicUsize::new(0);
     let verdicts: Vec<_> = cells.iter().map(|_| Mutex::new(None)).collect();
     std::thread::scope(|scope| {
         for _ in 0..WORKERS {
@@ -54,7 +54,6 @@ pub fn run(progress: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
                     if let Ok(mut place) = place.lock() {
                         *place = Some(verdict);
                     }
-                    progress(1 + ended.fetch_add(1, Ordering::Relaxed), cells.len());
                 }
             });
         }
@@ -77,7 +76,7 @@ persists; the last two columns add Ctrl-C, or kill the provider, during the requ
 processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
 silently orphaned. Faults with the same results share a row.
 
-`cargo run -p bench -- faults` prints this page. `UPDATE=1 cargo test -p faults -- --ignored` writes it, and a test keeps it current.
+`UPDATE=1 cargo test -p faults -- --ignored` writes this page, and a test keeps it current.
 
 | result | after the first apply |
 | --- | --- |

@@ -5,7 +5,7 @@ use std::path::Path;
 #[test]
 #[ignore = "slow: every fault in every operation"]
 fn no_fault_makes_the_state_lie() {
-    let matrix = faults::run(|_, _| {}).unwrap();
+    let matrix = faults::run().unwrap();
     assert!(matrix.wrong.is_empty(), "{}", matrix.wrong.join("\n"));
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/faults.md");
     if std::env::var_os("UPDATE").is_some() {

@@ -273,7 +273,6 @@ impl Lifecycle<'_> {
         warning.or_else(|one| self.is_reported(&one.attribute).then_some(()).ok_or(one))
     }
 
-    /// Checks that the plan is empty.
     async fn expect_empty_plan(&mut self, when: &str) -> Checked {
         if self.test_plan.resource.operations.read.is_none() {
             return Ok(());

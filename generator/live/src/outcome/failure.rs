@@ -131,5 +131,4 @@ impl Failure {
     }
 }
 
-/// The result of a check.
 pub type Checked<T = ()> = Result<T, Box<Failure>>;

@@ -24,7 +24,6 @@ pub(super) fn result_message(
     }
 }
 
-/// The scalars at `places`.
 fn scalars_at<'a>(places: &[&'a str], json: Option<&Json>) -> Vec<(&'a str, String)> {
     let value = |place: &&'a str| {
         let found = at(json?, place).into_iter().find_map(Json::scalar_text)?;

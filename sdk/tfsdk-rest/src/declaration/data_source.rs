@@ -75,17 +75,8 @@ impl DataSource {
         read: Operation,
     ) -> Self {
         Self {
-            type_name,
             lookup: Lookup::Many(name),
-            attributes,
-            arguments,
-            read,
-            path_parameters: &[],
-            from_provider: &[],
-            search: None,
-            soft_delete: None,
-            hooks: None,
-            doc: "",
+            ..Self::one(type_name, attributes, arguments, read)
         }
     }
 

@@ -3,14 +3,12 @@
 
 use super::trail::Trail;
 use super::{guard, rebuild, tree};
-use crate::data_source::{DataSource, ValidateDataSourceRequest};
-use crate::provider::{Provider, ValidateProviderRequest};
 use crate::resource::ValidateRequest;
 use crate::schema::members::{Member, Members};
 use crate::schema::{
     Attribute, NestedBlock, Presence, Schema, Validation, Validator, WriteOnlySupport,
 };
-use crate::{Context, Diagnostics, Value};
+use crate::{Diagnostics, Value};
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -30,34 +28,7 @@ pub(crate) async fn resource(
     diagnostics
 }
 
-pub(crate) async fn data_source(
-    type_name: &str,
-    schema: &Schema,
-    data_source: &dyn DataSource,
-    context: &Context,
-    config: &Value,
-) -> Diagnostics {
-    let mut diagnostics = check(schema, WriteOnlySupport::Supported, config);
-    let work = data_source.validate(ValidateDataSourceRequest { context, config });
-    let outcome = guard::run(type_name, "validating a configuration", work).await;
-    diagnostics.extend(outcome.unwrap_or_else(|panic| panic));
-    diagnostics
-}
-
-pub(crate) async fn provider<P: Provider>(
-    provider: &P,
-    schema: &Schema,
-    context: &Context,
-    config: &Value,
-) -> Diagnostics {
-    let mut diagnostics = check(schema, WriteOnlySupport::Supported, config);
-    let work = provider.validate(ValidateProviderRequest { context, config });
-    let outcome = guard::run(provider.type_name(), "validating a configuration", work).await;
-    diagnostics.extend(outcome.unwrap_or_else(|panic| panic));
-    diagnostics
-}
-
-/// Checks any other block, such as `ephemeral` or `action`. `work` is the call of its `validate` method.
+/// Checks any other block, such as `provider` or `data`. `work` is the call of its `validate` method.
 pub(crate) async fn kind(
     type_name: &str,
     schema: &Schema,

@@ -4,7 +4,7 @@
 use super::service::{RpcResult, Service};
 use super::{from_proto, to_proto};
 use crate::Diagnostics;
-use crate::data_source::WithoutProvider;
+use crate::data_source::{ValidateDataSourceRequest, WithoutProvider};
 use crate::deferral::Deferred;
 use crate::engine::read_data_source::{deferred_state, read_data_source, without_provider};
 use crate::engine::registry::ProviderStatus;
@@ -25,8 +25,11 @@ impl Service {
             &checked.value_type,
         )?;
         let context = self.context_of("tf_data_source_type", name);
-        let found =
-            validate::data_source(name, &checked.schema, source.as_ref(), &context, &config).await;
+        let work = source.validate(ValidateDataSourceRequest {
+            context: &context,
+            config: &config,
+        });
+        let found = validate::kind(name, &checked.schema, &config, work).await;
         Ok(proto::validate_data_resource_config::Response {
             diagnostics: to_proto::diagnostics(found),
         })

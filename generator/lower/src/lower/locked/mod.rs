@@ -132,7 +132,6 @@ impl<'a> Locked<'a> {
     }
 }
 
-/// A type's name without the prefix of its provider.
 fn without_prefix<'n>(provider: &Provider, type_name: &'n str) -> &'n str {
     let rest = type_name.strip_prefix(provider.name.as_str());
     rest.and_then(|rest| rest.strip_prefix('_'))

@@ -36,7 +36,6 @@ impl Flat {
 pub struct ByValue {
     /// The discriminator.
     property: String,
-    /// Its values.
     values: Vec<String>,
     /// By property: the values with which it is allowed, and those with which it is required.
     allowed: BTreeMap<String, Vec<String>>,

@@ -129,7 +129,6 @@ impl<'t> Walk<'t> {
         Some(start..self.place)
     }
 
-    /// Skips a value.
     fn skip(&mut self) -> Option<()> {
         let mut depth = 0_usize;
         loop {

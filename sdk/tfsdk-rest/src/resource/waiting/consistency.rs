@@ -15,7 +15,6 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// How to look for an object.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::resource) enum Sought<'a> {
-    /// By its id.
     ByItsId,
     /// In `list`, ignoring the object `except`, which existed before.
     In {

@@ -4,7 +4,7 @@ use super::kinds::{Cell, Checked, get_or_build};
 use super::slot::Slot;
 use super::status::ProviderStatus;
 use crate::engine::{guard, unknown_config, validate};
-use crate::provider::{ConfigureRequest, Provider};
+use crate::provider::{ConfigureRequest, Provider, ValidateProviderRequest};
 use crate::schema::check::SchemaKind;
 use crate::{Context, Diagnostics, Value};
 use async_trait::async_trait;
@@ -79,7 +79,10 @@ impl<P: Provider> DynProvider for ProviderAdapter<P> {
     async fn validate(&self, context: &Context, config: &Value) -> Diagnostics {
         match self.schema() {
             Ok(checked) => {
-                validate::provider(self.provider.as_ref(), &checked.schema, context, config).await
+                let work = self
+                    .provider
+                    .validate(ValidateProviderRequest { context, config });
+                validate::kind(self.provider.type_name(), &checked.schema, config, work).await
             }
             Err(diagnostics) => diagnostics,
         }

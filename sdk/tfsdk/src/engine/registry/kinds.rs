@@ -105,7 +105,7 @@ pub(crate) struct Kinds<I: ?Sized> {
 impl<I: ?Sized + 'static> Kinds<I> {
     pub(super) fn new<T, Data>(
         category: SchemaKind,
-        kinds: Result<Vec<Box<T>>, Diagnostics>,
+        list: impl FnOnce() -> Vec<Box<T>>,
         faults: &mut Diagnostics,
         data: &Slot<Data>,
         methods: Methods<T, I, Data>,
@@ -117,14 +117,13 @@ impl<I: ?Sized + 'static> Kinds<I> {
         // Inserted one by one: `collect` would compile a sorting routine for each category.
         let mut all = BTreeMap::new();
         let mut duplicates = BTreeSet::new();
-        let named = kinds.and_then(|kinds| {
-            list_guarded(category, || {
-                let mut named = Vec::new();
-                for kind in kinds {
-                    named.push(((methods.name)(&kind).to_owned(), kind));
-                }
-                named
-            })
+        let doing = format!("listing each {} that it supports", category.noun());
+        let named = guard::run_now("provider", &doing, || {
+            let mut named = Vec::new();
+            for kind in list() {
+                named.push(((methods.name)(&kind).to_owned(), kind));
+            }
+            named
         });
         for (name, kind) in faults.accept(named).unwrap_or_default() {
             let data = data.clone();
@@ -232,15 +231,6 @@ impl<I: ?Sized + 'static> Kinds<I> {
     fn noun(&self) -> &'static str {
         self.category.noun()
     }
-}
-
-/// Runs the provider's code that lists the kinds of one category.
-pub(super) fn list_guarded<T>(
-    category: SchemaKind,
-    list: impl FnOnce() -> T,
-) -> Result<T, Diagnostics> {
-    let doing = format!("listing each {} that it supports", category.noun());
-    guard::run_now("provider", &doing, list)
 }
 
 /// Reports duplicate names, of which Terraform would see only one.

@@ -25,7 +25,7 @@ use crate::state_store::StateStore;
 use crate::{Context, Diagnostics, Value};
 use dyn_provider::{DynProvider, ProviderAdapter};
 use empty_provider::EmptyProvider;
-use kinds::{Methods, list_guarded};
+use kinds::Methods;
 use slot::Slot;
 use status::SharedStatus;
 use std::sync::Arc;
@@ -53,7 +53,7 @@ impl Registry {
         let mut registry = Self {
             resources: Kinds::new(
                 SchemaKind::Resource,
-                list_guarded(SchemaKind::Resource, || provider.resource_types()),
+                || provider.resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -66,7 +66,7 @@ impl Registry {
             ),
             data_sources: Kinds::new(
                 SchemaKind::DataSource,
-                list_guarded(SchemaKind::DataSource, || provider.data_source_types()),
+                || provider.data_source_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -79,9 +79,7 @@ impl Registry {
             ),
             ephemeral_resources: Kinds::new(
                 SchemaKind::EphemeralResource,
-                list_guarded(SchemaKind::EphemeralResource, || {
-                    provider.ephemeral_resource_types()
-                }),
+                || provider.ephemeral_resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -94,7 +92,7 @@ impl Registry {
             ),
             list_resources: Kinds::new(
                 SchemaKind::ListResource,
-                list_guarded(SchemaKind::ListResource, || provider.list_resource_types()),
+                || provider.list_resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -107,7 +105,7 @@ impl Registry {
             ),
             actions: Kinds::new(
                 SchemaKind::Action,
-                list_guarded(SchemaKind::Action, || provider.action_types()),
+                || provider.action_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -120,7 +118,7 @@ impl Registry {
             ),
             state_stores: Kinds::new(
                 SchemaKind::StateStore,
-                list_guarded(SchemaKind::StateStore, || provider.state_store_types()),
+                || provider.state_store_types(),
                 &mut faults,
                 &data,
                 Methods {
